@@ -53,6 +53,8 @@ export const PLAIN_KEYS: Claims = {
     await member.put("/config/b", "another's");
     await button(page.getByRole("dialog"), "Put back").click();
     await shows(card(page, "Result"), "Put back 1 key. Left alone: 1.");
+    assert.equal(await card(page, "The moment shown").count(), 0, "the console is back in the present");
+    await page.locator("main :focus").waitFor();
     assert.deepEqual([await member.get("/config/a"), await member.get("/config/b")], ["old", "another's"]);
   },
 
@@ -97,6 +99,22 @@ export const PLAIN_KEYS: Claims = {
     await button(page.getByRole("dialog"), "Put back").click();
     await shows(card(page, "Result"), "Put back 1 key.");
     assert.deepEqual([await member.get("/ticks/a"), await member.get("/ticks/b")], [undefined, "old"]);
+  },
+
+  "a plan begins with its overwrites, and its result names what it left out": async ({ ui, member }) => {
+    for (const name of ["a", "b"]) await member.put(`/risk/${name}`, "old");
+    const revision = await member.put("/risk/z", "old");
+    await member.call("kv/deleterange", { key: base64("/risk/"), range_end: base64("/risk0") });
+    await member.call("lease/grant", { ID: 71, TTL: 600 });
+    await member.put("/risk/b", "held", "71");
+    await member.put("/risk/z", "new");
+    const page = await ui.open(`/undo?prefix=/risk/&at=${revision}`);
+    await shows(card(page, "Plan"), "This overwrites 1 key, brings back 1 key and leaves out 1 key.");
+    await shows(card(page, "Keys that differ").getByRole("listitem").first(), "overwrite", "z");
+    await button(page, "Put back 2 keys").and(page.locator(".danger")).click();
+    await button(page.getByRole("dialog"), "Put back").click();
+    await shows(card(page, "Result"), "The plan left out 1 key.", "on a lease");
+    await member.call("lease/revoke", { ID: 71 });
   },
 
   "an undo that deletes says so, wants the prefix typed, and can be undone": async ({ ui, member }) => {

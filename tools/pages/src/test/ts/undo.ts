@@ -15,7 +15,7 @@ export const UNDO: Claims = {
   "the deletion of a namespace's own key plans all of it, and names what lay outside": async ({ ui }) => {
     const page = await ui.open("/history?key=/registry/namespaces/staging");
     await link(page, "Put back").click();
-    await shows(card(page, "Plan"), "Back to revision 953", "deployments", "/registry/ipaddresses/");
+    await shows(card(page, "Plan"), "Values of revision 953", "deployments", "/registry/ipaddresses/");
   },
 
   "a namespace that Kubernetes deleted is put back with the mouse": async ({ ui, member }) => {
@@ -24,10 +24,11 @@ export const UNDO: Claims = {
     const page = await ui.open("/");
     await link(page, "History").click();
     await link(page.getByRole("row", { name: /Namespace staging deleted/ }), "Undo").click();
-    await shows(card(page, "Plan"), "Back to revision 953");
+    await shows(card(page, "Plan"), "Values of revision 953");
     await link(card(page, "Keys that differ"), /deployments\/\s*staging/).click();
     await shows(page.locator(".diff .added"), "kind: Deployment");
     await page.getByLabel("that had a lease").check();
+    await page.getByText(/^Choose among/).click();
     for (const name of [/^deployments/, /^Include .registry.deployments/]) {
       await page.getByRole("checkbox", { name }).click();
       await button(page, "Put back 15 keys").waitFor();

@@ -72,9 +72,12 @@ export type Child = {
   time: Time | null;
 };
 export type Choices = {
+  existing: number;
+  recreated: number;
   held: number;
   leased: number;
   kinds: Record<string, number>;
+  overwrites: boolean;
   omitted: number;
   omittedKeys: PlannedKey[];
 };
@@ -144,7 +147,7 @@ export type Exported = {
 };
 export type Failure = {
   error: string;
-  code: "invalid" | "session" | "forbidden" | "missing" | "conflict" | "gone" | "busy" | "internal" | "unsupported" | "unavailable";
+  code: "invalid" | "session" | "forbidden" | "missing" | "conflict" | "gone" | "busy" | "internal" | "unsupported" | "unavailable" | "stopped";
 };
 export type FileParts = {
   live: number;
@@ -298,6 +301,8 @@ export type Permission = {
 export type PlannedKey = {
   key: Key;
   change: keyof Counts;
+  at: number;
+  omission: "recreated" | "unreadable" | "exists" | "otherDeletion" | "orphan" | "held" | "leased" | "declined" | null;
 };
 export type Preparing = {
   preparing: Progress;
@@ -348,7 +353,7 @@ export type SearchEnd = {
 export type SearchFailure = {
   type: "failure";
   error: string;
-  code: "invalid" | "session" | "forbidden" | "missing" | "conflict" | "gone" | "busy" | "internal" | "unsupported" | "unavailable";
+  code: "invalid" | "session" | "forbidden" | "missing" | "conflict" | "gone" | "busy" | "internal" | "unsupported" | "unavailable" | "stopped";
 };
 export type SearchLine = SearchEnd | SearchFailure | SearchMatch | SearchProgress;
 export type SearchMatch = {
@@ -436,6 +441,7 @@ export type Timeline = {
   notes: string[];
 };
 export type UndoPlan = {
+  sentence: string;
   shown: Shown;
   liveRevision: number;
   added: number;

@@ -14,6 +14,12 @@ import type { ChangeKind, Id, Key, Moment, Time } from "./contract";
 
 /** Which of the differing keys an undo writes. */
 export interface UndoChoice {
+  /** None that exists. */
+  onlyMissing?: boolean;
+  /** Also those that exist, which a namespace and the undo of a deletion leave alone by default. */
+  overwrite?: boolean;
+  /** Also the objects that have another uid now. */
+  replaceRecreated?: boolean;
   /** Also those that have a lease now. */
   withHeld?: boolean;
   /** Also those that had a lease only then. */
@@ -83,9 +89,9 @@ export interface Routes {
     api.Comparison,
   ];
   /**
-   * Give one of key, prefix and namespace. Without a moment, a key or namespace returns as it was just before its last
-   * deletion began, or the last one up to until. Writes nothing, so it needs no --allow-writes. May answer 202. Instead,
-   * undo names a plan that was applied, to reverse it.
+   * Give one of key, prefix and namespace, and either a moment or the revisions of a deletion, such as 12-15. With
+   * neither, a key's or namespace's last deletion is undone, or the last one up to until. Instead, undo names an applied
+   * plan or a list of revisions to reverse. Writes nothing, so it needs no --allow-writes. May answer 202.
    */
   "POST /api/undo/plan": [
     At &
@@ -93,13 +99,14 @@ export interface Routes {
         key?: Key;
         prefix?: Key;
         namespace?: string;
+        deletion?: string;
         undo?: string;
         until?: Moment;
         deleteNewer?: boolean;
-        onlyMissing?: boolean;
       },
     api.UndoPlan,
   ];
+  /** Fails with the code "stopped" if only some keys were written. The plan can be undone all the same. */
   "POST /api/undo/apply": [{ id: string; force?: boolean }, api.UndoResult];
   /** 409 unless the key still has this mod revision; 0 creates it. A lease stays. Refuses Kubernetes' keys. */
   "POST /api/put": [{ key: Key; value: string; modRevision: number }, api.Written];

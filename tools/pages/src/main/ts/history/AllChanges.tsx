@@ -61,9 +61,7 @@ export function AllChanges({ timeline }: { timeline: Timeline }) {
         )}
       </div>
       {data && <Gaps changes={data} />}
-      <Await for={changes}>
-        {(one) => <ChangeTable key={changes.loading} changes={one.changes} timeline={timeline} />}
-      </Await>
+      <Await for={changes}>{(one) => <ChangeTable key={changes.loading} changes={one.changes} />}</Await>
       {(until !== undefined || data?.more) && (
         <div class="toolbar pager">
           {until !== undefined && <Button href={changed({ until: null })}>Newest</Button>}

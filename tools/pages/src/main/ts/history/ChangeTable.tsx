@@ -1,8 +1,7 @@
 import { useState } from "preact/hooks";
-import type { ChangeKind, Counts, Revision, Timeline } from "../api/contract";
+import type { ChangeKind, Counts, Revision } from "../api/contract";
 import { useAbout } from "../app/about";
 import { link } from "../app/router";
-import { shownBy } from "../time/timeline";
 import { Badge, type Tone } from "../ui/Badge";
 import { Button } from "../ui/Button";
 import { KeyName } from "../ui/KeyName";
@@ -32,19 +31,17 @@ export function timeColumn<T extends Dated>(rows: T[]): Column<T>[] {
 }
 
 /** Rows that move cannot be clicked, so the list stands still while the pointer is on it. */
-export function ChangeTable({ changes: newest, timeline }: { changes: Revision[]; timeline: Timeline }) {
+export function ChangeTable({ changes: newest }: { changes: Revision[] }) {
   const { source, kubernetesPrefix, kubernetesPrefixes } = useAbout();
   const undo = ({ key, kind, revision }: Revision) => {
     const isObject = kubernetesPrefixes.some((prefix) => key.startsWith(prefix));
     // Deleting an object behind the API server's back would skip its finalizers.
     if (kind === "created" && isObject) return null;
     // An object's deletion began with its mark, which the server finds.
-    const marked = kind === "terminating" || (kind === "deleted" && isObject);
-    const subject = marked
-      ? { ...lostWith(key, kubernetesPrefix), at: null, until: revision }
-      : { key, at: shownBy(timeline, revision - 1), deleteNewer: kind === "created" ? 1 : null };
+    const lost = kind === "terminating" || kind === "deleted";
+    const subject = lost ? { ...lostWith(key, kubernetesPrefix), until: revision } : { key, undo: revision };
     return (
-      <Button icon="undo" href={link("/undo", subject)}>
+      <Button icon="undo" href={link("/undo", { ...subject, at: null })}>
         Undo
       </Button>
     );

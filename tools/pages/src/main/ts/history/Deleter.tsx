@@ -3,7 +3,7 @@ import { Command } from "../ui/Button";
 import { Notice } from "../ui/Notice";
 
 /** A deletion begins with the first mark. Kubernetes would delete a marked object again. */
-export function startOfDeletion(all: Revision[], revision: number): Revision | undefined {
+function startOfDeletion(all: Revision[], revision: number): Revision | undefined {
   const whole = all.find((one) => one.revision < revision && one.kind !== "terminating")?.revision ?? 0;
   return all.findLast((one) => one.revision > whole);
 }

@@ -10,8 +10,17 @@ import { Scroller } from "../ui/Scroller";
 import { ChangeBadge } from "./ChangeTable";
 import { DiffPane } from "./DiffPane";
 
+interface Row {
+  key: Key;
+  change: keyof Counts;
+  /** The revision of its second state, if that is not the same for all. */
+  at?: number;
+  /** Stands for the badge of the change. */
+  badge?: ComponentChildren;
+}
+
 interface Props {
-  keys: { key: Key; change: keyof Counts }[];
+  keys: Row[];
   /** Whether further keys differ. */
   more: boolean;
   from: number;
@@ -25,8 +34,9 @@ interface Props {
 
 /** Keys that differ between two revisions, and the diff of the chosen one. */
 export function Differences({ keys, more, from, to, bulk, control, children }: Props) {
-  const chosen = (keys.find(({ key }) => key === param("diff")) ?? keys[0])?.key;
-  if (chosen === undefined) return null;
+  const row = keys.find(({ key }) => key === param("diff")) ?? keys[0];
+  if (row === undefined) return null;
+  const chosen = row.key;
   return (
     <div class="panes boxed">
       <section class="card" aria-label="Keys that differ">
@@ -36,11 +46,11 @@ export function Differences({ keys, more, from, to, bulk, control, children }: P
         </header>
         <Scroller label="List of keys">
           <ul class="list">
-            {keys.map(({ key, change }) => (
+            {keys.map(({ key, change, badge }) => (
               <li key={key} ref={key === chosen ? intoView : undefined}>
                 {control?.(key)}
                 <a class="row" href={changed({ diff: key })} aria-current={key === chosen}>
-                  <ChangeBadge kind={change} />
+                  {badge ?? <ChangeBadge kind={change} />}
                   <KeyName name={key} />
                 </a>
               </li>
@@ -48,7 +58,7 @@ export function Differences({ keys, more, from, to, bulk, control, children }: P
           </ul>
         </Scroller>
       </section>
-      <DiffPane name={chosen} from={from} to={to} bulk={bulk} title={<KeyName name={chosen} />}>
+      <DiffPane name={chosen} from={from} to={row.at ?? to} bulk={bulk} title={<KeyName name={chosen} />}>
         <Button icon="history" href={link("/history", { key: chosen, at: null })}>
           Revisions
         </Button>

@@ -12,7 +12,7 @@ import { Scroller } from "../ui/Scroller";
 import { isDated, When } from "../ui/When";
 import { lostWith } from "../undo/subject";
 import { ChangeBadge } from "./ChangeTable";
-import { Deleter, startOfDeletion } from "./Deleter";
+import { Deleter } from "./Deleter";
 import { DiffPane } from "./DiffPane";
 
 /** A key's revisions, and what the chosen one changed. */
@@ -90,10 +90,9 @@ function Change({ name, revision, all }: { name: Key; revision: number; all: Rev
   const { source, kubernetesPrefix } = useAbout();
   const kind = all.find((one) => one.revision === revision)?.kind;
   const deleted = kind === "deleted";
-  const began = startOfDeletion(all, revision)?.revision ?? revision;
   const undo =
     deleted || kind === "terminating"
-      ? { ...lostWith(name, kubernetesPrefix), at: began - 1 }
+      ? { ...lostWith(name, kubernetesPrefix), at: null, until: revision }
       : { key: name, at: revision };
   const at = deleted ? revision - 1 : revision;
   return (

@@ -11,7 +11,7 @@ export function Bursts({ bursts, timeline }: { bursts: Burst[]; timeline: Timeli
   const rows = bursts.map((burst) => ({ ...burst, about: burst.time }));
   const actions = (burst: Burst) => {
     const at = shownBy(timeline, burst.first - 1);
-    const undo = source !== "snapshot" && undoLink(burst, at);
+    const undo = source !== "snapshot" && undoLink(burst);
     return (
       <span class="row end">
         {undo && (

@@ -37,10 +37,10 @@ export function isLoss({ kind, group }: Burst): boolean {
 }
 
 /** The address of the plan that undoes a burst, if it was a loss with a name. */
-export function undoLink(burst: Burst, at: number): string | undefined {
-  if (!isLoss(burst) || burst.group === "all") return undefined;
-  return link(
-    "/undo",
-    burst.group === "prefix" ? { prefix: burst.name, onlyMissing: 1, at } : { namespace: burst.name, at },
-  );
+export function undoLink(burst: Burst): string | undefined {
+  const { group, name, first, last } = burst;
+  if (!isLoss(burst) || group === "all") return undefined;
+  const subject =
+    group === "wholeNamespace" ? { namespace: name, until: last } : { [group]: name, deletion: `${first}-${last}` };
+  return link("/undo", { ...subject, at: null });
 }

@@ -18,6 +18,7 @@ const TITLES: Record<CallError["code"], string> = {
   internal: "The console has failed",
   unsupported: "This source cannot tell",
   unavailable: "There is no answer",
+  stopped: "The write stopped half-way",
   offline: "The console has stopped",
 };
 

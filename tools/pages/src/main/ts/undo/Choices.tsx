@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import type { Key, UndoPlan } from "../api/contract";
 import type { UndoChoice } from "../api/routes";
 import { count, plural } from "../ui/format";
@@ -17,29 +18,28 @@ function toggled(text: string | undefined, line: string): string {
 
 /** The groups of keys that a plan can take in or leave out. */
 export function Choices({ plan, choice, onChange }: Props) {
-  const { held, leased, kinds } = plan.choices;
-  const option = (name: "withHeld" | "withLeased", text: string) => (
-    <label class="toolbar">
-      <input type="checkbox" checked={choice[name]} onChange={() => onChange({ ...choice, [name]: !choice[name] })} />
+  const { existing, recreated, held, leased, kinds, overwrites } = plan.choices;
+  const option = (name: "withHeld" | "withLeased" | "replaceRecreated", text: string) => (
+    <Option checked={choice[name] ?? false} onChange={(on) => onChange({ ...choice, [name]: on })}>
       {text}
-    </label>
+    </Option>
   );
   return (
     <>
-      {Object.keys(kinds).length > 1 && (
-        <div class="toolbar">
-          {Object.entries(kinds).map(([kind, keys]) => (
-            <label key={kind} class="row">
-              <input
-                type="checkbox"
-                checked={!linesOf(choice.withoutKinds).includes(kind)}
-                onChange={() => onChange({ ...choice, withoutKinds: toggled(choice.withoutKinds, kind) })}
-              />
-              {kind} <span class="muted">{count(keys)}</span>
-            </label>
-          ))}
-        </div>
+      {existing > 0 && (
+        <Option
+          checked={choice.overwrite ?? overwrites}
+          onChange={(on) => onChange({ ...choice, overwrite: on, onlyMissing: !on })}
+        >
+          Also overwrite {plural(existing, "key")} whose value is different now
+        </Option>
       )}
+      {recreated > 0 &&
+        !choice.onlyMissing &&
+        option(
+          "replaceRecreated",
+          `Also replace ${plural(recreated, "object")} made anew, which can erase the volumes of claims`,
+        )}
       {leased > 0 &&
         option("withLeased", `Also write ${plural(leased, "key")} that had a lease, whose holder may be gone`)}
       {held > 0 &&
@@ -47,7 +47,41 @@ export function Choices({ plan, choice, onChange }: Props) {
           "withHeld",
           `Also change ${plural(held, "key")} on a living lease, which may take a lock from its holder`,
         )}
+      {Object.keys(kinds).length > 1 && (
+        <details class="kinds-to-write">
+          <summary>Choose among {plural(Object.keys(kinds).length, "kind")}</summary>
+          <div class="toolbar">
+            {Object.entries(kinds).map(([kind, keys]) => (
+              <label key={kind} class="row">
+                <input
+                  type="checkbox"
+                  checked={!linesOf(choice.withoutKinds).includes(kind)}
+                  onChange={() => onChange({ ...choice, withoutKinds: toggled(choice.withoutKinds, kind) })}
+                />
+                {kind} <span class="muted">{count(keys)}</span>
+              </label>
+            ))}
+          </div>
+        </details>
+      )}
     </>
+  );
+}
+
+export function Option({
+  checked,
+  onChange,
+  children,
+}: {
+  checked: boolean;
+  onChange: (on: boolean) => void;
+  children: ComponentChildren;
+}) {
+  return (
+    <label class="toolbar">
+      <input type="checkbox" checked={checked} onChange={() => onChange(!checked)} />
+      {children}
+    </label>
   );
 }
 

@@ -1,42 +1,79 @@
+import { CallError } from "../api/client";
 import type { UndoPlan, UndoResult } from "../api/contract";
-import { link } from "../app/router";
+import { go, link, param } from "../app/router";
 import { Badge } from "../ui/Badge";
 import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
-import { count, plural } from "../ui/format";
+import { count, plural, sentence } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Notice } from "../ui/Notice";
+import { Page } from "../ui/Page";
 import { Table } from "../ui/Table";
+import { OMISSIONS } from "./rows";
 
-export function Outcome({
-  result: { written, skipped, skips },
-  plan,
-  verb,
-}: {
+interface Applied {
   verb: string;
-  result: UndoResult;
+  /** An error if the write stopped half-way. */
+  result: UndoResult | CallError;
   plan: UndoPlan;
-}) {
-  const done = plan.keys.filter(({ key }) => !skips.some((skip) => skip.key === key));
-  const rows = [
-    ...skips.map(({ key, reason }) => ({ key, text: reason, done: false })),
-    ...done.map(({ key, change }) => ({ key, text: change === "removed" ? "deleted" : "written", done: true })),
-  ];
+}
+
+let last: Applied | undefined;
+
+/** Leaves the plan, which is used up, and returns to the present. */
+export function showOutcome(applied: Applied): void {
+  last = applied;
+  go(link("/undo", { done: applied.plan.id, at: null }), "replace");
+}
+
+const focus = (element: HTMLElement | null) => element?.focus();
+
+/** The result of the plan in the address. Once the page is loaded again, only its undo is left. */
+export function Outcome() {
+  const id = param("done");
+  const applied = last?.plan.id === id ? last : undefined;
   const actions = (
     <>
-      <a href={link("/history", { at: null })}>See the latest changes</a>
-      {written > 0 && (
-        <Button icon="undo" href={link("/undo", { undo: plan.id, at: null })}>
+      <a href={link("/history")} ref={focus}>
+        See the latest changes
+      </a>
+      {(applied?.result instanceof CallError || applied?.result.written !== 0) && (
+        <Button icon="undo" href={link("/undo", { undo: id })}>
           Undo this
         </Button>
       )}
     </>
   );
   return (
-    <Card title="Result" actions={actions}>
-      <Notice tone={skipped > 0 ? "warn" : "good"}>
+    <Page title="After the plan">
+      <Card title="Result" actions={actions}>
+        {applied ? <Result {...applied} /> : <Notice>The console's output says what this plan wrote.</Notice>}
+      </Card>
+    </Page>
+  );
+}
+
+function Result({ result, plan, verb }: Applied) {
+  if (result instanceof CallError)
+    return <Notice tone="bad">{sentence(result.message)} Make a new plan for the rest, or undo this one.</Notice>;
+  const { written, skipped, skips } = result;
+  const { omitted, omittedKeys } = plan.choices;
+  const done = plan.keys.filter(({ key }) => !skips.some((skip) => skip.key === key));
+  const rows = [
+    ...skips.map(({ key, reason }) => ({ key, text: reason, done: false })),
+    ...omittedKeys.map(({ key, omission }) => ({
+      key,
+      text: `left out: ${OMISSIONS[omission ?? "declined"]}`,
+      done: false,
+    })),
+    ...done.map(({ key, change }) => ({ key, text: change === "removed" ? "deleted" : "written", done: true })),
+  ];
+  return (
+    <>
+      <Notice tone={skipped + omitted > 0 ? "warn" : "good"}>
         {plan.removed === 0 ? verb : plan.added + plan.changed === 0 ? "Deleted" : `${verb} or deleted`}{" "}
         {plural(written, "key")}.{skipped > 0 && ` Left alone: ${count(skipped)}. Make a new plan for those.`}
+        {omitted > 0 && ` The plan left out ${plural(omitted, "key")}.`}
       </Notice>
       <Table
         label="Result by key"
@@ -54,6 +91,6 @@ export function Outcome({
           },
         ]}
       />
-    </Card>
+    </>
   );
 }

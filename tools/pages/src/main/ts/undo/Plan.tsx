@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
-import { call, type Takes } from "../api/client";
-import type { Shown, UndoPlan, UndoResult } from "../api/contract";
+import { CallError, call, type Takes } from "../api/client";
+import type { Shown, UndoPlan } from "../api/contract";
 import type { Bulk, UndoChoice } from "../api/routes";
 import { useAction } from "../api/useAction";
 import { useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
-import { changed, go } from "../app/router";
+import { changed, go, link } from "../app/router";
 import { Differences } from "../history/Differences";
 import { ExportButton } from "../keys/Export";
 import { ORIGINS } from "../time/timeline";
@@ -15,12 +15,15 @@ import { Card } from "../ui/Card";
 import { Confirm } from "../ui/Dialog";
 import { clock, count, plural, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
-import { Choices, KeyChoice } from "./Choices";
-import { Outcome } from "./Outcome";
+import { Choices, KeyChoice, Option } from "./Choices";
+import { showOutcome } from "./Outcome";
+import { rowsOf } from "./rows";
 
 type Subject = Takes<"POST /api/undo/plan">;
 
 const sizeOf = (plan: UndoPlan) => plan.added + plan.changed + plan.removed;
+
+const lookOf = (plan: UndoPlan) => (plan.danger || plan.changed + plan.removed > 0 ? "danger" : "primary");
 
 function titleOf({ added, changed: overwritten, removed }: UndoPlan, verb: string): string {
   const back = `${verb} ${plural(added + overwritten, "key")}`;
@@ -31,21 +34,19 @@ function titleOf({ added, changed: overwritten, removed }: UndoPlan, verb: strin
 /** What an undo or another write of many keys would do, and the button that does it. */
 export function Plan({ subject = {}, bulk }: { subject?: Subject; bulk?: Bulk }) {
   const { writable } = useAbout();
-  const [choice, setChoice] = useState<UndoChoice>({});
+  const [choice, setChoice] = useState<UndoChoice>({ onlyMissing: subject.onlyMissing });
   const plan = useApi(bulk ? "POST /api/bulk/plan" : "POST /api/undo/plan", { ...subject, ...bulk, ...choice });
   // The plan as it was when its button was pressed. A later answer must not take its place.
   const [chosen, setChosen] = useState<UndoPlan>();
-  const [outcome, setOutcome] = useState<{ result: UndoResult; plan: UndoPlan }>();
   const { data } = plan;
   const verb = bulk ? "Write" : "Put back";
-  if (outcome) return <Outcome {...outcome} verb={bulk ? "Wrote" : verb} />;
   const actions = data?.id && (
     <>
       {subject.namespace && <ExportButton namespace={subject.namespace} at={data.shown.revision} />}
       <Button onClick={plan.retry}>Plan again</Button>
       <Button
-        icon="undo"
-        look={data.removed > 0 ? "danger" : "primary"}
+        icon={data.removed === sizeOf(data) ? "trash" : bulk ? "edit" : "undo"}
+        look={lookOf(data)}
         disabled={!writable || plan.loading}
         onClick={() => setChosen(data)}
       >
@@ -56,7 +57,7 @@ export function Plan({ subject = {}, bulk }: { subject?: Subject; bulk?: Bulk })
 
   return (
     <>
-      <Card title="Plan" hint={data && !bulk && backTo(data.shown)} actions={actions}>
+      <Card title="Plan" hint={data && !bulk && origin(data.shown)} actions={actions}>
         <Await for={plan}>{(one) => <Summary plan={one} subject={subject} />}</Await>
         {data && <Choices plan={data} choice={choice} onChange={setChoice} />}
         {data?.id && !writable && (
@@ -75,7 +76,7 @@ export function Plan({ subject = {}, bulk }: { subject?: Subject; bulk?: Bulk })
       </Card>
       {data && (
         <Differences
-          keys={[...data.keys, ...data.choices.omittedKeys].sort((one, other) => (one.key < other.key ? -1 : 1))}
+          keys={rowsOf(data, bulk ? "add" : "bring back")}
           control={(key) => <KeyChoice name={key} plan={data} choice={choice} onChange={setChoice} />}
           more={sizeOf(data) > data.keys.length || data.choices.omitted > data.choices.omittedKeys.length}
           bulk={bulk}
@@ -89,7 +90,7 @@ export function Plan({ subject = {}, bulk }: { subject?: Subject; bulk?: Bulk })
           word={bulk?.remove ?? subject.prefix ?? subject.namespace ?? "delete"}
           plan={chosen}
           id={chosen.id}
-          onDone={(result) => setOutcome({ result, plan: chosen })}
+          done={bulk ? "Wrote" : verb}
           onClose={() => setChosen(undefined)}
         />
       )}
@@ -97,47 +98,21 @@ export function Plan({ subject = {}, bulk }: { subject?: Subject; bulk?: Bulk })
   );
 }
 
-function backTo({ revision, time, from }: Shown): string {
-  return `Back to revision ${revision}${time ? ` of about ${clock(time)}` : ""}${ORIGINS[from]}`;
+function origin({ revision, time, from }: Shown): string {
+  return `Values of revision ${revision}${time ? ` of about ${clock(time)}` : ""}${ORIGINS[from]}`;
 }
 
-function Summary({ plan, subject: { deleteNewer, onlyMissing } }: { plan: UndoPlan; subject: Subject }) {
+function Summary({ plan, subject }: { plan: UndoPlan; subject: Subject }) {
+  const { key, prefix, namespace, deleteNewer } = subject;
+  const others = plan.choices.omittedKeys.some(({ omission }) => omission === "otherDeletion");
   return (
     <>
-      <dl class="facts">
-        <dt>To add</dt>
-        <dd>{count(plan.added)}</dd>
-        <dt>To overwrite</dt>
-        <dd>{count(plan.changed)}</dd>
-        <dt>To delete</dt>
-        <dd>{count(plan.removed)}</dd>
-        <dt>Unchanged</dt>
-        <dd>{count(plan.unchanged)}</dd>
-        <dt>Others, kept</dt>
-        <dd>{count(plan.newerKept)}</dd>
-        <dt>Left out</dt>
-        <dd>{count(plan.choices.omitted)}</dd>
-      </dl>
-      {deleteNewer !== undefined && (plan.newerKept > 0 || deleteNewer) && (
-        <label class="toolbar">
-          <input
-            type="checkbox"
-            checked={deleteNewer}
-            onChange={() => go(changed({ deleteNewer: deleteNewer ? null : 1 }))}
-          />
-          Also delete the keys that did not exist then
-        </label>
-      )}
-      {onlyMissing !== undefined && (onlyMissing ? plan.choices.omitted > 0 : plan.changed > 0 && plan.added > 0) && (
-        <label class="toolbar">
-          <input
-            type="checkbox"
-            checked={!onlyMissing}
-            onChange={() => go(changed({ onlyMissing: onlyMissing ? null : 1 }))}
-          />
-          Also overwrite the keys that have changed since
-        </label>
-      )}
+      <p class="plan-sentence">
+        <strong>{plan.sentence}</strong>{" "}
+        {plan.unchanged + plan.newerKept > 0 && (
+          <span class="muted">It does not touch {plural(plan.unchanged + plan.newerKept, "other key")}.</span>
+        )}
+      </p>
       {plan.id === null && plan.choices.omitted === 0 && (
         <Notice tone="good">There is nothing to write. The cluster has these values already.</Notice>
       )}
@@ -147,6 +122,20 @@ function Summary({ plan, subject: { deleteNewer, onlyMissing } }: { plan: UndoPl
           {sentence(warning)}
         </Notice>
       ))}
+      {others && (
+        <Notice>
+          Keys that were deleted at another time stay deleted. To get those too,{" "}
+          <a href={link("/undo", { key, prefix, namespace, onlyMissing: 1, at: plan.shown.revision })}>
+            go back to that moment
+          </a>
+          .
+        </Notice>
+      )}
+      {deleteNewer !== undefined && (plan.newerKept > 0 || deleteNewer) && (
+        <Option checked={deleteNewer} onChange={(on) => go(changed({ deleteNewer: on ? 1 : null }))}>
+          Also delete the keys that did not exist then
+        </Option>
+      )}
     </>
   );
 }
@@ -157,26 +146,31 @@ interface ApplyProps {
   /** What must be typed if the plan deletes. */
   word: string;
   verb: string;
-  onDone: (result: UndoResult) => void;
+  /** The verb in the past tense. */
+  done: string;
   onClose: () => void;
 }
 
-function Apply({ plan, id, word, verb, onDone, onClose }: ApplyProps) {
+function Apply({ plan, id, word, verb, done, onClose }: ApplyProps) {
   const { name } = useAbout();
   const [force, setForce] = useState(false);
-  const apply = useAction(async () => onDone(await call("POST /api/undo/apply", { id, force })));
-  const look = plan.danger || plan.removed > 0 ? "danger" : "primary";
+  const apply = useAction(async () => {
+    const result = await call("POST /api/undo/apply", { id, force }).catch((thrown) => {
+      if (thrown instanceof CallError && thrown.code === "stopped") return thrown;
+      throw thrown;
+    });
+    showOutcome({ result, plan, verb: done });
+  });
   return (
     <Confirm
       title={`${titleOf(plan, verb)}?`}
       verb={plan.removed > 0 ? titleOf(plan, verb) : verb}
-      look={look}
+      look={lookOf(plan)}
       action={apply}
       onClose={onClose}
     >
       <p>
-        This adds {count(plan.added)}, overwrites {count(plan.changed)} and deletes {count(plan.removed)} in{" "}
-        <strong>{name}</strong>. A key that has changed since the plan is left alone.
+        {plan.sentence} The cluster is <strong>{name}</strong>. A key that has changed since the plan is left alone.
       </p>
       {plan.removed > 0 && (
         <label class="field">

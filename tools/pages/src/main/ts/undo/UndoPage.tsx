@@ -6,6 +6,7 @@ import { Empty } from "../ui/Empty";
 import { Field, Form } from "../ui/Form";
 import { Page } from "../ui/Page";
 import { Tabs } from "../ui/Tabs";
+import { Outcome } from "./Outcome";
 import { Plan } from "./Plan";
 
 const SCOPES = ["namespace", "prefix", "key"] as const;
@@ -27,11 +28,12 @@ export function UndoPage() {
       </Page>
     );
   }
+  if (param("done")) return <Outcome />;
   const undo = param("undo");
   if (undo) {
     return (
-      <Page title="Undo" hint="Return the keys that a plan wrote to what they were before it">
-        <Plan key={undo} subject={{ undo }} />
+      <Page title="Undo" hint="Return the keys of that write to what they were before it">
+        <Plan key={undo + name} subject={{ undo, [scope]: name }} />
       </Page>
     );
   }
@@ -44,13 +46,14 @@ export function UndoPage() {
     [scope]: name,
     at,
     until: moment("until"),
-    deleteNewer: param("deleteNewer") !== undefined,
+    deletion: param("deletion"),
+    deleteNewer: at === undefined ? undefined : param("deleteNewer") !== undefined,
     onlyMissing: param("onlyMissing") !== undefined,
   };
   if (named && !param("edit")) {
     return (
       <Page
-        title="Undo"
+        title={at === undefined ? "Undo a deletion" : "Go back to a moment"}
         hint={
           <>
             {TITLES[scope]} <span class="key">{name}</span>. Nothing is written until you confirm
@@ -62,12 +65,12 @@ export function UndoPage() {
           </Button>
         }
       >
-        <Plan key={JSON.stringify([scope, name, at, subject.until])} subject={subject} />
+        <Plan key={JSON.stringify([scope, name, at, subject.until, subject.deletion])} subject={subject} />
       </Page>
     );
   }
   return (
-    <Page title="Undo" hint="Nothing is written until you confirm">
+    <Page title="Put back" hint="Nothing is written until you confirm">
       <Card title="What to put back" actions={<Tabs label="What to put back" tabs={tabs} />}>
         <Form label="Plan" onSubmit={(text) => go(link("/undo", { [scope]: text("name"), at: text("at")?.trim() }))}>
           <Field name="name" label={TITLES[scope]} placeholder={EXAMPLES[scope]} value={name} required />

@@ -38,6 +38,20 @@ public final class Decoder {
         return prefixes.parse(key);
     }
 
+    /** Whether it has the API server's {@code EncryptionConfiguration}. */
+    public boolean hasConfiguration() {
+        return !keyring.isEmpty();
+    }
+
+    /** Whether that configuration is known, and has no provider that reads this object. */
+    public boolean isUnreadable(KeyValue pair) {
+        KubernetesKey object = hasConfiguration() ? key(pair.key()) : null;
+        if (object == null) return false;
+        Metadata metadata = decode(pair).metadata();
+        String group = metadata == null ? null : metadata.apiVersion().replaceFirst("/?[^/]*$", "");
+        return !keyring.reads(object.resource(), group, pair.key(), pair.value());
+    }
+
     public Decoded decode(KeyValue pair) {
         return decode(pair.key(), pair.value(), pair.modRevision());
     }

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
@@ -38,10 +39,15 @@ public final class EncryptionConfig {
     /** The prefix is what the values of this key begin with. */
     private record Key(String provider, Bytes prefix, SecretKeySpec secret) {}
 
+    /** How some resources are stored. {@code labels} has those of the KMS providers, and an empty one for identity. */
+    private record Rule(List<String> resources, List<Key> keys, List<String> labels) {}
+
+    private final List<Rule> rules;
     private final List<Key> keys;
 
-    private EncryptionConfig(List<Key> keys) {
-        this.keys = keys;
+    private EncryptionConfig(List<Rule> rules) {
+        this.rules = rules;
+        keys = rules.stream().flatMap(rule -> rule.keys.stream()).toList();
     }
 
     /** Reads the file of the API server's {@code --encryption-provider-config}. Errors never quote a key. */
@@ -58,15 +64,56 @@ public final class EncryptionConfig {
             throw new IOException(file + " is no EncryptionConfiguration in YAML or JSON;"
                     + " give the file of the API server's --encryption-provider-config");
         }
+        List<Rule> rules = new ArrayList<>();
+        for (YamlValue rule : configuration.get("resources").elements()) rules.add(rule(file, rule));
+        return new EncryptionConfig(List.copyOf(rules));
+    }
+
+    private static Rule rule(Path file, YamlValue rule) throws IOException {
         List<Key> keys = new ArrayList<>();
-        for (YamlValue resources : configuration.get("resources").elements()) {
-            for (YamlValue entry : resources.get("providers").elements()) {
-                for (String provider : PROVIDERS) {
-                    for (YamlValue key : entry.get(provider).get("keys").elements()) keys.add(key(file, provider, key));
-                }
+        List<String> labels = new ArrayList<>();
+        for (YamlValue entry : rule.get("providers").elements()) {
+            int known = keys.size();
+            for (String provider : PROVIDERS) {
+                for (YamlValue key : entry.get(provider).get("keys").elements()) keys.add(key(file, provider, key));
+            }
+            String kms = entry.get("kms").get("name").text();
+            String version = entry.get("kms").get("apiVersion").text();
+            if (!kms.isEmpty()) {
+                labels.add(label(Bytes.utf8("k8s:enc:kms:" + (version.isEmpty() ? "v1" : version) + ":" + kms + ":")));
+            } else if (keys.size() == known) {
+                labels.add(""); // identity is the only other provider
             }
         }
-        return new EncryptionConfig(List.copyOf(keys));
+        // The core group has an empty name, whose dot may be left out.
+        List<String> resources = rule.get("resources").elements().stream()
+                .map(name -> name.text().contains(".") ? name.text() : name.text() + ".")
+                .toList();
+        return new Rule(resources, keys, labels);
+    }
+
+    boolean isEmpty() {
+        return rules.isEmpty();
+    }
+
+    /**
+     * Whether an API server with this configuration reads a value. The most specific rules for its resource apply.
+     *
+     * @param group null if the value does not tell it; any group's rule may then apply
+     */
+    boolean reads(String resource, @Nullable String group, Bytes etcdKey, Bytes value) {
+        String label = label(value);
+        for (String start : List.of(resource + ".", "*.", "*.*")) {
+            Predicate<String> names =
+                    name -> group == null || start.equals("*.*") ? name.startsWith(start) : name.equals(start + group);
+            List<Rule> applying = rules.stream()
+                    .filter(rule -> rule.resources.stream().anyMatch(names))
+                    .toList();
+            if (applying.isEmpty()) continue;
+            return applying.stream()
+                    .anyMatch(rule -> rule.labels.contains(label) || open(rule.keys, etcdKey, value) != null);
+        }
+        return label.isEmpty();
     }
 
     private static Key key(Path file, String provider, YamlValue key) throws IOException {
@@ -94,18 +141,24 @@ public final class EncryptionConfig {
         return label.lookingAt() ? label.group(1) : ENCRYPTED.toUtf8();
     }
 
-    /** Decrypts a value. Key names need not be unique, so every key with the name in its prefix is tried. */
+    /** Decrypts a value. */
     Bytes open(Bytes etcdKey, Bytes value) throws Undecodable {
-        boolean named = false;
-        for (Key key : keys) {
-            if (!value.startsWith(key.prefix())) continue;
-            named = true;
-            Bytes plain = open(key, etcdKey, value.slice(key.prefix().length(), value.length()));
-            if (plain != null) return plain;
-        }
+        Bytes plain = open(keys, etcdKey, value);
+        if (plain != null) return plain;
+        boolean named = keys.stream().anyMatch(key -> value.startsWith(key.prefix()));
         if (label(value).startsWith("k8s:enc:kms:")) throw new Undecodable("Only the KMS plugin can open this value.");
         if (named) throw new Undecodable("The key of that name in --encryption-config does not open this value.");
         throw new Undecodable("To open this value, give --encryption-config a file that has its key.");
+    }
+
+    /** Key names need not be unique, so every key with the name in the value's prefix is tried. */
+    private static @Nullable Bytes open(List<Key> keys, Bytes etcdKey, Bytes value) {
+        for (Key key : keys) {
+            if (!value.startsWith(key.prefix())) continue;
+            Bytes plain = open(key, etcdKey, value.slice(key.prefix().length(), value.length()));
+            if (plain != null) return plain;
+        }
+        return null;
     }
 
     private static @Nullable Bytes open(Key key, Bytes etcdKey, Bytes sealed) {

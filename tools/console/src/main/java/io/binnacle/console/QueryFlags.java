@@ -16,6 +16,9 @@ import java.util.function.Predicate;
 
 /** Turns a command's flags into the parameters of the route that does its work, and back. */
 final class QueryFlags {
+    /** The ways to name revisions, both as flags and as parameters. */
+    static final List<String> WHENS = List.of("at", "deletion", "undo");
+
     private static final Map<String, String> KEYS =
             Map.of("etcd-key", "key", "prefix", "prefix", "namespace", "namespace");
     private static final Map<String, String> SWITCHES = Map.of(
@@ -23,6 +26,10 @@ final class QueryFlags {
             "deleteNewer",
             "only-missing",
             "onlyMissing",
+            "overwrite",
+            "overwrite",
+            "replace-recreated",
+            "replaceRecreated",
             "with-leased",
             "withLeased",
             "with-held",
@@ -43,7 +50,7 @@ final class QueryFlags {
         });
         SWITCHES.forEach((flag, name) -> values.put(name, Boolean.toString(given.test(flag) && flags.bool(flag))));
         LISTS.forEach((flag, name) -> values.put(name, given.test(flag) ? String.join("\n", flags.strings(flag)) : ""));
-        if (given.test("at")) values.put("at", flags.string("at"));
+        WHENS.stream().filter(given).forEach(name -> values.put(name, flags.string(name)));
         values.put("fromSnapshot", Boolean.toString(flags.given("snapshot")));
         return new Query(values);
     }

@@ -2,6 +2,7 @@ package io.binnacle.console;
 
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
+import io.binnacle.cli.status.PastedFlags;
 import io.binnacle.command.Invocation;
 import io.binnacle.console.api.AccessRoute;
 import io.binnacle.console.api.BulkRoutes;
@@ -47,6 +48,7 @@ final class Routes implements Closeable {
     private final Supplier<Contract.About> about;
     private final Log log;
     private final ClusterMonitor monitor;
+    private final PastedFlags pasted;
     private final Plans plans;
     private final UndoRoutes undo;
 
@@ -68,11 +70,12 @@ final class Routes implements Closeable {
                 source.prefix());
         this.log = log;
         monitor = new ClusterMonitor(source, log);
-        plans = new Plans(source, log);
+        pasted = demo ? new PastedFlags(source.name()) : new PastedFlags(call);
+        plans = new Plans(source, log, pasted, (_, _) -> {});
         undo = new UndoRoutes(
                 source,
                 plans,
-                (query, revision) -> writable ? null : WriteCommands.line(call, source.prefix(), query, revision));
+                (query, when) -> writable ? null : WriteCommands.line(call, source.prefix(), query, when));
     }
 
     /** Begins what the first page would wait for: a look at the members, and the classes that write JSON. */
@@ -88,7 +91,7 @@ final class Routes implements Closeable {
         BulkRoutes bulk = new BulkRoutes(source, plans);
         Map<String, Route> routes = new HashMap<>();
         routes.put("GET /api/about", Route.json(_ -> about.get()));
-        routes.put("GET /api/cluster", Route.json(new ClusterRoute(source, monitor)));
+        routes.put("GET /api/cluster", Route.json(new ClusterRoute(source, monitor, pasted)));
         routes.put("GET /api/series", Route.json(_ -> monitor.series()));
         routes.put("GET /api/load", Route.json(new LoadRoute(monitor)));
         routes.put("GET /api/tree", Route.json(new TreeRoute(source)));

@@ -14,6 +14,7 @@ import io.binnacle.console.api.BulkRoutes;
 import io.binnacle.console.api.Plans;
 import io.binnacle.console.api.UndoRoutes;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.export.KeysJson;
 import io.binnacle.console.kubernetes.DiffRoute;
 import io.binnacle.console.source.Keys;
@@ -25,8 +26,11 @@ import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
 import io.binnacle.toolkit.cli.Confirmation;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.restore.Consent;
 import io.binnacle.toolkit.restore.KeySelection;
+import io.binnacle.toolkit.restore.Omission;
 import io.binnacle.toolkit.restore.PutBack;
+import io.binnacle.toolkit.restore.Revisions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -49,6 +53,7 @@ final class WriteCommands {
             "store-endpoint-override",
             "store-cacert",
             "store-login",
+            "encryption-config",
             "kubernetes-prefix");
 
     private WriteCommands() {}
@@ -57,7 +62,8 @@ final class WriteCommands {
         return common(Binnacle.putBack())
                 .describes("""
                     Shows how a key, a prefix or a namespace differs from the past, asks, and writes the old values.
-                    Without --at, the past is the newest snapshot that has it. A key that changes meanwhile is left alone.\
+                    Without --at, the past is the newest snapshot that has it. A key that changes meanwhile is left alone.
+                    A namespace or a deletion gets back only the keys that are missing.\
                     """)
                 .example("binnacle put-back --endpoints 10.0.0.1:2379 --snapshot night.db.gz --namespace shop")
                 .flags(
@@ -65,11 +71,13 @@ final class WriteCommands {
                         Flag.string("prefix", "the keys with this prefix"),
                         Flag.string("namespace", "this Kubernetes namespace and its objects"),
                         SourceFlags.AT,
-                        Flag.bool("delete-newer", "also delete the keys that did not exist then"),
-                        Flag.bool("only-missing", "overwrite no key that exists"),
+                        Revisions.DELETION,
+                        Flag.string("undo", "reverse the changes of these revisions, such as 12-15,17"),
+                        Consent.OVERWRITE,
+                        Consent.REPLACE_RECREATED,
+                        Consent.DELETE_NEWER,
                         Flag.bool("with-leased", "also put back the keys that had a lease"),
-                        Flag.of(FlagType.STRINGS, "without-kind", "", "leave out these kinds, such as pods"),
-                        Flag.bool("show-diff", "print the lines that differ, with secrets masked"))
+                        Flag.of(FlagType.STRINGS, "without-kind", "", "leave out these kinds, such as pods"))
                 .exactly(0)
                 .runs(WriteCommands::runPutBack);
     }
@@ -85,7 +93,9 @@ final class WriteCommands {
     private static Command common(Command command) {
         return command.flags(SourceFlags.flags())
                 .flags(
-                        PutBack.WITH_HELD,
+                        Consent.ONLY_MISSING,
+                        Consent.WITH_HELD,
+                        Flag.bool("show-diff", "print the lines that differ, with secrets masked"),
                         Flag.of(FlagType.STRINGS, "without-key", "", "leave out these keys"),
                         Flag.bool("force", "write although the plan names a danger"),
                         Flag.bool("dry-run", "only show the differences"),
@@ -96,7 +106,7 @@ final class WriteCommands {
      * The command that makes the same plan as a page of this console. Null if no argument can hold the key, or if the
      * console's prefix has narrowed the plan.
      */
-    static @Nullable String line(Invocation console, Bytes prefix, Query query, long revision) throws Problem {
+    static @Nullable String line(Invocation console, Bytes prefix, Query query, String when) throws Problem {
         if (!QueryFlags.canWrite(query) || !subject(console, query).startsWith(prefix)) return null;
         Stream<String> source = REPEATED.stream()
                 .filter(console.flags()::given)
@@ -104,7 +114,7 @@ final class WriteCommands {
                         "--" + name + "=" + ReportText.forShell(console.flags().string(name)));
         return new PastedFlags(console)
                 .apply(Stream.concat(source, QueryFlags.write(query).stream())
-                        .collect(Collectors.joining(" ", "binnacle put-back ", " --at=" + revision)));
+                        .collect(Collectors.joining(" ", "binnacle put-back ", " " + when)));
     }
 
     /** What all keys of a plan begin with. */
@@ -116,18 +126,21 @@ final class WriteCommands {
 
     private static void runPutBack(Invocation call) throws CommandFailure, InterruptedException {
         Query query = QueryFlags.read(call.flags());
-        if (Stream.of("key", "prefix", "namespace").filter(query::has).count() != 1)
+        long subjects =
+                Stream.of("key", "prefix", "namespace").filter(query::has).count();
+        if (subjects > 1 || (subjects == 0 && !query.has("undo")))
             throw CommandFailure.of(1, "give one of --etcd-key, --prefix and --namespace");
-        if (!query.has("at") && !query.flag("fromSnapshot"))
-            throw CommandFailure.of(1, "say from when: --snapshot or --at");
-        try (Source source = SourceFlags.openAt(call, subject(call, query), true);
-                Plans plans = new Plans(source, Log.of(call))) {
-            Contract.UndoPlan plan = Preparing.await(() -> new UndoRoutes(source, plans, (_, _) -> null).plan(query));
-            call.out().line("Back to " + describe(plan.shown(), source));
-            for (Contract.PlannedKey row : plan.keys()) {
-                print(call, row);
-                if (call.flags().bool("show-diff")) printDiff(call, source, plan, row.key());
-            }
+        long whens = QueryFlags.WHENS.stream().filter(query::has).count();
+        if (whens > 1) throw CommandFailure.of(1, "give only one of --at, --deletion and --undo");
+        if (whens == 0 && !query.flag("fromSnapshot")) throw CommandFailure.of(1, "say from when: --snapshot or --at");
+        try (Source source = SourceFlags.openAt(call, subjects == 0 ? null : subject(call, query), true);
+                Plans plans = new Plans(source, Log.of(call), new PastedFlags(call), (plan, writes) -> {
+                    call.out().line(plan.sentence()).line("Back to " + describe(plan.shown(), source));
+                    print(call, source, writes);
+                })) {
+            if (query.has("deletion") || query.has("undo")) source.follow();
+            PlanContract.UndoPlan plan =
+                    Preparing.await(() -> new UndoRoutes(source, plans, (_, _) -> null).plan(query));
             apply(call, source, plans, plan);
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
@@ -139,9 +152,11 @@ final class WriteCommands {
         try (InputStream file = Files.newInputStream(
                         call.console().file(call.arguments().getFirst()));
                 Source source = SourceFlags.open(call, null, true);
-                Plans plans = new Plans(source, Log.of(call))) {
-            Contract.UndoPlan plan = new BulkRoutes(source, plans).plan(KeysJson.read(file), query);
-            plan.keys().forEach(row -> print(call, row));
+                Plans plans = new Plans(source, Log.of(call), new PastedFlags(call), (plan, writes) -> {
+                    call.out().line(plan.sentence());
+                    print(call, source, writes);
+                })) {
+            PlanContract.UndoPlan plan = new BulkRoutes(source, plans).plan(KeysJson.read(file), query);
             apply(call, source, plans, plan);
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
@@ -162,34 +177,28 @@ final class WriteCommands {
                 + (saved == null ? "" : ", as in " + saved.name());
     }
 
-    private static void print(Invocation call, Contract.PlannedKey row) {
-        call.out().line(row.change().word() + "\t" + Keys.text(row.key()));
+    private static void print(Invocation call, Source source, PutBack writes) throws IOException {
+        writes.each((one, omission) -> {
+            String key = Keys.text(one.key());
+            call.out()
+                    .line(
+                            omission == null
+                                    ? one.kind().word() + "\t" + key
+                                    : "omitted\t" + key + "\t" + omission.text());
+            if (omission == null && call.flags().bool("show-diff"))
+                print(call, new DiffRoute(source).between(one.from(), one.to(), new Query(Map.of("key", key))));
+        });
     }
 
-    private static void printDiff(Invocation call, Source source, Contract.UndoPlan plan, Bytes key)
-            throws IOException {
-        Query query = new Query(Map.of(
-                "key",
-                Keys.text(key),
-                "from",
-                Long.toString(plan.liveRevision()),
-                "to",
-                Long.toString(plan.shown().revision())));
-        Contract.Diff diff = Preparing.await(() -> new DiffRoute(source).answer(query));
+    private static void print(Invocation call, Contract.Diff diff) {
         diff.hunks().forEach(hunk -> hunk.lines().forEach(line -> call.out().line("    " + line.op() + line.text())));
         if (diff.truncated()) call.out().line("    (too long to compare in full)");
     }
 
-    private static void apply(Invocation call, Source source, Plans plans, Contract.UndoPlan plan)
+    private static void apply(Invocation call, Source source, Plans plans, PlanContract.UndoPlan plan)
             throws IOException, CommandFailure, InterruptedException {
         FlagValues flags = call.flags();
         Contract.Counts counts = plan.counts();
-        long unlisted = counts.added()
-                + counts.changed()
-                + counts.removed()
-                - plan.keys().size();
-        if (unlisted > 0) call.out().line("and " + unlisted + " more");
-        plan.choices().omittedKeys().forEach(row -> call.out().line("omitted\t" + Keys.text(row.key())));
         call.out()
                 .line("%d to add, %d to overwrite, %d to delete; %d unchanged, %d newer and kept, %d omitted"
                         .formatted(
@@ -200,17 +209,16 @@ final class WriteCommands {
                                 plan.newerKept(),
                                 plan.choices().omitted()))
                 .flush();
-        if (plan.choices().held() > 0 && !flags.bool("with-held"))
-            call.err().line("Keys on a living lease need --with-held.");
-        if (plan.choices().leased() > 0 && !flags.bool("with-leased"))
-            call.err().line("Keys that had a lease need --with-leased.");
         Stream.concat(plan.warnings().stream(), Stream.ofNullable(plan.danger()))
                 .forEach(warning -> call.err().line("Warning: " + warning));
-        if (plan.id() == null || flags.bool("dry-run")) return;
+        if (flags.bool("dry-run")) return;
+        boolean refused = plan.choices().omittedKeys().stream().anyMatch(row -> row.omission() == Omission.UNREADABLE);
+        if (plan.id() == null && refused) throw CommandFailure.of(1, "nothing was written: heed the last warning");
+        if (plan.id() == null) return;
         if (plan.danger() != null && !flags.bool("force"))
             throw CommandFailure.of(1, "nothing was written: heed the last warning, or add --force");
         if (!flags.bool("yes")) Confirmation.require(call, "Write this to " + source.name() + "?");
-        Contract.UndoResult result = plans.apply(new Query(Map.of("id", plan.id(), "force", "true")));
+        PlanContract.UndoResult result = plans.apply(new Query(Map.of("id", plan.id(), "force", "true")));
         result.skips().forEach(skip -> call.out().line("skipped\t" + Keys.text(skip.key()) + "\t" + skip.reason()));
         call.out().line(result.written() + " written, " + result.skipped() + " skipped");
         if (result.skipped() > 0)

@@ -261,11 +261,19 @@ final class PlansTest {
         keys.forEach(key -> writer.put(key, "new"));
 
         for (String mistaken : List.of("--without-key=secrets", "--without-kind=/registry/secrets/a/b")) {
-            assertThat(run("put-back", from, "--namespace=a", mistaken, "-y").refusal())
+            assertThat(run("put-back", from, "--namespace=a", "--overwrite", mistaken, "-y")
+                            .refusal())
                     .contains("nothing is left out");
         }
         run("put-back", from, "--namespace=a", "--only-missing", "-y").ok();
-        run("put-back", from, "--namespace=a", "--without-kind=pods", "--without-key=" + keys.get(1), "-y")
+        run(
+                        "put-back",
+                        from,
+                        "--namespace=a",
+                        "--overwrite",
+                        "--without-kind=pods",
+                        "--without-key=" + keys.get(1),
+                        "-y")
                 .ok();
 
         assertThat(keys.stream().map(writer.read("/", 0)::get)).containsExactly("new", "new", "old");

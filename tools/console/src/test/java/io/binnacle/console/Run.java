@@ -3,15 +3,29 @@ package io.binnacle.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.command.Console;
+import io.binnacle.etcdbrctl.Etcdbrctl;
 import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 
 /** A finished command of the program. */
 record Run(int exit, String out, String err) {
     static Run of(Object... line) {
+        return run(Main::run, Stream.of(line));
+    }
+
+    /** A command of etcdbrctl, with its store in a folder. */
+    static Run ofBackups(Path store, Object... line) {
+        return run(Etcdbrctl::run, Stream.concat(Stream.of(line), Stream.of("--store-folder=" + store)));
+    }
+
+    private static Run run(ToIntBiFunction<List<String>, Console> program, Stream<Object> line) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = Main.run(Stream.of(line).map(Object::toString).toList(), RunningConsole.console(out, err));
+        int exit = program.applyAsInt(line.map(Object::toString).toList(), RunningConsole.console(out, err));
         return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
     }
 

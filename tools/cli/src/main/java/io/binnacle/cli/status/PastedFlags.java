@@ -30,6 +30,9 @@ public final class PastedFlags implements UnaryOperator<String> {
     /** A program of ours, and its words up to the first flag or quoted argument. */
     private static final Pattern HEAD = Pattern.compile("(?:etcdctl|binnacle)(?: [^-' ][^ ]*)*+");
 
+    /** The console's packages install {@code binnacle} under another name. */
+    private static final String PROGRAM = System.getProperty("binnacle.program", "binnacle");
+
     private final List<String> flags = new ArrayList<>();
 
     /** Leaves out what a variable has set: the shell still has that, and etcdctl refuses a flag beside its variable. */
@@ -49,6 +52,11 @@ public final class PastedFlags implements UnaryOperator<String> {
         }
     }
 
+    /** For a cluster that needs no other flag. */
+    public PastedFlags(String endpoints) {
+        flags.add(" --endpoints=" + forShell(endpoints));
+    }
+
     @Override
     public String apply(String command) {
         Matcher head = HEAD.matcher(command);
@@ -57,10 +65,10 @@ public final class PastedFlags implements UnaryOperator<String> {
         boolean namesMember = rest.startsWith(" --endpoints=");
         return flags.stream()
                 .filter(flag -> !namesMember || !(flag.startsWith(" --endpoints") || flag.startsWith(" --discovery")))
-                .collect(Collectors.joining("", head.group(), rest));
+                .collect(Collectors.joining("", head.group().replaceFirst("^binnacle", PROGRAM), rest));
     }
 
-    List<HealthFinding> inCures(List<HealthFinding> findings) {
+    public List<HealthFinding> inCures(List<HealthFinding> findings) {
         return findings.stream().map(each -> each.withCure(this)).toList();
     }
 }

@@ -4,6 +4,7 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.export.KeysJson;
 import io.binnacle.console.kubernetes.DiffRoute;
 import io.binnacle.console.source.Keys;
@@ -22,19 +23,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans to {@code remove} a prefix, to {@code copy} one {@code to} another, or to {@code import} a file's text. */
 public record BulkRoutes(Source source, Plans plans) {
     /** Keeps the writes, as for an undo. */
-    public Contract.UndoPlan plan(Query query) throws IOException {
-        return plans.make(draft(query, Bytes.EMPTY), query, null);
+    public PlanContract.UndoPlan plan(Query query) throws IOException {
+        return plans.make(draft(query, Bytes.EMPTY), query, "adds", null);
     }
 
     /** Plans an import of any size. */
-    public Contract.UndoPlan plan(NavigableMap<Bytes, Bytes> imported, Query choices) throws IOException {
-        return plans.make(importing(imported, Bytes.EMPTY), choices, null);
+    public PlanContract.UndoPlan plan(NavigableMap<Bytes, Bytes> imported, Query choices) throws IOException {
+        return plans.make(importing(imported, Bytes.EMPTY), choices, "adds", null);
     }
 
     /** What the plan would do to one {@code key}. */
@@ -57,13 +60,19 @@ public record BulkRoutes(Source source, Plans plans) {
                     KeysJson.read(new ByteArrayInputStream(query.text("import").getBytes(StandardCharsets.UTF_8))),
                     first);
         RevisionView live = source.at("");
-        Bytes target = query.key(query.has("remove") ? "remove" : "to");
+        Bytes target = query.has("remove") ? query.key("remove") : asFolder(query.key("to"), query.key("copy"));
         KeySelection keys = new KeySelection(Keys.under(target), _ -> true, Scope.Shape.RANGE);
         if (query.has("remove")) {
             for (Bytes registry : source.decoder().prefixes().bytes()) {
                 for (Bytes name : live.names(Keys.under(target, registry), 1)) checkPlain(name);
             }
-            return new Plans.Draft("delete prefix " + Keys.text(target), keys, true, live, () -> pairs(Map.of()));
+            return new Plans.Draft(
+                    "delete prefix " + Keys.text(target),
+                    keys,
+                    true,
+                    live,
+                    () -> pairs(Map.of()),
+                    UnaryOperator.identity());
         }
         Bytes from = query.key("copy");
         KeyRange originals = Keys.under(from, first.startsWith(target) ? moved(first, target, from) : from);
@@ -72,7 +81,14 @@ public record BulkRoutes(Source source, Plans plans) {
                 keys,
                 false,
                 live,
-                () -> copies(live.pairs(originals, _ -> true), from, target));
+                () -> copies(live.pairs(originals, _ -> true), from, target),
+                key -> moved(key, target, from));
+    }
+
+    /** The copy of a folder is a folder, unless the user has ended its name with other punctuation. */
+    private static Bytes asFolder(Bytes target, Bytes from) {
+        boolean bare = !Pattern.matches("(?s).*\\p{Punct}", target.toUtf8());
+        return bare && Keys.isFolder(from, Bytes.EMPTY) ? target.append(from.at(from.length() - 1)) : target;
     }
 
     private Plans.Draft importing(NavigableMap<Bytes, Bytes> all, Bytes first) throws IOException {
@@ -80,7 +96,8 @@ public record BulkRoutes(Source source, Plans plans) {
         for (Bytes key : all.keySet()) checkPlain(key);
         var keys = new KeySelection(
                 new KeyRange(all.firstKey(), Keys.after(all.lastKey())), all::containsKey, Scope.Shape.RANGE);
-        return new Plans.Draft("import", keys, false, source.at(""), () -> pairs(all.tailMap(first)));
+        return new Plans.Draft(
+                "import", keys, false, source.at(""), () -> pairs(all.tailMap(first)), UnaryOperator.identity());
     }
 
     private void checkPlain(Bytes key) throws Problem {

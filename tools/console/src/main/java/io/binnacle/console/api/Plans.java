@@ -1,11 +1,10 @@
 package io.binnacle.console.api;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.console.contract.Contract;
-import io.binnacle.console.source.Edit;
+import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
@@ -14,10 +13,14 @@ import io.binnacle.console.source.Store.Lease;
 import io.binnacle.console.web.Query;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.restore.Consent;
 import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
+import io.binnacle.toolkit.restore.Omission;
 import io.binnacle.toolkit.restore.PutBack;
+import io.binnacle.toolkit.restore.Revisions;
+import io.binnacle.toolkit.restore.Safeguards;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
@@ -29,6 +32,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The user sees the differences, and confirms.
  *   <li>{@link #apply} takes the plan out, checks that the same cluster answers, and writes each key that has not
  *       changed since the plan was made.
- *   <li>The revisions that it made are remembered under that id, so that it can be undone.
+ *   <li>The revisions that it made are remembered under that id, so that it can be undone, even if it stopped.
  * </ol>
  */
 public final class Plans implements Closeable {
@@ -76,7 +80,7 @@ public final class Plans implements Closeable {
      * @param deletes whether selected keys that are not wanted are deleted
      * @param past the moment that the wanted keys and their leases come from
      * @param dangers why the plan needs force
-     * @param undone what the plan that this one reverses did to each key, or nothing
+     * @param original gives the key that a key is copied from, or that key itself
      */
     record Draft(
             String subject,
@@ -86,66 +90,125 @@ public final class Plans implements Closeable {
             Wanted wanted,
             List<String> warnings,
             List<String> dangers,
-            Map<Bytes, Edit> undone) {
-        Draft(String subject, KeySelection keys, boolean deletes, RevisionView past, Wanted wanted) {
-            this(subject, keys, deletes, past, wanted, List.of(), List.of(), Map.of());
+            Reversal reversal,
+            UnaryOperator<Bytes> original) {
+        Draft(
+                String subject,
+                KeySelection keys,
+                boolean deletes,
+                RevisionView past,
+                Wanted wanted,
+                UnaryOperator<Bytes> original) {
+            this(subject, keys, deletes, past, wanted, List.of(), List.of(), Reversal.NONE, original);
         }
     }
 
-    record Applied(List<Long> revisions, long written, long clusterId) {}
+    /** Sees all keys of each plan that is made. A page gets only the first. */
+    public interface Reader {
+        void read(PlanContract.UndoPlan plan, PutBack writes) throws IOException;
+    }
+
+    private record Applied(List<Long> revisions, long clusterId) {}
+
+    private record Rows(List<PlanContract.PlannedKey> written, List<PlanContract.PlannedKey> omitted) {}
 
     private record Kept(Plan plan, String danger, long madeNanos) {}
 
     private final Source source;
     private final Log log;
+    private final UnaryOperator<String> pasted;
+    private final Reader reader;
     private final LinkedHashMap<String, Kept> plans = new LinkedHashMap<>();
     private final LinkedHashMap<String, Applied> applied = new LinkedHashMap<>();
 
-    public Plans(Source source, Log log) {
+    /** {@code pasted} adds the connection flags to a command. */
+    public Plans(Source source, Log log, UnaryOperator<String> pasted, Reader reader) {
         this.source = source;
         this.log = log;
+        this.pasted = pasted;
+        this.reader = reader;
     }
 
-    Contract.UndoPlan make(Draft draft, Query choices, @Nullable String command) throws IOException {
+    /** {@code adds} is the verb for the keys that are missing. */
+    PlanContract.UndoPlan make(Draft draft, Query choices, String adds, @Nullable String command) throws IOException {
         long clusterId = clusterId();
-        List<String> warnings = new ArrayList<>(draft.warnings);
-        Scope scope = new Scope(
-                draft.keys::contains, draft.keys.shape(), source.decoder().prefixes());
+        Safeguards safeguards = new Safeguards(
+                source.decoder(), draft.keys.shape(), consent(choices, draft.deletes), draft.reversal.deleted());
         Scratch directory = Scratch.in(source.scratch());
-        PutBack writes = new PutBack(scope, draft.deletes, false, directory.path(), warnings::add);
+        PutBack writes = new PutBack(safeguards, draft.original, directory.path());
         Plan plan = new Plan(writes, directory, new HashMap<>(), clusterId, draft.subject);
         boolean kept = false;
         try {
             RevisionView live = source.at("");
-            UndoFilter filter = new UndoFilter(source.decoder(), choices, draft.undone);
-            List<Contract.PlannedKey> rows = compare(draft, filter, live, plan, warnings);
-            String danger = Stream.of(draft.dangers, filter.dangers(), List.of(writes.danger(cluster())))
-                    .flatMap(List::stream)
-                    .filter(one -> !one.isEmpty())
-                    .collect(Collectors.joining("; "));
+            UndoFilter filter = new UndoFilter(source.decoder(), choices, draft.reversal);
+            compare(draft, filter, live, writes);
+            Rows rows = rows(plan, filter, draft.past);
+            String danger = danger(draft, filter, writes);
             String id = writes.changes() == 0 ? null : UUID.randomUUID().toString();
-            if (id != null) keep(id, new Kept(plan, danger, System.nanoTime()));
-            kept = id != null;
-            return new Contract.UndoPlan(
+            PlanContract.UndoPlan shown = new PlanContract.UndoPlan(
+                    writes.sentence(adds),
                     draft.past.shown(),
                     live.revision(),
                     new Contract.Counts(writes::count),
                     writes.count(Difference.Kind.UNCHANGED),
                     writes.newerKept(),
-                    rows,
-                    filter.choices(),
+                    rows.written,
+                    new PlanContract.Choices(
+                            safeguards.met(Omission.EXISTS),
+                            safeguards.met(Omission.RECREATED),
+                            safeguards.met(Omission.HELD),
+                            safeguards.met(Omission.LEASED),
+                            filter.kinds(),
+                            safeguards.overwrites(),
+                            writes.omitted(),
+                            rows.omitted),
                     id,
-                    warnings,
+                    warnings(draft, filter, plan),
                     danger.isEmpty() ? null : danger,
                     command);
+            reader.read(shown, writes);
+            if (id != null) keep(id, new Kept(plan, danger, System.nanoTime()));
+            kept = id != null;
+            return shown;
         } finally {
             if (!kept) plan.close();
         }
     }
 
-    synchronized Applied applied(String id, long clusterId) throws Problem {
+    private static Consent consent(Query choices, boolean deletes) {
+        return new Consent(
+                choices.flag("onlyMissing"),
+                choices.flag("overwrite"),
+                choices.flag("replaceRecreated"),
+                deletes,
+                choices.flag("withHeld"),
+                choices.flag("withLeased"));
+    }
+
+    private String danger(Draft draft, UndoFilter filter, PutBack writes) throws IOException {
+        return Stream.of(
+                        draft.dangers,
+                        filter.dangers(),
+                        List.of(writes.replacementDanger(), writes.encryptionDanger(cluster())))
+                .flatMap(List::stream)
+                .filter(one -> !one.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    private List<String> warnings(Draft draft, UndoFilter filter, Plan plan) throws IOException {
+        List<String> warnings = new ArrayList<>(draft.warnings);
+        warnings.addAll(filter.warnings());
+        warnings.addAll(plan.writes.warnings(cluster()));
+        if (!plan.ttls.isEmpty()) {
+            warnings.add("some keys had a lease: one that has ended starts again, for an hour if its time is unknown");
+        }
+        return warnings;
+    }
+
+    /** The revisions that an applied plan made, as a list of runs. */
+    synchronized String applied(String id, long clusterId) throws Problem {
         Applied undo = applied.get(id);
-        if (undo != null && undo.clusterId == clusterId) return undo;
+        if (undo != null && undo.clusterId == clusterId) return Revisions.list(undo.revisions);
         throw Problem.missing("that undo is not remembered: the console's output names the revision before it");
     }
 
@@ -154,28 +217,29 @@ public final class Plans implements Closeable {
         applied.put(id, undo);
     }
 
-    private List<Contract.PlannedKey> compare(
-            Draft draft, UndoFilter filter, RevisionView live, Plan plan, List<String> warnings) throws IOException {
-        List<Contract.PlannedKey> rows = new ArrayList<>();
-        PutBack writes = plan.writes;
-        RevisionView past = draft.past;
+    private static void compare(Draft draft, UndoFilter filter, RevisionView live, PutBack writes) throws IOException {
         try (OrderedPairs now =
                         live.pairs(draft.keys.range(), draft.keys.filter().and(filter::see));
                 OrderedPairs then = draft.wanted.open()) {
-            writes.compare(now, then, filter::admit, difference -> {
-                KeyValue old = difference.to();
-                if (old != null && old.lease() != 0) noteLease(old.lease(), past, plan.ttls);
-                if (rows.size() == KEYS_MAX) return;
-                rows.add(new Contract.PlannedKey(Bytes.of(difference.key().toByteArray()), difference.kind()));
-            });
+            writes.compare(now, then, filter::admit);
         } catch (PutBack.Incomplete incomplete) {
             throw new Problem(Problem.Kind.CONFLICT, incomplete.getMessage() + ": choose an earlier moment");
         }
-        if (writes.foundNothing()) throw Problem.missing("no such key existed at revision " + past.revision());
-        writes.warnOfDeletions();
-        if (!plan.ttls.isEmpty()) {
-            warnings.add("some keys had a lease: one that has ended starts again, for an hour if its time is unknown");
-        }
+        if (writes.foundNothing()) throw Problem.missing("no such key existed at revision " + draft.past.revision());
+    }
+
+    /** Lists the first keys, and notes the leases of all. */
+    private static Rows rows(Plan plan, UndoFilter filter, RevisionView past) throws IOException {
+        Rows rows = new Rows(new ArrayList<>(), new ArrayList<>());
+        plan.writes.each((difference, omission) -> {
+            filter.see(difference.key());
+            KeyValue old = difference.to();
+            if (omission == null && old != null && old.lease() != 0) noteLease(old.lease(), past, plan.ttls);
+            List<PlanContract.PlannedKey> list = omission == null ? rows.written : rows.omitted;
+            long at = Math.max(past.revision(), old == null ? 0 : old.modRevision());
+            if (list.size() < KEYS_MAX)
+                list.add(new PlanContract.PlannedKey(difference.key().compact(), difference.kind(), at, omission));
+        });
         return rows;
     }
 
@@ -216,34 +280,33 @@ public final class Plans implements Closeable {
     }
 
     /** Writes what a plan showed, except the keys that have changed since. */
-    public Contract.UndoResult apply(Query query) throws IOException {
+    public PlanContract.UndoResult apply(Query query) throws IOException {
         try (Plan plan = take(query)) {
             if (clusterId() != plan.clusterId) {
                 throw new Problem(Problem.Kind.CONFLICT, "another cluster answers now than when the plan was made");
             }
-            List<Contract.Skip> skips = new ArrayList<>();
-            long written = write(plan, (key, why) -> {
+            List<PlanContract.Skip> skips = new ArrayList<>();
+            long written = write(query.text("id"), plan, (key, why) -> {
                 if (skips.size() == KEYS_MAX) return;
-                skips.add(new Contract.Skip(Bytes.of(key.toByteArray()), why));
+                skips.add(new PlanContract.Skip(Bytes.of(key.toByteArray()), why));
             });
             List<Long> revisions = plan.writes.revisions();
-            if (written > 0) remember(query.text("id"), new Applied(revisions, written, plan.clusterId));
             log.info("wrote " + written + " of " + plan.writes.changes() + " keys: " + plan.subject
                     + (written == 0 ? "" : "; the revision before was " + (revisions.getFirst() - 1)));
-            return new Contract.UndoResult(written, plan.writes.changes() - written, skips);
+            return new PlanContract.UndoResult(written, plan.writes.changes() - written, skips);
         }
     }
 
-    private long write(Plan plan, BiConsumer<Bytes, String> skips) throws IOException {
+    private long write(String id, Plan plan, BiConsumer<Bytes, String> skips) throws IOException {
         try {
-            return plan.writes.write(cluster(), id -> plan.ttls.getOrDefault(id, LEASE_SECONDS), skips);
-        } catch (IOException failure) {
-            List<Long> made = plan.writes.revisions();
-            if (made.isEmpty()) throw failure;
-            String partly =
-                    "wrote only some keys: " + plan.subject + "; the revision before was " + (made.getFirst() - 1);
-            log.warn(partly);
-            throw new Problem(Problem.Kind.UNAVAILABLE, partly + ": " + Log.describe(failure));
+            return plan.writes.write(cluster(), lease -> plan.ttls.getOrDefault(lease, LEASE_SECONDS), skips);
+        } catch (PutBack.Stopped stopped) {
+            log.warn(plan.subject + ": " + stopped.getMessage());
+            log.warn("to undo it: "
+                    + pasted.apply("binnacle put-back --undo=" + Revisions.list(plan.writes.revisions())));
+            throw new Problem(Problem.Kind.STOPPED, stopped.getMessage());
+        } finally {
+            if (!plan.writes.revisions().isEmpty()) remember(id, new Applied(plan.writes.revisions(), plan.clusterId));
         }
     }
 

@@ -84,8 +84,16 @@ public record TimelineRoutes(Source source) {
                             && one.continuesWith(burst.first(), burst.name()))
                     .findFirst()
                     .orElse(null);
-            if (start != null) dropped.remove(start);
-            all.add(start == null ? burst : burst(start.and(burst.name(), burst.last(), burst.count())));
+            if (start != null) {
+                dropped.remove(start);
+                all.add(burst(start.and(burst.name(), burst.last(), burst.count())));
+            } else if (burst.group() == Burst.Type.PREFIX
+                    && burst.kind() == ChangeLogEntry.Kind.DELETED
+                    && !source.decoder().prefixes().covers(burst.name())) {
+                all.addAll(BurstFocus.of(burst, source.editsSoFar(burst.first(), burst.last())));
+            } else {
+                all.add(burst);
+            }
         }
         return Stream.concat(dropped.stream().map(TimelineRoutes::burst), all.stream())
                 .toList();

@@ -1,11 +1,7 @@
 package io.binnacle.console.api;
 
-import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
-import io.binnacle.console.contract.Contract;
-import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Decoder;
@@ -14,81 +10,54 @@ import io.binnacle.toolkit.restore.Difference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which writes an undo leaves out, and counts them. A leased key is often a lock, so it is written only on
- * request. Confined to one request.
- */
+/** Declines the writes that are left out by name, and finds those that may not be meant. Confined to one request. */
 final class UndoFilter {
     private static final int KINDS_MAX = 200;
 
     private final Decoder decoder;
-    private final boolean withLeased;
-    private final boolean withHeld;
-    private final boolean onlyMissing;
-    private final Map<Bytes, Edit> undone;
+    private final Reversal reversal;
     private final Set<String> withoutKeys;
     private final Set<String> withoutKinds;
     private final Map<String, Long> kinds = new TreeMap<>();
-    private final List<Contract.PlannedKey> omitted = new ArrayList<>();
     private final Set<String> unmatchedKeys;
     private final Set<String> unmatchedKinds;
-    private @Nullable String changedSince;
-    private long count;
-    private long leased;
-    private long held;
+    /** The lost keys that neither the past nor the present has shown so far. */
+    private final NavigableSet<Bytes> unseen;
 
-    UndoFilter(Decoder decoder, Query query, Map<Bytes, Edit> undone) {
+    private @Nullable String changedSince;
+    private @Nullable String outdated;
+
+    UndoFilter(Decoder decoder, Query query, Reversal reversal) {
         this.decoder = decoder;
-        this.undone = undone;
-        onlyMissing = query.flag("onlyMissing");
-        withLeased = query.flag("withLeased");
-        withHeld = query.flag("withHeld");
+        this.reversal = reversal;
         withoutKeys = Set.copyOf(query.text("withoutKeys").lines().toList());
         withoutKinds = Set.copyOf(query.text("withoutKinds").lines().toList());
         unmatchedKeys = new TreeSet<>(withoutKeys);
         unmatchedKinds = new TreeSet<>(withoutKinds);
+        unseen = new TreeSet<>(reversal.lost().keySet());
+        unseen.removeIf(key -> reversal.lost().getOrDefault(key, 0L) == 0);
     }
 
     /** Notes a key of the selection, whether it differs or not. Returns true. */
     boolean see(Bytes key) {
         if (!unmatchedKeys.isEmpty()) unmatchedKeys.remove(Keys.text(key));
         if (!unmatchedKinds.isEmpty()) unmatchedKinds.remove(kind(key));
+        unseen.remove(key);
         return true;
     }
 
     boolean admit(Difference write) {
-        see(write.key());
-        boolean wanted = (!onlyMissing || write.kind() != Difference.Kind.CHANGED)
-                && admitLease(write)
-                && admitKind(write.key())
-                && !withoutKeys.contains(Keys.text(write.key()));
-        if (!wanted && count++ < Plans.KEYS_MAX) {
-            omitted.add(new Contract.PlannedKey(Bytes.of(write.key().toByteArray()), write.kind()));
-        }
-        if (wanted && hasChangedSince(write)) changedSince = Keys.text(write.key());
-        return wanted;
-    }
-
-    private boolean hasChangedSince(Difference write) {
-        Edit own = undone.get(write.key());
-        if (own == null) return false;
-        KeyValue live = write.from();
-        return live == null ? own.kind() != ChangeLogEntry.Kind.DELETED : live.modRevision() != own.revision();
-    }
-
-    private boolean admitLease(Difference write) {
-        if (hasLease(write.from())) {
-            held++;
-            return withHeld;
-        }
-        if (!hasLease(write.to())) return true;
-        leased++;
-        return withLeased;
+        String key = Keys.text(write.key());
+        if (!admitKind(write.key()) || withoutKeys.contains(key)) return false;
+        if (reversal.hasChangedSince(write)) changedSince = key;
+        if (reversal.skipsAChange(write)) outdated = key;
+        return true;
     }
 
     private boolean admitKind(Bytes key) {
@@ -105,21 +74,28 @@ final class UndoFilter {
 
     /** Why the admitted writes may not be what the user means. */
     List<String> dangers() {
-        List<String> dangers = new ArrayList<>();
+        List<String> dangers = new ArrayList<>(List.of(reversal.danger()));
         if (!unmatchedKeys.isEmpty())
             dangers.add("nothing is left out for " + String.join(", ", unmatchedKeys) + ": give a whole key");
         if (!unmatchedKinds.isEmpty())
             dangers.add("nothing is left out for " + String.join(", ", unmatchedKinds)
                     + ": give a kind, as in \"secrets\"");
         if (changedSince != null) dangers.add("this also reverses later writes of others, such as to " + changedSince);
+        if (outdated != null)
+            dangers.add(
+                    "this writes an older state than was lost, since a change in between is not at hand, such as for "
+                            + outdated);
         return dangers;
     }
 
-    private static boolean hasLease(@Nullable KeyValue pair) {
-        return pair != null && pair.lease() != 0;
+    List<String> warnings() {
+        if (unseen.isEmpty()) return List.of();
+        return List.of("lost keys that are newer than this past, and cannot come back: " + unseen.size() + ", such as "
+                + Keys.text(unseen.first()));
     }
 
-    Contract.Choices choices() {
-        return new Contract.Choices(held, leased, kinds, count, omitted);
+    /** How many keys of each kind the safeguards have admitted. */
+    Map<String, Long> kinds() {
+        return kinds;
     }
 }

@@ -5,7 +5,7 @@ import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
-import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Origin;
@@ -18,40 +18,42 @@ import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Node;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.restore.DeletedKeys;
 import io.binnacle.toolkit.restore.KeySelection;
+import io.binnacle.toolkit.restore.Revisions;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the way back to an earlier revision, or to just before an applied plan.
+ * Plans the undo of a deletion or of other changes, or the way back to a moment.
  *
- * @param commands gives the command line for a query and its revision
+ * @param commands gives the command line for a query
  */
 public record UndoRoutes(Source source, Plans plans, Commands commands) {
     /** Writes a plan as a command line. */
     public interface Commands {
-        /** Null if the page should show none. */
+        /** Null if the page should show none. {@code when} is the flag that names the revisions. */
         @Nullable
-        String line(Query query, long revision) throws Problem;
+        String line(Query query, String when) throws Problem;
     }
 
-    private static final List<String> SUBJECTS = List.of("key", "prefix", "namespace", "undo");
-    /** Compares some keys with a moment, and keeps the writes that lead back to it. */
-    public Contract.UndoPlan plan(Query query) throws IOException {
+    /** Where a plan leads, and the flag that leads there too. */
+    private record Goal(KeySelection keys, RevisionView past, Reversal reversal, String flag) {}
+
+    private static final List<String> SUBJECTS = List.of("key", "prefix", "namespace");
+
+    /** Compares some keys with the past, and keeps the writes that lead back to it. */
+    public PlanContract.UndoPlan plan(Query query) throws IOException {
         long clusterId = plans.clusterId();
         String subject = subject(query);
-        Plans.Applied undone = query.has("undo") ? plans.applied(query.text("undo"), clusterId) : null;
-        NavigableMap<Bytes, Edit> written = undone == null ? Collections.emptyNavigableMap() : writtenBy(undone);
-        KeySelection keys = undone == null ? selection(query) : selection(written.navigableKeySet());
-        RevisionView past =
-                source.at(undone == null ? revision(query) : undone.revisions().getFirst() - 1);
+        Goal goal = query.has("undo") ? undoing(query, clusterId) : goal(query);
+        KeySelection keys = goal.keys;
+        RevisionView past = goal.past;
         if (past.origin() == Origin.BACKUP) source.checkBackups(clusterId);
         RevisionView live = source.at("");
         List<String> dangers = new ArrayList<>();
@@ -72,17 +74,77 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         var draft = new Plans.Draft(
                 "put back " + subject + " as of revision " + past.revision(),
                 keys,
-                undone != null || query.flag("deleteNewer"),
+                query.has("undo") || query.flag("deleteNewer"),
                 past,
-                () -> past.pairs(keys.range(), keys.filter()),
+                () -> goal.reversal.values().apply(past.pairs(keys.range(), keys.filter())),
                 warnings,
                 dangers,
-                written);
-        return plans.make(draft, query, undone == null ? commands.line(query, past.revision()) : null);
+                goal.reversal,
+                UnaryOperator.identity());
+        return plans.make(draft, query, "brings back", commands.line(query, goal.flag));
+    }
+
+    /** {@code undo} is the id of an applied plan, or a list of revisions. */
+    private Goal undoing(Query query, long clusterId) throws IOException {
+        String undo = query.text("undo");
+        String list = undo.matches("(\\w+-){4}\\w+") ? plans.applied(undo, clusterId) : undo;
+        List<Revisions> runs = new ArrayList<>();
+        for (String text : list.split(",", -1)) {
+            Revisions run = Revisions.parse(text);
+            if (run == null || (!runs.isEmpty() && run.first() <= runs.getLast().last()))
+                throw Problem.invalid("undo takes ascending revisions, such as 12-15,17");
+            runs.add(run);
+        }
+        KeySelection named = SUBJECTS.stream().anyMatch(query::has) ? selection(query) : KeySelection.ALL;
+        RevisionView past = before(runs.getFirst());
+        Reversal reversal = Reversal.ofChanges(source, named, runs, past.revision());
+        return new Goal(selection(reversal.undone().navigableKeySet()), past, reversal, "--undo=" + list);
+    }
+
+    private Goal goal(Query query) throws IOException {
+        KeySelection keys = selection(query);
+        if (query.has("deletion")) {
+            Revisions span = Revisions.parse(query.text("deletion"));
+            if (span == null) throw Problem.invalid("deletion takes revisions, such as 9051-9480");
+            return deletion(query, keys, span, before(span));
+        }
+        if (!query.text("at").isEmpty()) return moment(keys, source.at(source.revision(query.text("at"))));
+        KeyRange own = query.has("namespace") ? KeyRange.point(namespaceKey(query)) : keys.range();
+        long until = source.revision(query.text("until"));
+        Revisions span = query.has("prefix") || query.flag("fromSnapshot") ? null : lastDeletion(own.from(), until);
+        RevisionView past = source.at(lastWhole(query, own, span == null ? 0 : span.first() - 1, until));
+        return span == null ? moment(keys, past) : deletion(query, keys, span, past);
+    }
+
+    private static Goal moment(KeySelection keys, RevisionView past) {
+        return new Goal(keys, past, Reversal.NONE, "--at=" + past.revision());
+    }
+
+    /** To delete the newer keys means the whole moment. A namespace's deletion takes all that it held at its mark. */
+    private Goal deletion(Query query, KeySelection keys, Revisions span, RevisionView past) throws IOException {
+        boolean whole = query.has("namespace") && !query.has("deletion") && past.revision() == span.first() - 1;
+        if (whole || query.flag("deleteNewer")) return moment(keys, past);
+        return new Goal(keys, past, Reversal.ofDeletion(source, keys, span, past), "--deletion=" + span);
+    }
+
+    private Bytes namespaceKey(Query query) throws Problem {
+        return source.decoder().prefixes().key("namespaces", "", RawText.of(query.key("namespace")));
+    }
+
+    /** The moment just before some revisions, or else the nearest earlier one that can be shown. */
+    private RevisionView before(Revisions span) throws IOException {
+        long wanted = span.first() - 1;
+        if (!source.canShow(wanted)) source.checkedSnapshots();
+        return source.at(source.spans().stream()
+                .filter(shown -> shown.first() <= wanted)
+                .mapToLong(shown -> Math.min(wanted, shown.last()))
+                .max()
+                .orElse(wanted));
     }
 
     private static String subject(Query query) throws Problem {
         List<String> given = SUBJECTS.stream().filter(query::has).toList();
+        if (given.isEmpty() && query.has("undo")) return "undo " + Keys.text(query.key("undo"));
         if (given.size() != 1) throw Problem.invalid("give one of key, prefix and namespace");
         return given.getFirst() + " " + Keys.text(query.key(given.getFirst()));
     }
@@ -114,30 +176,12 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         return List.of("also gone, but outside the namespace and so not in this plan: " + String.join(", ", gone));
     }
 
-    private NavigableMap<Bytes, Edit> writtenBy(Plans.Applied undo) throws IOException {
-        NavigableMap<Bytes, Edit> edits = new TreeMap<>();
-        for (long revision : undo.revisions())
-            source.edits(revision, revision).forEach(edit -> edits.put(edit.key(), edit));
-        if (edits.size() != undo.written()) {
-            throw Problem.missing(
-                    "the keys of that undo are not all listed: put their prefix or namespace back to revision "
-                            + (undo.revisions().getFirst() - 1));
-        }
-        return edits;
-    }
-
     private static KeySelection selection(NavigableSet<Bytes> keys) {
         return new KeySelection(new KeyRange(keys.first(), Keys.after(keys.last())), keys::contains, Scope.Shape.RANGE);
     }
 
-    /** Without a moment: just before the deletion if that can be shown, or else the last snapshot that had it. */
-    private long revision(Query query) throws IOException {
-        if (!query.text("at").isEmpty()) return source.revision(query.text("at"));
-        KeyRange range = query.has("namespace")
-                ? KeyRange.point(source.decoder().prefixes().key("namespaces", "", RawText.of(query.key("namespace"))))
-                : selection(query).range();
-        long until = source.revision(query.text("until"));
-        long whole = query.has("prefix") || query.flag("fromSnapshot") ? 0 : beforeDeletion(range.from(), until);
+    /** The revision {@code whole}, just before a deletion, if it can be shown, or else the last snapshot with it. */
+    private long lastWhole(Query query, KeyRange range, long whole, long until) throws IOException {
         if (source.canShow(whole)) return whole;
         long saved = source.checkedSnapshots().newestWith(range, whole > 0 ? whole : until);
         if (saved > 0 || whole > 0) return saved > 0 ? saved : whole;
@@ -155,19 +199,22 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
                 RawText.of(query.key("namespace")), source.decoder().prefixes());
     }
 
-    /** A Kubernetes object's deletion begins when it is marked, and a namespace's when its own object is. */
-    private long beforeDeletion(Bytes key, long until) throws IOException {
+    /**
+     * A key's last deletion up to a revision, or null. A Kubernetes object's begins when it is marked, and a
+     * namespace's when its own object is. It lasts until the key is written again.
+     */
+    private @Nullable Revisions lastDeletion(Bytes key, long until) throws IOException {
         long began = 0;
-        for (Edit edit : source.listed(1, until).reversed()) {
+        long ended = source.last();
+        for (Edit edit : source.listed(1, ended).reversed()) {
             if (!edit.key().equals(key)) continue;
-            boolean ending = edit.kind() == ChangeLogEntry.Kind.TERMINATING
-                    || (edit.kind() == ChangeLogEntry.Kind.DELETED && began == 0);
-            if (ending) {
+            if (began != 0 && edit.kind() != ChangeLogEntry.Kind.TERMINATING) break;
+            if (!DeletedKeys.ends(edit.kind())) {
+                ended = edit.revision() - 1;
+            } else if (edit.revision() <= until) {
                 began = edit.revision();
-            } else if (began != 0) {
-                break;
             }
         }
-        return Math.max(0, began - 1);
+        return began == 0 ? null : new Revisions(began, ended);
     }
 }

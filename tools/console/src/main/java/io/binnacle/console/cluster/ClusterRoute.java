@@ -3,6 +3,7 @@ package io.binnacle.console.cluster;
 import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Space;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.cli.status.PastedFlags;
 import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
 import io.binnacle.client.diagnosis.ClusterHealth;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Is the cluster well: {@code binnacle doctor}'s checkup, and one sentence on it. */
-public record ClusterRoute(Source source, ClusterMonitor monitor) implements Route.Answer {
+public record ClusterRoute(Source source, ClusterMonitor monitor, PastedFlags pasted) implements Route.Answer {
     private static final int ACTIONS_MAX = 50;
 
     @Override
@@ -104,9 +105,9 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
         return new Contract.Cluster(
                 checkup.verdict(),
                 sentence(checkup),
-                StatusJson.of(status, status.findings()),
+                StatusJson.of(status, pasted.inCures(status.findings())),
                 null,
-                checkup.findings().stream()
+                pasted.inCures(checkup.findings()).stream()
                         .map(finding -> new Contract.Finding(finding.verdict(), finding.text(), finding.cure()))
                         .toList(),
                 space(checkup),

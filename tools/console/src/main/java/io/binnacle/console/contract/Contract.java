@@ -416,38 +416,6 @@ public interface Contract {
             Bytes key,
             @TypeScript("keyof Counts") Difference.Kind change) {}
 
-    /**
-     * What putting back the shown moment would write, with the first of the keys.
-     *
-     * @param newerKept the keys that did not exist then, and stay
-     * @param id null if there is nothing to write; only the newest plans are kept, for ten minutes
-     * @param danger if set, applying the plan needs {@code force}
-     */
-    record UndoPlan(
-            Shown shown,
-            long liveRevision,
-            @JsonUnwrapped Counts counts,
-            long unchanged,
-            long newerKept,
-            List<PlannedKey> keys,
-            Choices choices,
-            @Nullable String id,
-            List<String> warnings,
-            @Nullable String danger,
-            @Nullable String command) {}
-
-    /** How many differing keys have a lease now, had one only then, are of each kind, and are left out. */
-    record Choices(long held, long leased, Map<String, Long> kinds, long omitted, List<PlannedKey> omittedKeys) {}
-
-    /** A key that an undo would write. */
-    record PlannedKey(Bytes key, @TypeScript("keyof Counts") Difference.Kind change) {}
-
-    /** What an undo wrote, and the first keys that it skipped. */
-    record UndoResult(long written, long skipped, List<Skip> skips) {}
-
-    /** A key that an undo left alone, mostly because it changed after the plan was made. */
-    record Skip(Bytes key, String reason) {}
-
     /** What fills the store, largest first. History before the revision {@code historyFrom} is estimated. */
     record Usage(
             Shown shown,

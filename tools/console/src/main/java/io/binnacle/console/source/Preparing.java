@@ -10,8 +10,12 @@ public final class Preparing extends IOException {
     private final transient Progress progress;
 
     Preparing(ProgressMeter progress) {
-        super(progress.read().what());
-        this.progress = progress.read();
+        this(progress.read());
+    }
+
+    public Preparing(Progress progress) {
+        super(progress.what());
+        this.progress = progress;
     }
 
     public Progress progress() {

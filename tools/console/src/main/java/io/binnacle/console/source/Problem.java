@@ -18,7 +18,9 @@ public final class Problem extends IOException {
         BUSY,
         INTERNAL,
         UNSUPPORTED,
-        UNAVAILABLE
+        UNAVAILABLE,
+        /** A write of many keys ended after some of them. */
+        STOPPED
     }
 
     private final Kind kind;

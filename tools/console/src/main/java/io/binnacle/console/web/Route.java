@@ -52,7 +52,7 @@ public interface Route {
                 case BUSY -> 429;
                 case INTERNAL -> 500;
                 case UNSUPPORTED -> 501;
-                case UNAVAILABLE -> 503;
+                case UNAVAILABLE, STOPPED -> 503;
             };
             send(status, failure);
         }

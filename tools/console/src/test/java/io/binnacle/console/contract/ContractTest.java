@@ -48,7 +48,7 @@ class ContractTest {
 
     @Test
     void thePagesTypesAreThoseOfTheRecords() throws IOException {
-        Stream.of(Contract.class, ObjectContract.class)
+        Stream.of(Contract.class, ObjectContract.class, PlanContract.class)
                 .flatMap(part -> Stream.of(part.getDeclaredClasses()))
                 .filter(type -> type.isRecord() || type.isSealed())
                 .forEach(this::declare);
@@ -62,8 +62,8 @@ class ContractTest {
 
     @Test
     void numbersAreExactAndStringsAreSafeInHtml() {
-        var skip = new Contract.Skip(Bytes.utf8("<a>\n"), "&\u2028\udcff");
-        assertThat(ContractJson.of(new Contract.UndoResult(Long.MAX_VALUE, 1, List.of(skip))))
+        var skip = new PlanContract.Skip(Bytes.utf8("<a>\n"), "&\u2028\udcff");
+        assertThat(ContractJson.of(new PlanContract.UndoResult(Long.MAX_VALUE, 1, List.of(skip))))
                 .isEqualTo("{\"written\":9223372036854775807,\"skipped\":1,\"skips\":"
                         + "[{\"key\":\"\\u003ca\\u003e\\\\x0a\",\"reason\":\"\\u0026\\u2028\\ufffd\"}]}");
     }

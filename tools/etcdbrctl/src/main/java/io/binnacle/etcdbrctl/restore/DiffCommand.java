@@ -10,6 +10,7 @@ import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.restore.DecoderFlags;
 import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
@@ -37,6 +38,9 @@ public final class DiffCommand {
         this.archive = archive;
         keys = KeySelection.read(call.flags());
         rows = DiffRows.of(call);
+        if (rows.decoder() == null && call.flags().given(DecoderFlags.ENCRYPTION_CONFIG.name())) {
+            throw Options.invalid("--encryption-config needs --show-diff");
+        }
     }
 
     public static Command command() {

@@ -15,7 +15,6 @@ import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Diff;
 import io.binnacle.kubernetes.View;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.cli.OutputFormat;
 import io.binnacle.toolkit.restore.DecoderFlags;
 import io.binnacle.toolkit.restore.Difference;
@@ -53,9 +52,6 @@ record DiffRows(Layout layout, boolean values, @Nullable Decoder decoder) {
         Layout text = call.console().terminal() && Console.onTerminal(1) ? Layout.COLUMNS : Layout.TABS;
         boolean json = OutputFormat.of(call.flags()) == OutputFormat.JSON;
         boolean diff = call.flags().bool(DIFF.name());
-        if (!diff && call.flags().given(DecoderFlags.ENCRYPTION_CONFIG.name())) {
-            throw Options.invalid("--encryption-config needs --show-diff");
-        }
         return new DiffRows(
                 json ? Layout.JSON : text,
                 call.flags().bool(VALUES.name()),

@@ -6,6 +6,7 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
+import io.binnacle.archive.history.ChangeLog;
 import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.DeletionSearch;
 import io.binnacle.archive.history.Scope;
@@ -17,34 +18,43 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.kubernetes.Decoder;
 import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Confirmation;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.ArchiveHistory;
+import io.binnacle.toolkit.restore.Consent;
+import io.binnacle.toolkit.restore.DecoderFlags;
 import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
+import io.binnacle.toolkit.restore.Omission;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.PutBack;
 import io.binnacle.toolkit.restore.Replayed;
 import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
+import io.binnacle.toolkit.restore.Revisions;
+import io.binnacle.toolkit.restore.Safeguards;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** {@code put-back}: writes a part of the past into the live cluster. */
 public final class PutBackCommand {
     private static final String ALLOW_UNUSED = "allow-unused-encryption-key";
     private static final String ALLOW_OTHER = "allow-other-cluster";
     private static final String BEFORE_DELETION = "before-deletion";
+    private static final String DELETION = Revisions.DELETION.name();
     private static final int NAMED_MAX = 5;
 
     private final Invocation call;
@@ -55,6 +65,8 @@ public final class PutBackCommand {
     private final KeySelection keys;
     private final RestorePoint moment;
     private final LeasePolicy leases;
+    private final Decoder decoder;
+    private final @Nullable Revisions namedDeletion;
 
     private PutBackCommand(Invocation call) throws CommandFailure {
         this.call = call;
@@ -62,7 +74,14 @@ public final class PutBackCommand {
         if (!KeySelection.isGiven(flags)) {
             throw Options.invalid("say what to put back: --etcd-key, --prefix or --namespace");
         }
-        if (!RestorePoint.isGiven(flags) && !flags.bool(BEFORE_DELETION)) {
+        namedDeletion = Revisions.parse(flags.string(DELETION));
+        if (flags.given(DELETION) && namedDeletion == null) {
+            throw Options.invalid("--deletion takes revisions, such as 9051-9480");
+        }
+        boolean hasMoment = RestorePoint.isGiven(flags) || flags.bool(BEFORE_DELETION);
+        if (hasMoment && namedDeletion != null)
+            throw Options.invalid("--deletion needs no moment: drop the other flag");
+        if (!hasMoment && namedDeletion == null) {
             throw Options.invalid(
                     "say from when: --before-deletion, --before-change-of, --to-revision, --to-time or --latest");
         }
@@ -75,6 +94,7 @@ public final class PutBackCommand {
         scope = keys.scope(flags);
         moment = RestorePoint.read(flags);
         leases = LeasePolicy.read(flags);
+        decoder = DecoderFlags.read(flags);
     }
 
     public static Command command() {
@@ -82,7 +102,7 @@ public final class PutBackCommand {
                 .describes("""
                     Shows how a key, range, prefix or Kubernetes namespace differs from a moment of the past, asks,
                     and writes the old values, owners before what they own. A key that changes in the meantime is
-                    reported and left alone.\
+                    reported and left alone. A namespace or a deletion gets back only the keys that are missing.\
                     """)
                 .flags(ArchiveFlags.flags())
                 .flags(ClusterFlags.flags())
@@ -91,15 +111,18 @@ public final class PutBackCommand {
                 .flags(LeasePolicy.flags())
                 .flags(DiffRows.flags())
                 .flags(
-                        Flag.bool(
-                                BEFORE_DELETION,
-                                "use the state just before their deletion began, up to --to-revision or --to-time"),
+                        Flag.bool(BEFORE_DELETION, "undo their last deletion, up to --to-revision or --to-time"),
+                        Revisions.DELETION,
                         Flag.bool(ALLOW_OTHER, "write although the backup is of another cluster"),
                         Flag.bool("yes", "write without asking").letter('y'),
-                        PutBack.WITH_HELD,
+                        Consent.ONLY_MISSING,
+                        Consent.OVERWRITE,
+                        Consent.REPLACE_RECREATED,
+                        Consent.WITH_HELD,
                         Flag.bool("dry-run", "only show the differences"),
-                        Flag.bool("delete-newer", "also delete the selected keys that did not exist at that moment"),
-                        Flag.bool(ALLOW_UNUSED, "write values whose Kubernetes encryption key no live value uses"))
+                        Consent.DELETE_NEWER,
+                        Flag.bool(
+                                ALLOW_UNUSED, "write values that are not encrypted as any live value of their kind is"))
                 .exactly(0)
                 .runs(ArchiveAction.of((call, archive) -> new PutBackCommand(call).run(archive.source())));
     }
@@ -112,31 +135,31 @@ public final class PutBackCommand {
             long clusterId = cluster.id(keys.range().from());
             checkCluster(archive.catalog(), end.timeline(), clusterId, cluster);
             CommandResult summary = new CommandResult(call);
-            RestorePoint from =
-                    flags.bool(BEFORE_DELETION) ? beforeDeletion(archive, end, scratch.path(), summary) : moment;
+            ArchivedDeletion deletion = deletion(archive, end, scratch.path(), summary);
+            RestorePoint from = deletion == null
+                    ? moment
+                    : new RestorePoint(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
+            // To delete the newer keys means the whole moment before the deletion.
+            ArchivedDeletion undone = given(Consent.DELETE_NEWER) ? null : deletion;
+            Safeguards safeguards =
+                    new Safeguards(decoder, scope.shape(), consent(), undone == null ? null : undone.keys());
             try (Replayed past = new PlanReplayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn)
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
-                    PutBack writes =
-                            new PutBack(scope, flags.bool("delete-newer"), leases.drop(), scratch.path(), log::warn)) {
+                    PutBack writes = new PutBack(safeguards, UnaryOperator.identity(), scratch.path())) {
                 try (OrderedPairs old = past.pairs(keys, scratch.path())) {
                     writes.compare(
                             new LivePairs(cluster, keys),
-                            old,
-                            this::admit,
-                            one -> call.out().line(rows.line(one)));
+                            undone == null ? old : undone.values().apply(old),
+                            this::admit);
                 } catch (PutBack.Incomplete e) {
                     throw new IOException(e.getMessage() + ": use --before-deletion, or an earlier moment", e);
                 }
                 checkSelection(past, writes);
                 summary.moment(past.plan(), past.revision(), past.time())
                         .put("cluster", Long.toHexString(clusterId))
-                        .put("endpoints", cluster.endpoints())
-                        .counts(writes::count)
-                        .put("newerKept", writes.newerKept())
-                        .put("leasedOmitted", writes.leasedOmitted())
-                        .put("heldOmitted", writes.declined())
-                        .print(call.out());
-                checkEncryption(writes.danger(cluster));
+                        .put("endpoints", cluster.endpoints());
+                show(writes, summary, cluster);
+                checkEncryption(writes.encryptionDanger(cluster));
                 if (flags.bool("dry-run") || writes.changes() == 0) return;
                 if (!flags.bool("yes")) confirm(clusterId, cluster, writes.changes());
                 write(cluster, past, writes);
@@ -144,11 +167,36 @@ public final class PutBackCommand {
         }
     }
 
-    /** A key on a living lease is often a lock, which its holder would lose. */
+    private Consent consent() {
+        return new Consent(
+                given(Consent.ONLY_MISSING),
+                given(Consent.OVERWRITE),
+                given(Consent.REPLACE_RECREATED),
+                given(Consent.DELETE_NEWER),
+                given(Consent.WITH_HELD),
+                /* withLeased= */ true);
+    }
+
+    private boolean given(Flag flag) {
+        return flags.bool(flag.name());
+    }
+
     private boolean admit(Difference write) {
-        if (write.from() == null || write.from().lease() == 0 || flags.bool(PutBack.WITH_HELD.name())) return true;
-        call.out().line(rows.skipped(write.key(), "it is on a living lease: --with-held writes it"));
-        return false;
+        return !leases.drop() || write.to() == null || write.to().lease() == 0;
+    }
+
+    private void show(PutBack writes, CommandResult summary, LiveCluster cluster) throws IOException {
+        if (rows.layout() != DiffRows.Layout.JSON) call.out().line(writes.sentence("brings back"));
+        writes.each((one, omission) ->
+                call.out().line(omission == null ? rows.line(one) : rows.skipped(one.key(), omission.text())));
+        summary.counts(writes::count)
+                .put("newerKept", writes.newerKept())
+                .put("omitted", writes.omitted())
+                .put("leasedOmitted", writes.omitted(Omission.DECLINED))
+                .put("heldOmitted", writes.omitted(Omission.HELD))
+                .print(call.out());
+        writes.warnings(cluster).forEach(log::warn);
+        if (!writes.replacementDanger().isEmpty()) log.warn(writes.replacementDanger());
     }
 
     /** A cluster that was restored from this archive has another id, but is no stranger. */
@@ -171,11 +219,15 @@ public final class PutBackCommand {
         log.warn(danger);
     }
 
-    private RestorePoint beforeDeletion(Archive archive, Plan end, Path scratch, CommandResult summary)
+    /** Null if the flags name a moment. */
+    private @Nullable ArchivedDeletion deletion(Archive archive, Plan end, Path scratch, CommandResult summary)
             throws IOException {
-        Burst deletion = findDeletion(archive, end, scratch);
-        summary.put("deletion", HistoryText.json(deletion), HistoryText.sentence(deletion));
-        return new RestorePoint(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
+        if (namedDeletion == null && !flags.bool(BEFORE_DELETION)) return null;
+        ChangeLog changes = ArchiveHistory.log(archive, ArchiveHistory.timeline(archive, end.timeline()), scratch);
+        if (namedDeletion != null) return ArchivedDeletion.read(changes, scope, namedDeletion);
+        Burst found = findDeletion(changes, end);
+        summary.put("deletion", HistoryText.json(found), HistoryText.sentence(found));
+        return ArchivedDeletion.of(changes, scope, found);
     }
 
     private void checkSelection(Replayed past, PutBack writes) throws IOException, CommandFailure {
@@ -191,14 +243,14 @@ public final class PutBackCommand {
             log.warn("keys under another prefix seem to belong to the namespace and are left out: for them, run this"
                     + " with --to-revision " + past.revision() + " and " + others);
         }
-        writes.warnOfDeletions();
     }
 
     private void checkEncryption(String danger) throws CommandFailure {
         if (danger.isEmpty()) return;
         if (!flags.bool(ALLOW_UNUSED)) {
             throw CommandFailure.of(
-                    1, danger + ": make sure its EncryptionConfiguration lists the key, then add --" + ALLOW_UNUSED);
+                    1,
+                    danger + ": make sure its EncryptionConfiguration lists the provider, then add --" + ALLOW_UNUSED);
         }
         log.warn(danger);
     }
@@ -212,7 +264,16 @@ public final class PutBackCommand {
     private void write(LiveCluster cluster, Replayed past, PutBack writes) throws IOException, CommandFailure {
         LeaseChanges known = past.leases(leases);
         PutBack.Ttls ttls = lease -> known.ttl(lease, past.database()).orElse(leases.defaultTtlSeconds());
-        long written = writes.write(cluster, ttls, (key, why) -> call.out().line(rows.skipped(key, why)));
+        long written;
+        try {
+            written = writes.write(cluster, ttls, (key, why) -> call.out().line(rows.skipped(key, why)));
+        } catch (PutBack.Stopped stopped) {
+            throw CommandFailure.of(
+                    1,
+                    stopped.getMessage() + ". Run the command again for the rest, or undo it with the"
+                            + " same connection flags and: binnacle put-back --undo="
+                            + Revisions.list(writes.revisions()));
+        }
         long skipped = writes.changes() - written;
         new CommandResult(call).put("written", written).put("skipped", skipped).print(call.out());
         if (skipped > 0) {
@@ -221,9 +282,9 @@ public final class PutBackCommand {
     }
 
     /** Searches back from a plan's end for the deletion that {@code --before-deletion} means. Fails if in doubt. */
-    private Burst findDeletion(Archive archive, Plan end, Path scratch) throws IOException {
+    private Burst findDeletion(ChangeLog changes, Plan end) throws IOException {
         DeletionSearch.Result found = DeletionSearch.find(
-                ArchiveHistory.log(archive, ArchiveHistory.timeline(archive, end.timeline()), scratch),
+                changes,
                 scope,
                 end.revision(),
                 end.time(),
@@ -234,7 +295,8 @@ public final class PutBackCommand {
             throw new IOException("timeline " + end.timeline() + " has no deletion of these keys up to revision "
                     + end.revision() + " of " + HistoryText.time(end.time())
                     + (gap == null ? "" : " (" + HistoryText.sentence(gap) + ")")
-                    + ": if it came later, use --latest instead of --before-deletion; otherwise check the name"
+                    + ": if it came later, use --latest --only-missing instead of --before-deletion; otherwise check"
+                    + " the name"
                     + (scope.shape() == Scope.Shape.NAMESPACE ? ", --kubernetes-prefix" : "") + " and --timeline");
         }
         if (candidates.size() > 1) {
@@ -256,7 +318,8 @@ public final class PutBackCommand {
         int older = Math.max(0, deletions.size() - NAMED_MAX);
         return deletions.stream()
                         .skip(older)
-                        .map(one -> "--to-revision " + one.revisionBefore() + " for " + HistoryText.sentence(one))
+                        .map(one ->
+                                "--deletion " + ArchivedDeletion.revisions(one) + " for " + HistoryText.sentence(one))
                         .collect(Collectors.joining("; "))
                 + (older == 0 ? "" : "; and " + older + " older ones");
     }

@@ -30,10 +30,6 @@ public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
             return counts.getOrDefault(kind, 0L);
         }
 
-        long changes() {
-            return Difference.Kind.CHANGES.stream().mapToLong(this::of).sum();
-        }
-
         /** The number of keys in the second state. */
         public long remaining() {
             return of(Difference.Kind.ADDED) + of(Difference.Kind.CHANGED) + of(Difference.Kind.UNCHANGED);
@@ -72,7 +68,8 @@ public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
         }
     }
 
-    private static int order(@Nullable KeyValue from, @Nullable KeyValue to) {
+    /** Compares by key. The end of a state, null, comes last. */
+    static int order(@Nullable KeyValue from, @Nullable KeyValue to) {
         if (from == null) return 1;
         return to == null ? -1 : from.key().compareTo(to.key());
     }

@@ -11,12 +11,16 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Threads;
 import io.binnacle.client.etcd.Rpc;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuardedWrites {
     /** Both are within etcd's default limits. */
-    private static final int TXN_KEYS_MAX = 128;
+    private static final int TXN_GUARDS_MAX = 128;
 
     private static final int TXN_BYTES_MAX = 1 << 20;
 
@@ -43,6 +47,7 @@ final class GuardedWrites {
     private final BiConsumer<Bytes, String> skips;
     private final List<TxnRequest> batch = new ArrayList<>();
     private final LongConsumer revisions;
+    private int batchGuards;
     private long batchBytes;
     private long written;
 
@@ -54,15 +59,14 @@ final class GuardedWrites {
         this.revisions = revisions;
     }
 
-    /** Adds the write that leads from the live state to the other, for a later {@link #apply}. */
-    static void spool(Difference difference, WriteOrder order) throws IOException {
+    /**
+     * Adds the write that leads from the live state to the other, for a later {@link #apply}. If the value is copied
+     * from another key, that {@code original} must not change either.
+     */
+    static void spool(Difference difference, Bytes original, WriteOrder order) throws IOException {
         ByteString key = LiveCluster.wire(difference.key());
         KeyValue live = difference.from();
         KeyValue past = difference.to();
-        Compare.Builder guard = Compare.newBuilder()
-                .setKey(key)
-                .setTarget(Compare.CompareTarget.MOD)
-                .setModRevision(live == null ? 0 : live.modRevision());
         RequestOp.Builder write = RequestOp.newBuilder();
         if (past == null) {
             write.setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key));
@@ -72,23 +76,41 @@ final class GuardedWrites {
                     .setValue(LiveCluster.wire(past.value()))
                     .setLease(past.lease()));
         }
-        TxnRequest txn =
-                TxnRequest.newBuilder().addCompare(guard).addSuccess(write).build();
-        order.add(difference.key(), past == null ? null : past.value(), txn.toByteArray());
+        TxnRequest.Builder txn =
+                TxnRequest.newBuilder().addCompare(guard(key, live)).addSuccess(write);
+        if (!original.equals(difference.key())) txn.addCompare(guard(LiveCluster.wire(original), past));
+        order.add(
+                difference.key(),
+                past == null ? null : past.value(),
+                txn.build().toByteArray());
     }
 
-    /** Sends spooled writes, and returns how many took effect. */
-    long apply(WriteOrder spooled) throws IOException {
-        spooled.forEach(write -> {
-            if (batch.size() == TXN_KEYS_MAX || batchBytes + write.length > TXN_BYTES_MAX) {
+    private static Compare.Builder guard(ByteString key, @Nullable KeyValue seen) {
+        return Compare.newBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(seen == null ? 0 : seen.modRevision());
+    }
+
+    /** Sends spooled writes. */
+    void apply(WriteOrder spooled) throws IOException {
+        spooled.forEach(bytes -> {
+            TxnRequest write = TxnRequest.parseFrom(bytes);
+            if (batchGuards + write.getCompareCount() > TXN_GUARDS_MAX || batchBytes + bytes.length > TXN_BYTES_MAX) {
                 send(batch);
                 batch.clear();
+                batchGuards = 0;
                 batchBytes = 0;
             }
-            batch.add(TxnRequest.parseFrom(write));
-            batchBytes += write.length;
+            batch.add(write);
+            batchGuards += write.getCompareCount();
+            batchBytes += bytes.length;
         });
         send(batch);
+    }
+
+    /** How many writes have taken effect. */
+    long written() {
         return written;
     }
 
@@ -115,15 +137,38 @@ final class GuardedWrites {
                 long lease = write.getSuccess(0).getRequestPut().getLease();
                 if (lease != 0 && leases.add(lease)) ensure(lease);
             }
-            TxnResponse response = cluster.call(Rpc.txn(), txn.build());
-            if (!response.getSucceeded()) return "it changed after the diff";
+            TxnResponse response = commit(txn.build());
+            if (!response.getSucceeded())
+                return (txn.getCompareCount() > writes.size() ? "it or its original" : "it")
+                        + " changed after the diff";
             revisions.accept(response.getHeader().getRevision());
             return null;
         } catch (LiveCluster.Failed e) {
             if (REFUSALS.stream().anyMatch(e.description()::contains)) return e.description();
+            if (e.isForbidden() || e.description().contains("database space exceeded")) throw e;
             throw new IOException(
-                    e.getMessage() + "; at least " + written + " keys were written: run the command again for the rest",
-                    e);
+                    e.getMessage() + "; the next " + writes.size() + " keys may have been written too", e);
+        }
+    }
+
+    /** An interruption takes effect between transactions, since an undo must know the revision of each. */
+    private TxnResponse commit(TxnRequest txn) throws IOException {
+        if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
+        CompletableFuture<TxnResponse> response = new CompletableFuture<>();
+        Threads.platform("write", (_, bug) -> response.completeExceptionally(bug))
+                .daemon()
+                .start(() -> {
+                    try {
+                        response.complete(cluster.call(Rpc.txn(), txn));
+                    } catch (LiveCluster.Failed failure) {
+                        response.completeExceptionally(failure);
+                    }
+                });
+        try {
+            return response.join();
+        } catch (CompletionException thrown) {
+            if (thrown.getCause() instanceof LiveCluster.Failed failure) throw failure;
+            throw thrown;
         }
     }
 

@@ -3,6 +3,8 @@ package io.binnacle.toolkit.restore;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
@@ -11,6 +13,7 @@ import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Calls to the running cluster, whose failures say where they happened and what to do. Closes its client. */
 public record LiveCluster(ClusterConnection cluster, Client client) implements AutoCloseable {
@@ -28,6 +31,10 @@ public record LiveCluster(ClusterConnection cluster, Client client) implements A
         /** The server's own words. */
         String description() {
             return description;
+        }
+
+        boolean isForbidden() {
+            return description.endsWith("permission denied");
         }
     }
 
@@ -58,6 +65,15 @@ public record LiveCluster(ClusterConnection cluster, Client client) implements A
                 .setCountOnly(true)
                 .build();
         return call(Rpc.range(), request).getHeader().getClusterId();
+    }
+
+    @Nullable
+    KeyValue get(Bytes key) throws Failed {
+        RangeResponse found =
+                call(Rpc.range(), RangeRequest.newBuilder().setKey(wire(key)).build());
+        return found.getKvsCount() == 0
+                ? null
+                : KeyValue.decode(Bytes.of(found.getKvs(0).toByteArray()));
     }
 
     public String endpoints() {

@@ -1,30 +1,28 @@
 package io.binnacle.toolkit.restore;
 
-import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.ObjectMeta;
-import io.binnacle.archive.history.Scope;
 import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.base.Bytes;
-import io.binnacle.command.Flag;
-import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.restore.OrderedPairs;
-import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Returns some keys of a live cluster to their values in a backup. Not thread-safe.
  *
  * <ol>
- *   <li>{@link #compare} finds the keys that differ, and spools a write for each to a file.
- *   <li>The caller shows the differences and any {@link #danger}, and asks the operator.
+ *   <li>{@link #compare} finds the keys that differ, and plans a write for each that the {@link Safeguards} admit.
+ *   <li>The caller shows the plan with its warnings and dangers, and asks the operator.
  *   <li>{@link #write} sends the writes, owners first. It skips a key that has changed since the comparison.
  * </ol>
  */
@@ -33,7 +31,7 @@ public final class PutBack implements Closeable {
     public static final class Incomplete extends IOException {
         private static final long serialVersionUID = 1;
 
-        private Incomplete(String name) {
+        Incomplete(String name) {
             super(name + " was already being deleted at that moment, so it is incomplete and Kubernetes would delete"
                     + " it again");
         }
@@ -46,144 +44,190 @@ public final class PutBack implements Closeable {
         long of(long lease) throws IOException;
     }
 
-    public static final Flag WITH_HELD =
-            Flag.bool("with-held", "also change keys on a living lease, which may take a lock from its holder");
-
-    private final Scope scope;
-    private final boolean deleteNewer;
-    private final boolean dropLeased;
-    private final Consumer<String> warnings;
-    private final WriteOrder writes;
-    private final EncryptionKeys encryption;
-    private final Difference.Counts counts = new Difference.Counts();
-    private final List<Long> revisions = new ArrayList<>();
-    private long newerKept;
-    private long leasedOmitted;
-    private long declined;
-    private long terminating;
-    private long owned;
-
-    /**
-     * Spools into a file in the scratch directory.
-     *
-     * @param deleteNewer whether to delete the keys that did not exist then
-     * @param dropLeased whether to leave out the keys that had a lease
-     */
-    public PutBack(Scope scope, boolean deleteNewer, boolean dropLeased, Path scratch, Consumer<String> warnings)
-            throws IOException {
-        this.scope = scope;
-        this.deleteNewer = deleteNewer;
-        this.dropLeased = dropLeased;
-        this.warnings = warnings;
-        writes = new WriteOrder(scope.kubernetes(), scratch);
-        encryption = new EncryptionKeys(scope.kubernetes());
+    /** Receives the keys of a plan. */
+    @FunctionalInterface
+    public interface Rows {
+        /** {@code omission} is null for a key that is written. */
+        void accept(Difference difference, @Nullable Omission omission) throws IOException;
     }
 
-    /** Compares the scope's keys now and then, and shows each write that {@code wanted} does not decline. */
-    public void compare(OrderedPairs live, OrderedPairs past, Predicate<Difference> wanted, Difference.Visitor planned)
-            throws IOException {
+    /** The write ended early, after it had changed the cluster. */
+    public static final class Stopped extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private Stopped(long written, long planned, long revisionBefore, IOException cause) {
+            super(
+                    "wrote only some keys, %d of %d; the revision before was %d: %s"
+                            .formatted(written, planned, revisionBefore, cause.getMessage()),
+                    cause);
+        }
+    }
+
+    private static final List<Difference.Kind> BY_RISK =
+            List.of(Difference.Kind.REMOVED, Difference.Kind.CHANGED, Difference.Kind.ADDED);
+
+    private final Safeguards safeguards;
+    private final DifferenceFile differences;
+    private final WriteOrder writes;
+    private final UnaryOperator<Bytes> original;
+    private final List<Long> revisions = new ArrayList<>();
+    private final EncryptionKeys encryption;
+    private final ObjectWarnings warnings;
+    /** Indexes of the differences. */
+    private final Map<Difference.Kind, BitSet> planned = new EnumMap<>(Difference.Kind.class);
+
+    private final Map<Omission, BitSet> omitted = new EnumMap<>(Omission.class);
+    private long unchanged;
+    private long newerKept;
+    private long replaced;
+
+    /**
+     * Spools into files in the scratch directory.
+     *
+     * @param original for a copy, gives the key that a value is copied from; otherwise the identity
+     */
+    public PutBack(Safeguards safeguards, UnaryOperator<Bytes> original, Path scratch) throws IOException {
+        this.safeguards = safeguards;
+        this.original = original;
+        differences = new DifferenceFile(scratch);
+        writes = new WriteOrder(safeguards.decoder().prefixes(), scratch);
+        encryption = new EncryptionKeys(safeguards.decoder());
+        warnings = new ObjectWarnings(safeguards);
+    }
+
+    /** Compares the keys now and then, once. {@code wanted} may decline a write that the safeguards admit. */
+    public void compare(OrderedPairs live, OrderedPairs past, Predicate<Difference> wanted) throws IOException {
         Difference.each(live, past, difference -> {
-            checkMarks(difference);
-            KeyValue old = difference.to();
-            Difference.Kind kind = difference.kind();
-            if (kind == Difference.Kind.UNCHANGED) {
-                counts.count(kind);
-            } else if (old == null && !deleteNewer) {
+            safeguards.checkWhole(difference);
+            if (difference.kind() == Difference.Kind.UNCHANGED) {
+                unchanged++;
+            } else if (safeguards.ignores(difference)) {
                 newerKept++;
-            } else if (old != null && old.lease() != 0 && dropLeased) {
-                leasedOmitted++;
-            } else if (!wanted.test(difference)) {
-                declined++;
             } else {
-                counts.count(kind);
-                if (old != null) encryption.need(old);
-                if (difference.from() == null && hasOwners(difference)) owned++;
-                planned.accept(difference);
-                GuardedWrites.spool(difference, writes);
+                differences.add(difference);
+            }
+        });
+        safeguards.survey(differences);
+        differences.each(_ -> true, (index, write) -> {
+            Omission omission = omission(write, wanted);
+            if (omission == null) {
+                plan(index, write);
+            } else {
+                omitted.computeIfAbsent(omission, _ -> new BitSet()).set(index);
             }
         });
     }
 
-    /**
-     * Looks for objects with a {@code deletionTimestamp}, which Kubernetes would delete again once they are written.
-     */
-    private void checkMarks(Difference difference) throws IOException {
-        KubernetesKey object = scope.kubernetes().parse(difference.key());
-        if (object == null) return;
-        String name = "namespace " + Log.printable(object.namespace());
-        if (isTerminating(difference.to())) {
-            if (object.isNamespace() && scope.shape() == Scope.Shape.NAMESPACE) throw new Incomplete(name);
-            if (difference.kind() != Difference.Kind.UNCHANGED) terminating++;
-        } else if (object.isNamespace() && difference.to() != null && isTerminating(difference.from())) {
-            warnings.accept(
-                    name + " is still being deleted, which may take written keys too: run this again afterwards");
+    private @Nullable Omission omission(Difference write, Predicate<Difference> wanted) {
+        Omission objection = safeguards.objection(write);
+        if (objection != null) return objection;
+        if (!wanted.test(write)) return Omission.DECLINED;
+        return write.to() != null && safeguards.decoder().isUnreadable(write.to()) ? Omission.UNREADABLE : null;
+    }
+
+    private void plan(int index, Difference write) throws IOException {
+        planned.computeIfAbsent(write.kind(), _ -> new BitSet()).set(index);
+        if (write.to() != null) encryption.need(write.to());
+        if (safeguards.isRecreated(write)) replaced++;
+        warnings.note(write);
+        GuardedWrites.spool(write, original.apply(write.key()), writes);
+    }
+
+    /** What the plan does, its risk first. {@code adds} is the verb for the keys that are missing. */
+    public String sentence(String adds) {
+        List<String> verbs = List.of("deletes", "overwrites", adds);
+        List<String> parts = new ArrayList<>();
+        for (Difference.Kind kind : BY_RISK) {
+            if (count(kind) > 0) parts.add(verbs.get(BY_RISK.indexOf(kind)) + " " + keys(count(kind)));
         }
+        if (changes() == count(Difference.Kind.ADDED))
+            parts.add(parts.isEmpty() ? "writes nothing" : "overwrites none");
+        if (omitted() > 0) parts.add("leaves out " + keys(omitted()));
+        String last = parts.removeLast();
+        return "This " + (parts.isEmpty() ? "" : String.join(", ", parts) + " and ") + last + ".";
     }
 
-    private static boolean isTerminating(@Nullable KeyValue pair) {
-        return pair != null && ObjectMeta.isTerminating(pair.value());
+    private static String keys(long count) {
+        return String.format(Locale.ROOT, count == 1 ? "%d key" : "%,d keys", count);
     }
 
-    private boolean hasOwners(Difference difference) {
-        KeyValue past = difference.to();
-        if (past == null || scope.kubernetes().parse(past.key()) == null) return false;
-        ObjectMeta meta = ObjectMeta.read(past.value());
-        return meta != null && !meta.owners().isEmpty();
-    }
-
-    /** Warns of the objects that Kubernetes may delete again once they are written. */
-    public void warnOfDeletions() {
-        if (terminating > 0) {
-            warnings.accept(
-                    "objects that were marked for deletion then, which Kubernetes will delete again: " + terminating);
+    /** Visits the deletions, the overwrites, the additions, and then what is left out. */
+    public void each(Rows rows) throws IOException {
+        for (Difference.Kind kind : BY_RISK) {
+            BitSet indexes = planned.get(kind);
+            if (indexes != null) differences.each(indexes::get, (_, one) -> rows.accept(one, null));
         }
-        // The garbage collector remembers deleted owners, and may hear of an object before it hears of its owner.
-        if (owned > 0 && changes() > 1) {
-            warnings.accept(
-                    "objects with owners, which the garbage collector may delete again unless kube-controller-manager"
-                            + " is stopped meanwhile: "
-                            + owned);
+        for (Map.Entry<Omission, BitSet> left : omitted.entrySet()) {
+            differences.each(left.getValue()::get, (_, one) -> rows.accept(one, left.getKey()));
         }
     }
 
     /** Whether there is nothing to write because none of the keys existed then. */
     public boolean foundNothing() {
-        return counts.changes() + counts.remaining() + leasedOmitted + declined == 0;
+        return differences.count() + unchanged == 0;
     }
 
     public long count(Difference.Kind kind) {
-        return counts.of(kind);
+        return kind == Difference.Kind.UNCHANGED
+                ? unchanged
+                : planned.getOrDefault(kind, new BitSet()).cardinality();
     }
 
     /** The number of keys to write. */
     public long changes() {
-        return counts.changes();
+        return BY_RISK.stream().mapToLong(this::count).sum();
     }
 
-    /** The number of keys that did not exist then, and stay. */
+    /** The number of keys that stay because they did not exist then, or were no part of the deletion. */
     public long newerKept() {
         return newerKept;
     }
 
-    public long declined() {
-        return declined;
+    public long omitted() {
+        return differences.count() - changes();
     }
 
-    public long leasedOmitted() {
-        return leasedOmitted;
+    public long omitted(Omission why) {
+        return omitted.getOrDefault(why, new BitSet()).cardinality();
     }
 
-    /** Why the API server may be unable to read what is written; empty if nothing suggests that. */
-    public String danger(LiveCluster cluster) throws IOException {
+    public List<String> warnings(LiveCluster cluster) throws IOException {
+        return warnings.list(cluster);
+    }
+
+    /** What replacing the objects that were made anew may cost; empty if there are none. */
+    public String replacementDanger() {
+        if (replaced == 0) return "";
+        return "this replaces objects that were made anew, so Kubernetes deletes what they own and may erase the"
+                + " volumes of claims: " + keys(replaced);
+    }
+
+    /** Why the API server may be unable to read the old values; empty if nothing suggests that. */
+    public String encryptionDanger(LiveCluster cluster) throws IOException {
+        List<String> dangers = new ArrayList<>();
+        long unreadable = omitted(Omission.UNREADABLE);
+        if (unreadable > 0) {
+            dangers.add("by --encryption-config the API server could not read " + keys(unreadable)
+                    + ", which no flag writes");
+        }
         List<String> unused = encryption.unused(cluster);
-        if (unused.isEmpty()) return "";
-        return "no live value is encrypted with " + String.join(" or ", unused)
-                + ", so the API server may be unable to read the old ones";
+        if (!unused.isEmpty()) {
+            dangers.add("no live value is " + String.join(" or ", unused)
+                    + ", so the API server may be unable to read the old ones");
+        }
+        return String.join("; ", dangers);
     }
 
     /** Writes once, and returns how many keys were written. {@code skips} is told each other key, and why. */
     public long write(LiveCluster cluster, Ttls ttls, BiConsumer<Bytes, String> skips) throws IOException {
-        return new GuardedWrites(cluster, ttls, skips, revisions::add).apply(writes);
+        GuardedWrites guarded = new GuardedWrites(cluster, ttls, skips, revisions::add);
+        try {
+            guarded.apply(writes);
+            return guarded.written();
+        } catch (IOException failure) {
+            if (revisions.isEmpty()) throw failure;
+            throw new Stopped(guarded.written(), changes(), revisions.getFirst() - 1, failure);
+        }
     }
 
     /** The revisions that {@link #write} has made, in order. */
@@ -193,6 +237,8 @@ public final class PutBack implements Closeable {
 
     @Override
     public void close() throws IOException {
-        writes.close();
+        try (differences) {
+            writes.close();
+        }
     }
 }

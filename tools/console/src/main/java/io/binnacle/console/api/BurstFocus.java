@@ -1,0 +1,69 @@
+package io.binnacle.console.api;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.Edit;
+import io.binnacle.console.source.Keys;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Narrows a burst of deletions under a top folder to its main part: one request, or else one deeper folder. Otherwise
+ * its undo would also bring back what others deleted nearby, on purpose.
+ */
+final class BurstFocus {
+    /** Fewer deletions are no burst. */
+    private static final int KEYS_MIN = 4;
+
+    private static final int DEPTH_MAX = 16;
+
+    private BurstFocus() {}
+
+    /** The main part, and also the whole if the rest could be a burst. Takes the edits of its revisions. */
+    static List<Contract.Burst> of(Contract.Burst burst, List<Edit> edits) {
+        List<Edit> all = edits.stream()
+                .filter(edit -> !edit.after().exists() && edit.key().startsWith(burst.name()))
+                .toList();
+        if (all.size() != burst.count()) return List.of(burst);
+        List<Edit> main = largest(all, Edit::revision);
+        if (!isMostOf(main, all)) main = all;
+        Bytes folder = burst.name();
+        for (int depth = 0; depth < DEPTH_MAX; depth++) {
+            int length = folder.length();
+            List<Edit> part = largest(main, edit -> Keys.child(edit.key(), length));
+            Bytes child = Keys.child(part.getFirst().key(), length);
+            if (!Keys.isFolder(child, folder) || !isMostOf(part, all) || splitsARequest(part, main)) break;
+            folder = child;
+            main = part;
+        }
+        Edit first = main.getFirst();
+        Contract.Burst narrow = new Contract.Burst(
+                burst.kind(),
+                burst.group(),
+                folder,
+                first.revision(),
+                main.getLast().revision(),
+                first.time() == null ? burst.time() : first.time(),
+                main.size(),
+                burst.partial());
+        return all.size() - main.size() < KEYS_MIN ? List.of(narrow) : List.of(narrow, burst);
+    }
+
+    private static List<Edit> largest(List<Edit> edits, Function<Edit, Object> group) {
+        return Collections.max(
+                edits.stream().collect(Collectors.groupingBy(group)).values(), Comparator.comparingInt(List::size));
+    }
+
+    private static boolean isMostOf(List<Edit> part, List<Edit> all) {
+        return part.size() >= KEYS_MIN && 3 * part.size() >= 2 * all.size();
+    }
+
+    private static boolean splitsARequest(List<Edit> part, List<Edit> all) {
+        Set<Long> revisions = part.stream().map(Edit::revision).collect(Collectors.toSet());
+        return all.stream().filter(edit -> revisions.contains(edit.revision())).count() > part.size();
+    }
+}

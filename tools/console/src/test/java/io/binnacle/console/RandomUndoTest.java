@@ -1,0 +1,117 @@
+package io.binnacle.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Seed;
+import io.binnacle.embedded.EtcdCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Others create, change and delete keys around a deletion. Its undo brings back what it took, and nothing else. */
+final class RandomUndoTest {
+    private static final int NAMES = 30;
+
+    private final EtcdCluster cluster = EtcdCluster.builder().start();
+    private final String endpoint = cluster.clientEndpoints().getFirst().toString();
+    private final Writer writer = new Writer(endpoint);
+    private final Random random = new Random(Seed.value());
+
+    @TempDir
+    Path backups;
+
+    @AfterEach
+    void stop() {
+        writer.close();
+        cluster.close();
+    }
+
+    @Test
+    void theConsoleAndBothCommandsBringBackExactlyTheDeletedKeysThatAreStillAbsent() {
+        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--allow-writes")) {
+            for (int round = 0; round < Seed.count(6, 120); round++) play(console, round);
+        }
+    }
+
+    private void play(Caller console, int round) {
+        boolean objects = round % 2 == 0;
+        String folder = (objects ? "/registry/configmaps/n" : "/n") + round + "/";
+        String scope = objects ? "namespace" : "prefix";
+        String name = objects ? "n" + round : folder;
+        for (int step = 0; step < NAMES; step++) write(folder);
+        churn(folder);
+        write(folder);
+        long first = writer.revision() + 1;
+        Map<String, String> expected = delete(folder, objects);
+        String deletion = first + "-" + writer.revision();
+        churn(folder);
+        Map<String, String> living = writer.read("/", 0);
+
+        Object[] line = {
+            "put-back", "--endpoints=" + endpoint, "--" + scope + "=" + name, "--deletion=" + deletion, "-y"
+        };
+        switch (round % 3) {
+            case 0 -> {
+                JsonNode id = console.post("/api/undo/plan", Map.of(scope, name, "deletion", deletion))
+                        .ok()
+                        .get("id");
+                for (int step = 0; step < 5; step++) write(folder); // after the plan
+                living = writer.read("/", 0);
+                if (!id.isNull())
+                    console.post("/api/undo/apply", Map.of("id", id.asText())).ok();
+            }
+            case 1 -> Run.of(line).ok();
+            default -> {
+                Run.ofBackups(backups, "snapshot", "--once", "--endpoints=" + endpoint)
+                        .ok();
+                Run.ofBackups(backups, line).ok();
+            }
+        }
+        expected.putAll(living);
+        assertThat(writer.read("/", 0))
+                .as("round %d, revisions %s", round, deletion)
+                .isEqualTo(expected);
+    }
+
+    /** Deletes keys and ranges, and marks some objects first, while others write. Returns the values that were lost. */
+    private Map<String, String> delete(String folder, boolean objects) {
+        Map<String, String> lost = new TreeMap<>();
+        for (int left = random.nextInt(1, 10); left > 0; left--) {
+            List<String> keys = List.copyOf(writer.read(folder, 0).keySet());
+            String key = keys.get(random.nextInt(keys.size()));
+            String prefix = random.nextInt(4) == 0 ? key.substring(0, key.length() - 1) : key;
+            lost.putAll(writer.read(prefix, 0));
+            if (objects && random.nextBoolean())
+                writer.put(key, "{\"metadata\":{\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"}}");
+            writer.delete(prefix);
+            for (int writes = random.nextInt(1, 5); writes > 0; writes--) write(folder);
+        }
+        return lost;
+    }
+
+    private void churn(String folder) {
+        for (int left = random.nextInt(20); left > 0; left--) {
+            if (random.nextBoolean()) {
+                write(folder);
+            } else {
+                writer.delete(key(folder));
+            }
+        }
+    }
+
+    private void write(String folder) {
+        writer.put(
+                key(folder),
+                "{\"metadata\":{\"uid\":\"%d\"},\"data\":%d}".formatted(random.nextInt(2), random.nextLong()));
+    }
+
+    private String key(String folder) {
+        return "%s%02d".formatted(folder, random.nextInt(NAMES));
+    }
+}

@@ -1,0 +1,50 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.history.Burst;
+import io.binnacle.archive.history.ChangeLog;
+import io.binnacle.archive.history.ChangeLogEntry;
+import io.binnacle.archive.history.Scope;
+import io.binnacle.base.Bytes;
+import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.restore.DeletedKeys;
+import io.binnacle.toolkit.restore.KeySelection;
+import io.binnacle.toolkit.restore.Revisions;
+import java.io.IOException;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * A deletion, as the backups have it.
+ *
+ * @param keys picks those that it took
+ * @param values turns the state at {@code revisionBefore} into their last values
+ */
+record ArchivedDeletion(long revisionBefore, Predicate<Bytes> keys, UnaryOperator<OrderedPairs> values) {
+    static Revisions revisions(Burst burst) {
+        return new Revisions(burst.first().revision(), burst.last().revision());
+    }
+
+    /** A namespace's deletion takes all that it held at its mark, even if the backups have not seen the end yet. */
+    static ArchivedDeletion of(ChangeLog log, Scope scope, Burst burst) throws IOException {
+        if (burst.group().type() != Burst.Type.WHOLE_NAMESPACE) return read(log, scope, revisions(burst));
+        KeySelection namespace = KeySelection.namespace(burst.group().name(), scope.kubernetes());
+        return new ArchivedDeletion(burst.revisionBefore(), namespace::contains, UnaryOperator.identity());
+    }
+
+    static ArchivedDeletion read(ChangeLog log, Scope scope, Revisions revisions) throws IOException {
+        ChangeLog.Span span = log.span(new Target.Revision(revisions.first()), new Target.Revision(revisions.last()));
+        DeletedKeys deleted = new DeletedKeys(keys -> log.read(span, scope, entry -> {
+            if (entry instanceof ChangeLogEntry.Edit edit && DeletedKeys.ends(edit.kind()))
+                keys.accept(edit.pair().key());
+        }));
+        if (deleted.isEmpty()) {
+            throw new IOException("the backups have no deletion of these keys in revisions " + revisions
+                    + ": log --deletions lists all");
+        }
+        log.read(span, scope, entry -> {
+            if (entry instanceof ChangeLogEntry.Edit edit) deleted.follow(edit.kind(), edit.pair());
+        });
+        return new ArchivedDeletion(revisions.first() - 1, deleted, deleted::over);
+    }
+}

@@ -1,0 +1,160 @@
+package io.binnacle.toolkit.restore;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.ObjectMeta;
+import io.binnacle.archive.history.Scope;
+import io.binnacle.base.Bytes;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.Metadata;
+import io.binnacle.toolkit.cli.Log;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rule of every recovery: it destroys nothing that lives now, unless the user has asked for that. To name a key or
+ * a prefix, and a moment, asks for their old values. To name a namespace or a deletion asks only for what is missing.
+ * Not thread-safe.
+ */
+public final class Safeguards {
+    private static final int GENERATIONS_MAX = 8;
+    private static final int OWNERS_MAX = 1_000_000;
+    private static final Bytes STORED_OBJECT = Bytes.utf8("k8s");
+    private static final ObjectMeta UNKNOWN = new ObjectMeta("", List.of(), null);
+
+    private final Decoder decoder;
+    private final Scope.Shape shape;
+    private final Consent consent;
+    private final boolean overwrites;
+    private final Predicate<Bytes> deleted;
+    /** The old uids of the objects that will not come back, because they or their owners were made anew. */
+    private final Set<String> superseded = new HashSet<>();
+
+    private final Map<Omission, Long> met = new EnumMap<>(Omission.class);
+
+    /** {@code deleted} picks the keys of the deletion to undo, and is null for going back to a moment. */
+    public Safeguards(Decoder decoder, Scope.Shape shape, Consent consent, @Nullable Predicate<Bytes> deleted) {
+        this.decoder = decoder;
+        this.shape = shape;
+        this.consent = consent;
+        this.deleted = deleted == null ? _ -> true : deleted;
+        boolean named = deleted == null && shape != Scope.Shape.NAMESPACE;
+        overwrites = !consent.onlyMissing() && (consent.overwrite() || consent.deleteNewer() || named);
+    }
+
+    /** Whether keys that exist get their old values. */
+    public boolean overwrites() {
+        return overwrites;
+    }
+
+    Decoder decoder() {
+        return decoder;
+    }
+
+    /** Refuses a namespace that was marked for deletion then. */
+    void checkWhole(Difference difference) throws PutBack.Incomplete {
+        KubernetesKey object = shape == Scope.Shape.NAMESPACE ? decoder.key(difference.key()) : null;
+        if (object != null && object.isNamespace() && isTerminating(difference.to()))
+            throw new PutBack.Incomplete("namespace " + Log.printable(object.namespace()));
+    }
+
+    /** Whether a key that differs is none of the plan's business: it is newer, or the deletion did not touch it. */
+    boolean ignores(Difference difference) {
+        if (difference.to() == null) return !consent.deleteNewer();
+        return difference.from() != null && !deleted.test(difference.key());
+    }
+
+    /** Must see all differences before {@link #objection} judges one, since an owner may come after what it owns. */
+    void survey(DifferenceFile differences) throws IOException {
+        if (replaces()) return;
+        for (int generation = 0; generation < GENERATIONS_MAX; generation++) {
+            int known = superseded.size();
+            differences.each(_ -> true, (_, one) -> {
+                if (isRecreated(one) || isOrphan(one))
+                    superseded.add(meta(one.to()).uid());
+                if (superseded.size() > OWNERS_MAX)
+                    throw new IOException("too many objects were made anew: select fewer");
+            });
+            if (superseded.size() == known) return;
+        }
+    }
+
+    /** Why the write must be left out, or null. */
+    @Nullable
+    Omission objection(Difference write) {
+        if (!deleted.test(write.key())) return Omission.OTHER_DELETION;
+        if (isRecreated(write)) {
+            if (stands(Omission.RECREATED, replaces())) return Omission.RECREATED;
+        } else if (write.kind() == Difference.Kind.CHANGED && !unmarks(write)) {
+            if (stands(Omission.EXISTS, overwrites)) return Omission.EXISTS;
+        }
+        if (isOrphan(write)) return Omission.ORPHAN;
+        // A leased key is often a lock.
+        if (hasLease(write.from())) return stands(Omission.HELD, consent.withHeld()) ? Omission.HELD : null;
+        return hasLease(write.to()) && stands(Omission.LEASED, consent.withLeased()) ? Omission.LEASED : null;
+    }
+
+    /** An object that is marked for deletion is as good as missing. */
+    private boolean unmarks(Difference write) {
+        return !consent.onlyMissing() && isTerminating(write.from()) && !isTerminating(write.to());
+    }
+
+    private boolean replaces() {
+        return consent.replaceRecreated() && !consent.onlyMissing();
+    }
+
+    private boolean stands(Omission objection, boolean waived) {
+        met.merge(objection, 1L, Long::sum);
+        return !waived;
+    }
+
+    /** How many keys met an objection that the user can waive, whether it was waived or not. */
+    public long met(Omission objection) {
+        return met.getOrDefault(objection, 0L);
+    }
+
+    /** Where encryption hides a uid, a key that was created again counts as another object. */
+    boolean isRecreated(Difference write) {
+        KeyValue live = write.from();
+        KeyValue past = write.to();
+        if (live == null || past == null) return false;
+        String liveUid = meta(live).uid();
+        String pastUid = meta(past).uid();
+        if (!liveUid.isEmpty() && !pastUid.isEmpty()) return !liveUid.equals(pastUid);
+        return (ObjectMeta.isEncrypted(live.value()) || ObjectMeta.isEncrypted(past.value()))
+                && live.createRevision() != past.createRevision();
+    }
+
+    /** Until the garbage collector took it, an old pod would run beside its successor, on the same volume. */
+    private boolean isOrphan(Difference write) {
+        if (superseded.isEmpty()) return false;
+        List<String> owners = meta(write.to()).owners();
+        return !owners.isEmpty() && superseded.containsAll(owners);
+    }
+
+    boolean isTerminating(@Nullable KeyValue pair) {
+        return meta(pair).deletionRequested() != null;
+    }
+
+    /** Empty unless the pair is an object that can be read. Only encrypted and CBOR ones are decoded whole. */
+    ObjectMeta meta(@Nullable KeyValue pair) {
+        if (pair == null || (!pair.value().startsWith(STORED_OBJECT) && decoder.key(pair.key()) == null))
+            return UNKNOWN;
+        ObjectMeta plain = ObjectMeta.read(pair.value());
+        if (plain != null) return plain;
+        Metadata opened = decoder.decode(pair).metadata();
+        if (opened == null) return UNKNOWN;
+        return new ObjectMeta(
+                opened.uid(), opened.owners().stream().map(Metadata.Owner::uid).toList(), opened.deletionRequested());
+    }
+
+    private static boolean hasLease(@Nullable KeyValue pair) {
+        return pair != null && pair.lease() != 0;
+    }
+}
