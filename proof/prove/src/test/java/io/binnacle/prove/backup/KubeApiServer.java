@@ -30,7 +30,8 @@ final class KubeApiServer implements AutoCloseable {
     private final Path home;
 
     /** Starts the server without waiting for it. */
-    KubeApiServer(Path programs, Path home, String etcdAddress) throws IOException, GeneralSecurityException {
+    KubeApiServer(Path programs, Path home, String etcdAddress, String... flags)
+            throws IOException, GeneralSecurityException {
         this.programs = programs;
         this.home = home;
         byte[] key = KeyPairGenerator.getInstance("RSA")
@@ -43,7 +44,7 @@ final class KubeApiServer implements AutoCloseable {
                         .formatted("PRIVATE KEY", Base64.getMimeEncoder().encodeToString(key)));
         Files.writeString(home.resolve("tokens.csv"), token + ",admin,admin,system:masters\n");
         Files.createFile(home.resolve("kubeconfig"));
-        start(List.of(
+        List<String> line = new ArrayList<>(List.of(
                 programs.resolve("kube-apiserver").toString(),
                 "--etcd-servers=http://" + etcdAddress,
                 "--bind-address=127.0.0.1",
@@ -55,6 +56,8 @@ final class KubeApiServer implements AutoCloseable {
                 "--service-account-issuer=https://127.0.0.1:" + port,
                 "--service-account-key-file=accounts.key",
                 "--service-account-signing-key-file=accounts.key"));
+        line.addAll(List.of(flags));
+        start(line);
     }
 
     /** Starts the controllers, once the server is ready. */

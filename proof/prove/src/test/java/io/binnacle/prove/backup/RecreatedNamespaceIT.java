@@ -1,0 +1,227 @@
+package io.binnacle.prove.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.cases.ProcessTool;
+import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A namespace is deleted and applied again, as Argo CD would. No recovery of the old one may harm the new one. */
+@KubernetesTest
+final class RecreatedNamespaceIT {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String PLAIN_SECRET = "/registry/secrets/default/plain";
+    private static final String LIVING =
+            "get pvc/data secret/password deployment/web -n shop -o jsonpath={..metadata.uid}{..volumeName}{..data.v}";
+    private static final String ENCRYPTION = """
+        apiVersion: apiserver.config.k8s.io/v1
+        kind: EncryptionConfiguration
+        resources:
+        - resources: [secrets]
+          providers: [{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]
+        """;
+    private static final String VOLUME_AND_CLAIM = """
+        apiVersion: v1
+        kind: PersistentVolume
+        metadata: {name: %1$s}
+        spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, csi: {driver: example.com, volumeHandle: %1$s}}
+        ---
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {namespace: %2$s, name: %3$s}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: %1$s}
+        """;
+
+    private final BackupFolder folder;
+    private final ServerProcess member;
+    private final EtcdClient client;
+    private final KubeApiServer api;
+    private final String endpoints;
+    private final Path encryption;
+    private final long beforeEncryption;
+
+    RecreatedNamespaceIT(@TempDir Path temp) throws Exception {
+        Path programs = Needs.kubernetes();
+        folder = new BackupFolder(temp);
+        ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), List.of("--unsafe-no-fsync"));
+        endpoints = "--endpoints=" + setup.clientAddress();
+        member = ServerProcess.start(Needs.ourServer(), setup);
+        client = new EtcdClient(setup.clientAddress(), "");
+        client.put(PLAIN_SECRET, "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"plain\"}}")
+                .orThrow();
+        beforeEncryption = client.awaitReads();
+        client.delete(Kv.delete(PLAIN_SECRET).build()).orThrow();
+        encryption = Files.writeString(temp.resolve("encryption.yaml"), ENCRYPTION);
+        api = new KubeApiServer(
+                programs,
+                temp,
+                setup.clientAddress(),
+                "--encryption-provider-config=" + encryption,
+                "--etcd-compaction-interval=0");
+    }
+
+    @AfterEach
+    void stop() {
+        api.close();
+        client.close();
+        member.close();
+    }
+
+    @Test
+    void noUndoPutBackOrExportReleasesTheNewVolumeOrBreaksAList() throws Exception {
+        api.await("/readyz", "ok"::equals);
+        api.startControllers();
+        deploy("old");
+        api.kubectl("create configmap by-hand -n shop").output();
+        String snapshot = folder.directory().resolve("night.db").toString();
+        ToolRun.of(Repository.launcher("etcdctl"), endpoints, "snapshot", "save", snapshot)
+                .output();
+        api.kubectl("delete namespace shop --wait=false").output();
+        api.await("/api/v1/namespaces", list -> !list.contains("shop"));
+        deploy("new");
+        folder.run("snapshot", folder.flags(endpoints, "--once")).output();
+        String living = api.kubectl(LIVING).output();
+
+        undoInTheConsole();
+        assertUnharmed("undo", living);
+
+        assertThat(binnacle("put-back", endpoints, "--etcd-key=" + PLAIN_SECRET, "--at=" + beforeEncryption, "-y")
+                        .stderr())
+                .contains("no live value is unencrypted");
+        binnacle("put-back", endpoints, "--snapshot", snapshot, "--namespace=shop", "--overwrite", "-y")
+                .output();
+        assertUnharmed("snapshot", living);
+
+        folder.run("put-back", folder.flags(endpoints, "--namespace=shop", "--before-deletion", "-y"))
+                .output();
+        assertUnharmed("backups", living);
+
+        String export = binnacle(
+                        "export",
+                        "--snapshot",
+                        snapshot,
+                        "--namespace=shop",
+                        "--show-secrets",
+                        "--encryption-config=" + encryption)
+                .output();
+        assertThat(api.kubectl("create -f -", export).stderr()).contains("\"data\" already exists");
+        assertUnharmed("export", living);
+
+        // The control: the harm is real, and this test would see it.
+        binnacle(
+                        "put-back",
+                        endpoints,
+                        "--snapshot",
+                        snapshot,
+                        "--namespace=shop",
+                        "--replace-recreated",
+                        "--force",
+                        "-y")
+                .output();
+        api.await("/api/v1/persistentvolumes/new", volume -> volume.contains("\"Released\""));
+    }
+
+    private void deploy(String age) {
+        api.kubectl("create namespace shop").output();
+        api.kubectl("create secret generic password -n shop --from-literal=v=" + age)
+                .output();
+        api.kubectl("create deployment web -n shop --image=web:" + age).output();
+        api.await("/api/v1/namespaces/shop/pods", list -> list.contains("web:" + age));
+        bind(age, "shop", "data");
+    }
+
+    private void bind(String volume, String namespace, String claim) {
+        api.kubectl("create -f -", VOLUME_AND_CLAIM.formatted(volume, namespace, claim))
+                .output();
+        api.await(
+                "/api/v1/namespaces/" + namespace + "/persistentvolumeclaims/" + claim,
+                body -> body.contains("\"Bound\""));
+    }
+
+    private void assertUnharmed(String step, String living) {
+        api.kubectl("delete configmap by-hand -n shop").output(); // it is back, and the next step must bring it again
+        bind(step, "default", step); // so the volume controller has seen all earlier writes
+        assertThat(api.kubectl(LIVING).output()).as(step).isEqualTo(living);
+        assertThat(api.kubectl("get pv new -o jsonpath={.status.phase}").output())
+                .as(step)
+                .isEqualTo("Bound");
+        assertThat(api.kubectl("get pods -n shop -o json").output()).as(step).doesNotContain("web:old");
+        // A list of componentstatuses would probe the usual ports of this host.
+        String kinds = api.kubectl("api-resources --verbs=list -o name")
+                .output()
+                .lines()
+                .filter(kind -> !kind.equals("componentstatuses"))
+                .collect(Collectors.joining(","));
+        api.kubectl("get -A -o name " + kinds).output();
+    }
+
+    private static ToolRun binnacle(String... arguments) {
+        return ToolRun.of(List.of(Repository.launcher("binnacle")), arguments);
+    }
+
+    private void undoInTheConsole() throws Exception {
+        List<String> line = List.of(
+                "console",
+                endpoints,
+                "--allow-writes",
+                "--listen=127.0.0.1:0",
+                "--encryption-config=" + encryption,
+                "--snapstore-temp-directory=" + folder.directory());
+        RunningTool console = new ProcessTool(List.of(Repository.launcher("binnacle")))
+                .start(line, System.getenv(), folder.directory(), new byte[0], false);
+        try {
+            Waiting.until(
+                    "the console's URL",
+                    EmbeddedWriter.PATIENCE,
+                    () -> new String(console.stdout(), UTF_8).endsWith("\n"));
+            String[] url = new String(console.stdout(), UTF_8).strip().split("#token=", 2);
+            String session = post(url[0] + "api/session", "none", Map.of("token", url[1]))
+                    .get("session")
+                    .asText();
+            JsonNode plan = post(url[0] + "api/undo/plan", session, Map.of("namespace", "shop"));
+            post(url[0] + "api/undo/apply", session, Map.of("id", plan.get("id").asText()));
+        } finally {
+            console.await(Duration.ZERO);
+        }
+    }
+
+    /** The console answers 202, after a wait, while it reads the history. */
+    private static JsonNode post(String url, String session, Map<String, String> body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                .headers("Content-Type", "application/json", "Authorization", "Bearer " + session)
+                .timeout(EmbeddedWriter.PATIENCE)
+                .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            for (int attempt = 0; ; attempt++) {
+                HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+                if (response.statusCode() == 202 && attempt < 60) continue;
+                assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+                return JSON.readTree(response.body());
+            }
+        }
+    }
+}
