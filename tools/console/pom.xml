@@ -57,6 +57,17 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <exclusions>
+        <!-- Tar and zip do without it, and Google's client brings another version. -->
+        <exclusion>
+          <groupId>commons-codec</groupId>
+          <artifactId>commons-codec</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Writes the answers. The parent gives it the test scope. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
