@@ -76,6 +76,11 @@ public final class Database implements Closeable {
         return BoltAccess.get(path, () -> DatabaseFacts.of(state));
     }
 
+    /** False for a bbolt file that was never a v3 store. */
+    public boolean hasKeyBucket() throws IOException {
+        return BoltAccess.get(path, () -> state.bucket(Bucket.KEY.bucketName()) != null);
+    }
+
     /** The index of the last log entry that the database covers, or 0. */
     public long appliedIndex() throws IOException {
         return BoltAccess.get(

@@ -13,12 +13,11 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.console.source.FailoverClient;
+import io.binnacle.console.source.FileTree;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
 import io.binnacle.etcdctl.ConnectionFlags;
-import io.binnacle.io.DataLayout;
 import io.binnacle.kubernetes.Decoder;
-import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.DecoderFlags;
 import io.binnacle.toolkit.restore.KeySelection;
@@ -26,17 +25,13 @@ import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import io.binnacle.toolkit.store.StoreFlags;
 import io.binnacle.toolkit.store.StoreSettings;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
-import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /** The flags that say what to look at. etcdctl's are on the root command. */
@@ -53,7 +48,8 @@ final class SourceFlags {
         Stream<Flag> own = Stream.of(
                 Flag.string(
                         "snapshot",
-                        "a snapshot, a folder of them, or a stopped member's directory; beside a cluster, its past"),
+                        "a snapshot, a folder or archive of them, or a stopped member's directory;"
+                                + " beside a cluster, its past"),
                 Flag.of(
                         FlagType.STRING,
                         HOST_ROOT,
@@ -70,7 +66,7 @@ final class SourceFlags {
     /** Reads no key, and does not connect yet. The prefix narrows only a cluster; null leaves it to the roles. */
     static Source open(Invocation call, @Nullable Bytes prefix, boolean writes) throws CommandFailure {
         FlagValues flags = call.flags();
-        Path file = flags.given("snapshot") ? file(call) : null;
+        FileTree file = flags.given("snapshot") ? tree(call) : null;
         boolean live = file == null || writes || namesCluster(flags);
         if (live && !isSet(call, "endpoints", "discovery-srv", "cacert", "cert", "key", "user")) findOnHost(call);
         if (live && file != null && !isSet(call, "endpoints", "discovery-srv")) {
@@ -89,13 +85,7 @@ final class SourceFlags {
                 return Source.of(Check.present(file), archive, decoder, scratch, Log.of(call));
             } catch (IOException unreadable) {
                 scratch.close();
-                if (unreadable instanceof Problem) throw CommandFailure.of(1, Log.describe(unreadable));
-                String advice = unreadable instanceof MalformedDatabase
-                                || unreadable instanceof ZipException
-                                || unreadable instanceof EOFException
-                        ? "--snapshot takes what etcdctl snapshot save wrote, plain or gzipped"
-                        : "if a member is using it, give --endpoints instead";
-                throw CommandFailure.of(1, Log.describe(unreadable) + ": " + advice);
+                throw CommandFailure.of(1, Log.describe(unreadable));
             }
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure) + ": check --snapstore-temp-directory");
@@ -168,15 +158,15 @@ final class SourceFlags {
         return new FailoverClient(config, call.console(), nanos, FailoverClient.AGENT);
     }
 
-    private static Path file(Invocation call) throws CommandFailure {
+    private static FileTree tree(Invocation call) throws CommandFailure {
         String name = call.flags().string("snapshot");
         if (name.isEmpty()) throw CommandFailure.of(1, "--snapshot is empty");
 
-        Path given = call.console().file(name);
-        Path file = Files.exists(given.resolve(DataLayout.DATABASE)) ? given.resolve(DataLayout.DATABASE) : given;
-        if (!Files.isRegularFile(file) && !Files.isDirectory(file))
-            throw CommandFailure.of(1, "--snapshot: there is no file " + file);
-        return file;
+        try {
+            return FileTree.at(call.console().file(name));
+        } catch (Problem absent) {
+            throw CommandFailure.of(1, "--snapshot: " + absent.getMessage());
+        }
     }
 
     /** The console's {@code --prefix}, or null. */

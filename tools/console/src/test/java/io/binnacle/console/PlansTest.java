@@ -302,8 +302,8 @@ final class PlansTest {
         for (int number = 0; number < 10; number++) Files.writeString(folder.resolve(number + ".db"), "damaged");
         try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
             assertThat(Await.until(() -> console.get("/api/timeline").text(), text -> text.contains("is left out")))
-                    .contains("2.db is left out", "More files are left out: 7.")
-                    .doesNotContain("3.db");
+                    .contains("7.db is left out", "More files are left out: 7.")
+                    .doesNotContain("6.db");
         }
     }
 

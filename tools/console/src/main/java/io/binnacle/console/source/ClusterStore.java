@@ -143,7 +143,8 @@ final class ClusterStore implements Store {
         }
     }
 
-    Set<Long> memberIds() throws Problem {
+    @Override
+    public Set<Long> memberIds() throws Problem {
         return connection.call(Rpc.memberList(), MemberListRequest.getDefaultInstance()).getMembersList().stream()
                 .map(Member::getID)
                 .collect(Collectors.toSet());

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,11 @@ final class FileStore implements Store {
     public @Nullable Lease lease(long id) throws IOException {
         OptionalLong ttl = ttls.of(id);
         return ttl.isPresent() ? new Lease(ttl.orElseThrow(), null) : null;
+    }
+
+    @Override
+    public Set<Long> memberIds() throws IOException {
+        return database.memberIds();
     }
 
     @Override

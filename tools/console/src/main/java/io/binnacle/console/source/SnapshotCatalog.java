@@ -2,10 +2,13 @@ package io.binnacle.console.source;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
+import io.binnacle.console.source.Inspection.Findings;
 import io.binnacle.console.source.Snapshots.Saved;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,34 +16,82 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The verdict on each file in a folder of snapshots. Immutable.
+ * The verdict on each file in a tree of snapshots. Immutable.
  *
  * @param saved the usable ones, by their last revision
- * @param faults why each other file is left out
+ * @param faults why each other snapshot is left out, beginning with the unread ones
  * @param doubts why a usable one may be of another history
+ * @param unread those that cannot be read, newest first
+ * @param others how many files are no snapshots
  */
-public record SnapshotCatalog(List<Saved> saved, List<String> faults, Map<Saved, String> doubts) {
-    static final SnapshotCatalog EMPTY = new SnapshotCatalog(List.of(), List.of(), Map.of());
+public record SnapshotCatalog(
+        List<Saved> saved, List<String> faults, Map<Saved, String> doubts, List<Unread> unread, int others) {
+    static final SnapshotCatalog EMPTY = of(List.of());
     static final int NAMED_MAX = 3;
+
+    /** A file that is or may hold a snapshot, but cannot be read. Its revision is 0 if it does not tell. */
+    public record Unread(String name, Instant modified, long revision, String reason) {
+        /** etcdctl's file has this ending until it is whole. */
+        static final String UNFINISHED = ".part";
+
+        /** Copying changes dates, so the revision counts where it is known. */
+        boolean mayFollow(Saved other) {
+            if (name.endsWith(UNFINISHED)) return false;
+            return revision > 0
+                    ? revision > other.last()
+                    : !modified.isBefore(other.entry().modified());
+        }
+    }
+
+    /** Of two snapshots of one revision, that with a checksum comes first, and so is used. */
+    static SnapshotCatalog of(List<Findings> files) {
+        List<Saved> saved = files.stream()
+                .flatMap(file -> file.saved().stream())
+                .sorted(Comparator.comparingLong(Saved::last).thenComparing(Saved::hash))
+                .toList();
+        List<Unread> unread = files.stream()
+                .flatMap(file -> file.unread().stream())
+                .sorted(Comparator.comparing((Unread one) -> !saved.isEmpty() && one.mayFollow(saved.getLast()))
+                        .thenComparing(Unread::modified)
+                        .thenComparing(Unread::name)
+                        .reversed())
+                .toList();
+        List<String> faults = unread.stream()
+                .map(one -> one.name + " is left out: " + one.reason)
+                .toList();
+        return new SnapshotCatalog(
+                saved,
+                faults,
+                Map.of(),
+                unread,
+                files.stream().mapToInt(Findings::others).sum());
+    }
 
     /** Leaves out the snapshots whose revisions mean something else in a store, and doubts those that may. */
     SnapshotCatalog comparedWith(Store store) throws IOException {
         long first = store.oldest();
         long last = store.newest();
+        Set<Long> members = store.memberIds();
         List<Saved> usable = new ArrayList<>();
         List<String> reasons = new ArrayList<>(faults);
         for (Saved one : saved) {
-            if (precedes(one, store, first, last)) {
+            if (!lacksLastingMember(one, usable, members) && precedes(one, store, first, last)) {
                 usable.add(one);
             } else {
                 reasons.add(one.name()
                         + " is of another cluster, or from before a restore: open it alone, and export from it");
             }
         }
-        SnapshotCatalog rest = new SnapshotCatalog(usable, reasons, doubts);
-        return store instanceof ClusterStore cluster
-                ? rest.doubtingStrangers(cluster.memberIds()).doubtingOvertaken(first)
-                : rest.doubtingOvertaken(Long.MAX_VALUE);
+        return new SnapshotCatalog(usable, reasons, Map.of(), unread, others)
+                .doubtingStrangers(members)
+                .doubtingOvertaken(store instanceof ClusterStore ? first : Long.MAX_VALUE);
+    }
+
+    /** A member that an earlier snapshot has, and the store still has, is in every snapshot between them. */
+    private static boolean lacksLastingMember(Saved one, List<Saved> earlier, Set<Long> members) {
+        return Collections.disjoint(one.members(), members)
+                && earlier.stream()
+                        .anyMatch(own -> own.last() < one.last() && !Collections.disjoint(own.members(), members));
     }
 
     /** Where both hold a revision, they must agree on what it did. */
@@ -64,10 +115,10 @@ public record SnapshotCatalog(List<Saved> saved, List<String> faults, Map<Saved,
     private SnapshotCatalog doubtingStrangers(Set<Long> members) {
         Map<Saved, String> all = new LinkedHashMap<>(doubts);
         for (Saved one : saved) {
-            if (Collections.disjoint(one.members(), members))
+            if (!members.isEmpty() && Collections.disjoint(one.members(), members))
                 all.put(one, one.name() + " has none of this cluster's members, so it may be of another cluster");
         }
-        return new SnapshotCatalog(saved, faults, all);
+        return new SnapshotCatalog(saved, faults, all, unread, others);
     }
 
     /** A restore takes the revision back. The store itself vouches for the snapshots from {@code vouched} on. */
@@ -85,7 +136,7 @@ public record SnapshotCatalog(List<Saved> saved, List<String> faults, Map<Saved,
                                 + " has a lower revision and a later date: name the file that you mean");
             }
         }
-        return new SnapshotCatalog(saved, faults, all);
+        return new SnapshotCatalog(saved, faults, all, unread, others);
     }
 
     /** A revision must mean one thing. So a doubtful snapshot is left out where a trusted past has its revisions. */
@@ -104,12 +155,13 @@ public record SnapshotCatalog(List<Saved> saved, List<String> faults, Map<Saved,
             reasons.add(one.name() + " is left out: it may be of another history, and its revisions are also in "
                     + (inBackups ? "the backups" : "another snapshot") + ". To use it, give it alone");
         }
-        return new SnapshotCatalog(usable, reasons, rest);
+        return new SnapshotCatalog(usable, reasons, rest, unread, others);
     }
 
-    /** The first few faults, and how many more there are. */
+    /** The first few faults, how many more there are, and how many files are no snapshots. */
     public List<String> someFaults() {
-        return few(faults, "More files are left out: ").toList();
+        Stream<String> rest = others > 0 ? Stream.of("Files that are no snapshots: " + others) : Stream.empty();
+        return Stream.concat(few(faults, "More files are left out: "), rest).toList();
     }
 
     /** The first few faults and doubts, and how many more there are. */

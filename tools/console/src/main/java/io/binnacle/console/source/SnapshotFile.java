@@ -1,65 +1,80 @@
 package io.binnacle.console.source;
 
 import io.binnacle.restore.Database;
+import io.binnacle.restore.MalformedDatabase;
+import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.store.Scratch;
-import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipInputStream;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An open snapshot. A gzipped or zipped one is unpacked into a directory that ends with this object. */
-record SnapshotFile(Path plain, Database database, FileStore store, Scratch directory) implements Closeable {
-    private static final int READ_BYTES = 64 << 10;
-
-    static SnapshotFile open(Path file, Path scratch, ProgressMeter progress) throws IOException {
+/** An open snapshot. A packed one is unpacked into a directory that ends with this object. */
+record SnapshotFile(TreeEntry entry, Path plain, FileStore store, Scratch directory) implements Closeable {
+    /** Opens a snapshot that was found in a file before. */
+    static SnapshotFile open(TreeEntry entry, Path scratch, ProgressMeter progress) throws IOException {
         Scratch directory = Scratch.in(scratch);
         try {
-            Path plain = unpack(file, directory.path(), progress);
-            Database database = Database.open(plain);
-            return new SnapshotFile(
-                    plain, database, new FileStore(database, database::leaseTtl, directory.path()), directory);
+            List<Path> plain = new ArrayList<>();
+            List<Unpacker.Failure> failures = new Unpacker(
+                            scratch,
+                            progress,
+                            one -> one.leadsTo(entry),
+                            (_, content) -> plain.add(content.plain(directory.path())))
+                    .walk(new TreeEntry(entry.file(), entry.file().toString(), List.of(), 0, entry.modified()));
+            if (!plain.isEmpty()) return of(entry, plain.getFirst(), directory);
+            throw Problem.missing(entry.file() + ": "
+                    + (failures.isEmpty()
+                            ? "it has changed: try again"
+                            : failures.getFirst().reason()));
         } catch (IOException | RuntimeException failure) {
             directory.close();
             throw failure;
         }
     }
 
-    /** Takes at most half of the free space, since a member may share the disk. */
-    private static Path unpack(Path file, Path directory, ProgressMeter progress) throws IOException {
-        try (InputStream packed = new BufferedInputStream(Files.newInputStream(file), READ_BYTES);
-                InputStream in = unpacking(packed)) {
-            if (in == null) return file;
-            Path plain = directory.resolve(file.getFileName() + ".db");
-            long room = Files.getFileStore(directory).getUsableSpace() / 2;
-            try (OutputStream out = Files.newOutputStream(plain)) {
-                long done = 0;
-                for (byte[] part = in.readNBytes(READ_BYTES); part.length > 0; part = in.readNBytes(READ_BYTES)) {
-                    done += part.length;
-                    progress.set(done, 0);
-                    if (done > room)
-                        throw new IOException("no room to unpack it: give another --snapstore-temp-directory");
-                    out.write(part);
-                }
-            }
-            return plain;
+    /** Opens the snapshot of a tree that is one file, even with a wrong checksum. Null unless it has just one. */
+    static @Nullable SnapshotFile openOnly(FileTree tree, Path scratch) throws IOException {
+        List<TreeEntry> files = tree.list();
+        if (files.size() != 1 || !files.getFirst().file().equals(tree.root())) return null;
+        Scratch directory = Scratch.in(scratch);
+        try {
+            List<TreeEntry> found = new ArrayList<>();
+            List<Path> plain = new ArrayList<>();
+            Unpacker unpacker = new Unpacker(scratch, new ProgressMeter(""), tree::includes, (entry, content) -> {
+                if (!tree.contains(entry)) return;
+                found.add(entry);
+                if (found.size() == 1) plain.add(content.plain(directory.path()));
+            });
+            if (unpacker.walk(files.getFirst()).isEmpty() && found.size() == 1)
+                return of(found.getFirst(), plain.getFirst(), directory);
+        } catch (IOException | RuntimeException failure) {
+            directory.close();
+            throw failure;
+        }
+        directory.close();
+        return null;
+    }
+
+    private static SnapshotFile of(TreeEntry entry, Path plain, Scratch directory) throws Problem {
+        try {
+            Database database = Database.open(plain);
+            return new SnapshotFile(
+                    entry, plain, new FileStore(database, database::leaseTtl, directory.path()), directory);
+        } catch (IOException unreadable) {
+            throw new Problem(Problem.Kind.UNAVAILABLE, Log.printable(entry.path()) + ": " + reason(unreadable, plain));
         }
     }
 
-    private static @Nullable InputStream unpacking(InputStream in) throws IOException {
-        in.mark(2);
-        int magic = in.read() | in.read() << 8;
-        in.reset();
-        if (magic == GZIPInputStream.GZIP_MAGIC) return new GZIPInputStream(in, READ_BYTES);
-        if (magic != ('P' | 'K' << 8)) return null;
-        ZipInputStream zip = new ZipInputStream(in);
-        zip.getNextEntry();
-        return zip;
+    /** Why a database cannot be read. Its path is left out, since it may be a temporary one. */
+    static String reason(IOException failure, Path plain) {
+        String reason =
+                Log.describe(failure).replace("database " + plain + ": ", "").replace(" " + plain, "");
+        return failure instanceof MalformedDatabase
+                ? "it is damaged (" + reason + "): use another copy"
+                : reason + ": if a member is using it, give --endpoints instead";
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.console.source.Inspection.Findings;
 import io.binnacle.io.DataLayout;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.mvcc.index.KeyRange;
@@ -11,30 +12,29 @@ import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file or a folder of snapshots, as the past of a store. Each file is checked once, in the background, and a few
+ * The snapshots in a tree of files, as the past of a store. Each file is checked once, in the background, and a few
  * stay open. One whose revisions mean something else in the store is left out. Thread-safe.
  */
 public final class Snapshots implements Closeable {
-    private static final int FILES_MAX = 1_000;
+    static final int COUNT_MAX = 1_000;
+
     private static final int OPEN_MAX = 3;
-    private static final int TAIL_REVISIONS = 100;
     /** A file that has changed is left alone until it has rested for this long. */
     private static final Duration REST = Duration.ofSeconds(2);
 
@@ -45,7 +45,8 @@ public final class Snapshots implements Closeable {
      * @param latest the key that was changed last. It and its fingerprint tell another history apart
      */
     public record Saved(
-            Entry entry,
+            TreeEntry entry,
+            String name,
             long first,
             long last,
             Instant time,
@@ -56,29 +57,22 @@ public final class Snapshots implements Closeable {
         Span span() {
             return new Span(first, last, Origin.SNAPSHOT);
         }
-
-        public String name() {
-            return entry.file.getFileName().toString();
-        }
     }
 
-    /** A file as the folder lists it. One that is written again is another entry. */
-    public record Entry(Path file, long bytes, Instant modified) {}
-
-    private final @Nullable Path place;
+    private final @Nullable FileTree tree;
     private final Path scratch;
     private final ChangeClassifier changes;
     private final Log log;
     private final Jobs<SnapshotFile> open = new Jobs<>(OPEN_MAX, this::dispose);
     private final Jobs<SnapshotCatalog> catalogs = new Jobs<>(1, _ -> {});
     private final Jobs<Long> searches = new Jobs<>(OPEN_MAX, _ -> {});
-    private final Map<Entry, Saved> inspected = new ConcurrentHashMap<>();
-    private final Map<Path, Entry> listed = new ConcurrentHashMap<>();
+    private final Map<TreeEntry, Findings> inspected = new ConcurrentHashMap<>();
+    private final Map<String, TreeEntry> listed = new ConcurrentHashMap<>();
     private volatile SnapshotCatalog known = SnapshotCatalog.EMPTY;
 
-    /** Without a place there are no snapshots. */
-    Snapshots(@Nullable Path place, Path scratch, Decoder decoder, Log log) {
-        this.place = place;
+    /** Without a tree there are no snapshots. */
+    Snapshots(@Nullable FileTree tree, Path scratch, Decoder decoder, Log log) {
+        this.tree = tree;
         this.scratch = scratch;
         this.log = log;
         changes = new ChangeClassifier(decoder);
@@ -91,8 +85,8 @@ public final class Snapshots implements Closeable {
 
     /** Looks for new files, and compares all with the store and with the revisions that the backups hold. */
     void look(Store store, Supplier<List<Span>> backedUp, long nanos) throws IOException {
-        if (place == null) return;
-        List<Entry> entries = list();
+        if (tree == null) return;
+        List<TreeEntry> entries = list();
         SnapshotCatalog all = catalogs.await(
                 entries,
                 "Checking the snapshots",
@@ -106,86 +100,76 @@ public final class Snapshots implements Closeable {
         catalogs.clear();
     }
 
-    /** The file with the highest revision, with a warning if it is in doubt. Checks all files first. */
-    Path newest() throws IOException {
+    /** Opens the snapshot with the highest revision, with a warning if it is in doubt. Checks all files first. */
+    SnapshotFile openNewest() throws IOException {
         SnapshotCatalog all = inspect(list(), new ProgressMeter("")).doubtingOvertaken(Long.MAX_VALUE);
         if (all.saved().isEmpty()) {
-            throw Problem.missing("there is no file " + DataLayout.DATABASE + " and no usable snapshot in " + place
-                    + some(all.faults().stream()));
+            String why = all.faults().isEmpty()
+                    ? ": it has no file of etcdctl snapshot save, and no " + DataLayout.DATABASE
+                    : some(all.faults().stream());
+            throw Problem.missing(
+                    "there is no usable snapshot in " + Check.present(tree).place() + why);
         }
         known = all;
-        Saved highest = all.saved().getLast();
+        Saved highest = Check.present(holding(all.saved().getLast().last));
         if (all.doubts().containsKey(highest)) log.warn(all.doubts().get(highest));
-        return highest.entry.file;
+        all.saved().reversed().stream()
+                .filter(one -> !one.equals(highest) && Collections.disjoint(one.members, highest.members))
+                .findFirst()
+                .ifPresent(stranger -> log.warn(highest.name + " is shown, but shares no member with " + stranger.name
+                        + ": if they are of two clusters, name the folder or file that you mean"));
+        SnapshotFile file = SnapshotFile.open(highest.entry, scratch, new ProgressMeter(""));
+        try {
+            known = all.comparedWith(file.store());
+            return file;
+        } catch (IOException unreadable) {
+            file.close();
+            throw unreadable;
+        }
     }
 
-    private List<Entry> list() throws IOException {
-        List<Entry> entries = new ArrayList<>();
-        Path given = Check.present(place);
-        try (Stream<Path> files = Files.isDirectory(given) ? Files.list(given) : Stream.of(given)) {
-            for (Path file : files.filter(Files::isRegularFile)
-                    .limit(FILES_MAX + 1)
-                    .sorted()
-                    .toList()) {
-                if (file.toString().endsWith(".part")) continue; // etcdctl is still writing it
-                entries.add(new Entry(
-                        file, Files.size(file), Files.getLastModifiedTime(file).toInstant()));
-            }
-        }
-        if (entries.size() >= FILES_MAX) throw Problem.invalid(place + " has too many files: name one of them");
-        listed.keySet().retainAll(entries.stream().map(Entry::file).collect(Collectors.toSet()));
+    private List<TreeEntry> list() throws IOException {
+        List<TreeEntry> entries = Check.present(tree).list();
+        listed.keySet().retainAll(entries.stream().map(TreeEntry::path).collect(Collectors.toSet()));
         entries.removeIf(this::isBeingWritten);
-        entries.forEach(entry -> listed.put(entry.file, entry));
+        entries.forEach(entry -> listed.put(entry.path(), entry));
         return entries;
     }
 
     /** Each new size would begin the check of the folder again, and so hold up the other snapshots. */
-    private boolean isBeingWritten(Entry entry) {
-        return !listed.getOrDefault(entry.file, entry).equals(entry)
-                && Duration.between(entry.modified, Instant.now()).abs().compareTo(REST) < 0;
+    private boolean isBeingWritten(TreeEntry entry) {
+        return !listed.getOrDefault(entry.path(), entry).equals(entry)
+                && Duration.between(entry.modified(), Instant.now()).abs().compareTo(REST) < 0;
     }
 
-    private SnapshotCatalog inspect(List<Entry> entries, ProgressMeter told) {
-        inspected.keySet().retainAll(entries);
-        List<Saved> usable = new ArrayList<>();
-        List<String> faults = new ArrayList<>();
-        for (Entry entry : entries) {
-            told.set(usable.size() + faults.size(), entries.size());
-            try {
-                Saved saved = inspected.get(entry);
-                usable.add(saved == null ? inspect(entry, told.part()) : saved);
-                inspected.put(entry, usable.getLast());
-            } catch (IOException unusable) {
-                faults.add(entry.file.getFileName() + " is left out: " + Log.describe(unusable));
-            }
+    private SnapshotCatalog inspect(List<TreeEntry> entries, ProgressMeter told) throws Problem {
+        FileTree given = Check.present(tree);
+        inspected.keySet().retainAll(Set.copyOf(entries));
+        List<Findings> all = new ArrayList<>();
+        int count = 0;
+        for (TreeEntry entry : entries) {
+            told.set(all.size(), entries.size());
+            Findings found = inspected.get(entry);
+            if (found == null) found = new Inspection(given, scratch, changes, told.part()).run(entry);
+            if (found.unread().isEmpty()) inspected.put(entry, found); // a lock or a full disk may pass
+            if (found.saved().isEmpty() && hasUnpackedCopy(entry)) found = new Findings(List.of(), List.of(), 1);
+            all.add(found);
+            count += found.saved().size() + found.unread().size();
+            if (count > COUNT_MAX)
+                throw Problem.invalid(
+                        given.place() + " has over " + COUNT_MAX + " snapshots: name a folder or a file in it");
         }
-        usable.sort(Comparator.comparingLong(Saved::last));
-        return new SnapshotCatalog(usable, faults, Map.of());
+        return SnapshotCatalog.of(all);
     }
 
-    private Saved inspect(Entry entry, ProgressMeter unseen) throws IOException {
-        try (SnapshotFile file = SnapshotFile.open(entry.file, scratch, unseen)) {
-            SnapshotHash hash = SnapshotHash.check(file.plain(), unseen);
-            if (hash == SnapshotHash.WRONG) throw new IOException("its checksum is wrong");
-            long last = file.store().newest();
-            AtomicReference<Instant> time = new AtomicReference<>(entry.modified);
-            AtomicReference<Bytes> key = new AtomicReference<>(Bytes.EMPTY);
-            file.database().changes(Math.max(1, last - TAIL_REVISIONS), last, (_, pair) -> {
-                Instant stated = changes.stated(pair);
-                if (stated != null) time.set(stated);
-                key.set(Bytes.of(pair.key().toByteArray()));
-            });
-            Bytes latest = Check.present(key.get());
-            return new Saved(
-                    entry,
-                    file.store().oldest(),
-                    last,
-                    Check.present(time.get()),
-                    hash,
-                    file.database().memberIds(),
-                    latest,
-                    SnapshotCatalog.fingerprint(file.store(), latest, last));
-        }
+    /** Whether night.db is usable and no older than night.db.xz, as after "xz -dk". It is checked first. */
+    private boolean hasUnpackedCopy(TreeEntry packed) {
+        TreeEntry copy = listed.get(packed.path().replaceFirst("\\.\\w+$", ""));
+        Findings found = copy == null ? null : inspected.get(copy);
+        return copy != null
+                && found != null
+                && !found.saved().isEmpty()
+                && copy.modified().getEpochSecond() >= packed.modified().getEpochSecond();
     }
 
     /** The earliest snapshot that holds a revision, or null. */
@@ -205,9 +189,20 @@ public final class Snapshots implements Closeable {
                 .orElse(0L);
     }
 
+    /** Why the snapshot that ends at a revision may not be the newest; empty if nothing says so. */
+    public String newerUnread(long revision) {
+        Saved used = holding(revision);
+        return known.unread().stream()
+                .filter(one -> used != null && one.mayFollow(used))
+                .findFirst()
+                .map(one ->
+                        one.name() + " cannot be read, and may be newer: to use the older state, give --at=" + revision)
+                .orElse("");
+    }
+
     /** What to do about a revision that nothing holds. */
     String advice(long revision) {
-        if (place == null) return "for earlier ones, give --snapshot or name the store of backups";
+        if (tree == null) return "for earlier ones, give --snapshot or name the store of backups";
         Stream<String> nearest = known.saved().stream()
                 .sorted(Comparator.comparingLong(one -> Math.abs(one.last - revision)))
                 .map(one -> one.name() + " ends at " + one.last);
@@ -222,10 +217,7 @@ public final class Snapshots implements Closeable {
 
     FileStore store(Saved saved, long nanos) throws IOException {
         return open.await(
-                        saved,
-                        "Opening " + saved.name(),
-                        nanos,
-                        told -> SnapshotFile.open(saved.entry.file, scratch, told))
+                        saved, "Opening " + saved.name(), nanos, told -> SnapshotFile.open(saved.entry, scratch, told))
                 .store();
     }
 

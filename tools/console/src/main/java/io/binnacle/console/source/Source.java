@@ -15,7 +15,6 @@ import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,7 +80,7 @@ public final class Source implements Closeable {
     public static Source of(
             FailoverClient connection,
             @Nullable Bytes prefix,
-            @Nullable Path saved,
+            @Nullable FileTree saved,
             @Nullable Archive archive,
             Decoder decoder,
             Scratch scratch,
@@ -97,14 +96,14 @@ public final class Source implements Closeable {
                 log);
     }
 
-    /** A database file or a folder of them. Once it is open, the source owns the archive and the directory. */
-    public static Source of(Path place, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log)
+    /** The newest snapshot of a tree. Once it is open, the source owns the archive and the directory. */
+    public static Source of(FileTree tree, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log)
             throws IOException {
-        boolean folder = Files.isDirectory(place);
-        Snapshots older = new Snapshots(folder ? place : null, scratch.path(), decoder, log);
-        Path newest = folder ? older.newest() : place;
-        SnapshotFile file = SnapshotFile.open(newest, scratch.path(), new ProgressMeter(""));
-        return new Source(file.store(), newest.toString(), file, older, archive, decoder, scratch, log);
+        SnapshotFile only = SnapshotFile.openOnly(tree, scratch.path());
+        Snapshots older = new Snapshots(only == null ? tree : null, scratch.path(), decoder, log);
+        SnapshotFile file = only == null ? older.openNewest() : only;
+        return new Source(
+                file.store(), Log.printable(file.entry().path()), file, older, archive, decoder, scratch, log);
     }
 
     /** Starts to read all names and the latest changes. Until then, only single keys and ranges can be had. */

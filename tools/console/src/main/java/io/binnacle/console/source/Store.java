@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,8 @@ public sealed interface Store extends Closeable permits ClusterStore, FileStore 
     /** Null if the store does not know the lease. */
     @Nullable
     Lease lease(long id) throws IOException;
+
+    Set<Long> memberIds() throws IOException;
 
     Access access() throws IOException;
 }

@@ -69,6 +69,11 @@ public final class Scratch implements Closeable {
         }
     }
 
+    /** Whether a path is the scratch directory of this or another process. */
+    public static boolean is(Path path) {
+        return path.getFileName().toString().startsWith(PREFIX);
+    }
+
     public Path path() {
         return path;
     }
