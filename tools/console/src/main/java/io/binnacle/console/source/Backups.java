@@ -18,20 +18,21 @@ import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.ArchiveHistory;
 import io.binnacle.toolkit.restore.Replayed;
 import io.binnacle.toolkit.store.Scratch;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The backups of the store's history. They are only read. Thread-safe, but one thread refreshes them. */
-public final class Backups implements Closeable {
+public final class Backups implements History {
     private static final int REPLAYS_MAX = 3;
 
     /** A replay goes this far beyond its moment, so that the next step of a slider needs no other. */
@@ -49,6 +50,7 @@ public final class Backups implements Closeable {
     private record Replay(FileStore store, Scratch directory) {}
 
     private final Archive archive;
+    private final LongSupplier clusterId;
     private final Path scratch;
     private final Decoder decoder;
     private final Consumer<Change> observer;
@@ -62,9 +64,17 @@ public final class Backups implements Closeable {
     /** The timeline whose changes the journal holds; null if the journal must be read again. */
     private Fact.@Nullable Began journaled;
 
-    Backups(Archive archive, Path scratch, Decoder decoder, Consumer<Change> observer, Log log) {
+    /** The backups must be of the cluster with that id, unless it is 0. */
+    Backups(
+            Archive archive,
+            LongSupplier clusterId,
+            Path scratch,
+            Decoder decoder,
+            Consumer<Change> observer,
+            Log log) {
         this.observer = observer;
         this.archive = archive;
+        this.clusterId = clusterId;
         this.scratch = scratch;
         this.decoder = decoder;
         this.log = log;
@@ -89,11 +99,20 @@ public final class Backups implements Closeable {
         return reading ? progress : null;
     }
 
-    /** Reads the catalog. The backups must be of the given cluster, unless its id is 0. */
-    Holdings look(long clusterId) {
+    @Override
+    public List<Span> spans() {
+        return known().spans;
+    }
+
+    /** Asks the store unless that has been done. */
+    Holdings known() {
+        return Objects.requireNonNullElseGet(holdings, this::look);
+    }
+
+    private Holdings look() {
         Holdings found;
         try {
-            found = holdings(archive.catalog(), clusterId);
+            found = holdings(archive.catalog(), clusterId.getAsLong());
         } catch (IOException failure) {
             found = new Holdings(null, List.of(), "cannot read the backups: " + Log.describe(failure));
         }
@@ -125,8 +144,8 @@ public final class Backups implements Closeable {
     }
 
     /** Looks again, and adds the new changes to the journal. */
-    void refresh(long clusterId) {
-        Holdings found = look(clusterId);
+    void refresh() {
+        Holdings found = look();
         Timeline timeline = found.timeline;
         try {
             if (timeline == null || !timeline.origin().equals(journaled)) {
@@ -180,14 +199,14 @@ public final class Backups implements Closeable {
         }
     }
 
-    /** The last revision that had been made at a time. */
-    long revisionAt(Timeline timeline, Instant time) throws IOException {
-        return plan(timeline, new Target.Time(time)).revision();
+    @Override
+    public long revisionAt(Instant time) throws IOException {
+        Timeline timeline = known().timeline;
+        return timeline == null ? 0 : plan(timeline, new Target.Time(time)).revision();
     }
 
-    /** About when a revision was made, by the delta that holds it. */
-    @Nullable
-    Instant time(long revision) {
+    @Override
+    public @Nullable Instant time(long revision) {
         Holdings known = holdings;
         Timeline timeline = known == null ? null : known.timeline;
         if (timeline == null) return null;
@@ -198,12 +217,15 @@ public final class Backups implements Closeable {
                 .orElse(null);
     }
 
-    /** A database that holds a revision. */
-    FileStore store(Timeline timeline, long revision, long nanos) throws IOException {
+    @Override
+    public @Nullable Store storeAt(long revision) throws IOException {
+        Timeline timeline = known().timeline;
+        if (timeline == null) return null;
         Replay replay = replays.find(one -> one.store.oldest() <= revision && revision <= one.store.newest());
         if (replay != null) return replay.store;
         String what = "Restoring revision " + revision + " from the backups";
-        return replays.await(revision, what, nanos, told -> replay(timeline, revision, told)).store;
+        Jobs.Work<Replay> restoring = told -> replay(timeline, revision, told);
+        return replays.await(revision, what, Source.WAIT_NANOS, restoring).store;
     }
 
     private Replay replay(Timeline timeline, long revision, ProgressMeter told) throws IOException {

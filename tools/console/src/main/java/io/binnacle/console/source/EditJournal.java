@@ -81,6 +81,11 @@ final class EditJournal {
         return start;
     }
 
+    /** The first revision whose changes it has; the largest number until it has begun. */
+    synchronized long first() {
+        return last == 0 ? Long.MAX_VALUE : start + 1;
+    }
+
     synchronized long last() {
         return last;
     }

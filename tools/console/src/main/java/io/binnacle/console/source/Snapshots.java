@@ -10,7 +10,6 @@ import io.binnacle.kubernetes.Decoder;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * The snapshots in a tree of files, as the past of a store. Each file is checked once, in the background, and a few
  * stay open. One whose revisions mean something else in the store is left out. Thread-safe.
  */
-public final class Snapshots implements Closeable {
+public final class Snapshots implements History {
     static final int COUNT_MAX = 1_000;
 
     private static final int OPEN_MAX = 3;
@@ -180,8 +179,19 @@ public final class Snapshots implements Closeable {
                 .orElse(null);
     }
 
-    /** The revision of the last snapshot that was saved by a time, or 0. */
-    long revisionAt(Instant time) {
+    @Override
+    public List<Span> spans() {
+        return known.saved().stream().map(Saved::span).toList();
+    }
+
+    @Override
+    public @Nullable Instant time(long revision) {
+        Saved saved = holding(revision);
+        return saved != null && saved.last == revision ? saved.time : null;
+    }
+
+    @Override
+    public long revisionAt(Instant time) {
         return known.saved().stream()
                 .filter(one -> !one.time.isAfter(time))
                 .max(Comparator.comparing(Saved::time).thenComparingLong(Saved::last))
@@ -215,9 +225,15 @@ public final class Snapshots implements Closeable {
                 .collect(Collectors.joining());
     }
 
-    FileStore store(Saved saved, long nanos) throws IOException {
-        return open.await(
-                        saved, "Opening " + saved.name(), nanos, told -> SnapshotFile.open(saved.entry, scratch, told))
+    @Override
+    public @Nullable Store storeAt(long revision) throws IOException {
+        Saved saved = holding(revision);
+        return saved == null ? null : store(saved);
+    }
+
+    private FileStore store(Saved saved) throws IOException {
+        Jobs.Work<SnapshotFile> opening = told -> SnapshotFile.open(saved.entry, scratch, told);
+        return open.await(saved, "Opening " + saved.name, Source.WAIT_NANOS, opening)
                 .store();
     }
 
@@ -228,8 +244,7 @@ public final class Snapshots implements Closeable {
         return searches.await(List.of(range, all), "Searching the snapshots", Source.WAIT_NANOS, told -> {
             for (Saved one : all.reversed()) {
                 told.set(all.size() - all.indexOf(one), all.size());
-                try (OrderedPairs pairs =
-                        Preparing.await(() -> store(one, Source.WAIT_NANOS)).pairs(one.last, range, _ -> true)) {
+                try (OrderedPairs pairs = Preparing.await(() -> store(one)).pairs(one.last, range, _ -> true)) {
                     for (KeyValue pair; (pair = pairs.next()) != null; ) {
                         if (!ObjectMeta.isTerminating(pair.value())) return one.last;
                     }

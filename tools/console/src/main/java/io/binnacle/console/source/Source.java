@@ -40,9 +40,13 @@ public final class Source implements Closeable {
     }
 
     private final Store store;
-    private final String name;
     private final @Nullable Backups backups;
     private final Snapshots snapshots;
+    /** What holds the revisions before the store's own, the quickest first. */
+    private final List<History> pasts;
+    /** The changes in the backups; empty without backups. */
+    private final EditJournal archived;
+
     private final @Nullable SnapshotFile file;
     private final Summaries summaries;
     private final ChangeClassifier changes;
@@ -55,7 +59,6 @@ public final class Source implements Closeable {
 
     private Source(
             Store store,
-            String name,
             @Nullable SnapshotFile file,
             Snapshots snapshots,
             @Nullable Archive archive,
@@ -63,14 +66,17 @@ public final class Source implements Closeable {
             Scratch scratch,
             Log log) {
         this.store = store;
-        this.name = name;
         this.file = file;
         this.snapshots = snapshots;
         this.scratch = scratch;
         this.log = log;
         changes = new ChangeClassifier(decoder);
         summaries = new Summaries(store, decoder);
-        backups = archive == null ? null : new Backups(archive, scratch.path(), decoder, summaries.feed(), log);
+        backups = archive == null
+                ? null
+                : new Backups(archive, this::clusterId, scratch.path(), decoder, summaries.feed(), log);
+        pasts = backups == null ? List.of(snapshots) : List.of(snapshots, backups);
+        archived = backups == null ? new EditJournal() : backups.journal();
     }
 
     /**
@@ -85,15 +91,8 @@ public final class Source implements Closeable {
             Decoder decoder,
             Scratch scratch,
             Log log) {
-        return new Source(
-                new ClusterStore(connection, prefix),
-                connection.cluster().name(),
-                null,
-                new Snapshots(saved, scratch.path(), decoder, log),
-                archive,
-                decoder,
-                scratch,
-                log);
+        Snapshots snapshots = new Snapshots(saved, scratch.path(), decoder, log);
+        return new Source(new ClusterStore(connection, prefix), null, snapshots, archive, decoder, scratch, log);
     }
 
     /** The newest snapshot of a tree. Once it is open, the source owns the archive and the directory. */
@@ -102,8 +101,7 @@ public final class Source implements Closeable {
         SnapshotFile only = SnapshotFile.openOnly(tree, scratch.path());
         Snapshots older = new Snapshots(only == null ? tree : null, scratch.path(), decoder, log);
         SnapshotFile file = only == null ? older.openNewest() : only;
-        return new Source(
-                file.store(), Log.printable(file.entry().path()), file, older, archive, decoder, scratch, log);
+        return new Source(file.store(), file, older, archive, decoder, scratch, log);
     }
 
     /** Starts to read all names and the latest changes. Until then, only single keys and ranges can be had. */
@@ -118,7 +116,7 @@ public final class Source implements Closeable {
         if (backups == null) return;
         start("backups", () -> {
             while (true) {
-                backups.refresh(clusterId());
+                backups.refresh();
                 Thread.sleep(BACKUPS_PERIOD);
             }
         });
@@ -170,7 +168,9 @@ public final class Source implements Closeable {
 
     /** The endpoints, or the file. */
     public String name() {
-        return name;
+        return file == null
+                ? Check.present(connection()).cluster().name()
+                : Log.printable(file.entry().path());
     }
 
     /** What all listed keys begin with. */
@@ -218,7 +218,7 @@ public final class Source implements Closeable {
 
     /** The snapshots, once new files are checked too. */
     public Snapshots checkedSnapshots() throws IOException {
-        snapshots.look(store, this::backedUp, WAIT_NANOS / 4);
+        snapshots.look(store, backups == null ? List::of : backups::spans, WAIT_NANOS / 4);
         return snapshots;
     }
 
@@ -240,18 +240,18 @@ public final class Source implements Closeable {
         return mirror.stalled();
     }
 
-    private Origin origin() {
-        return store instanceof FileStore ? Origin.SNAPSHOT : Origin.CLUSTER;
+    List<History> pasts() {
+        return pasts;
     }
 
     /** The revisions that the store holds; null if it does not answer but there are backups to show. */
     @Nullable
     Span held() throws IOException {
         try {
-            return new Span(store.oldest(), store.newest(), origin());
+            return store.spans().getFirst();
         } catch (Problem problem) {
             if (problem.kind() != Problem.Kind.UNAVAILABLE
-                    || (timeline() == null && snapshots.known().saved().isEmpty())) throw problem;
+                    || (timeline() == null && snapshots.spans().isEmpty())) throw problem;
             return null;
         }
     }
@@ -262,21 +262,9 @@ public final class Source implements Closeable {
         return held == null ? Long.MAX_VALUE : held.first();
     }
 
-    private Backups.@Nullable Holdings holdings() {
-        if (backups == null) return null;
-        Backups.Holdings known = backups.holdings();
-        return known == null ? backups.look(clusterId()) : known;
-    }
-
-    private List<Span> backedUp() {
-        Backups.Holdings known = holdings();
-        return known == null ? List.of() : known.spans();
-    }
-
     @Nullable
     Timeline timeline() {
-        Backups.Holdings known = holdings();
-        return known == null ? null : known.timeline();
+        return backups == null ? null : backups.known().timeline();
     }
 
     /** Why the older snapshot that shows a revision may be of another history; empty if nothing says so. */
@@ -296,8 +284,8 @@ public final class Source implements Closeable {
         Span held = held();
         long end = held == null ? Long.MAX_VALUE : held.first() - 1;
         List<Span> spans = new ArrayList<>();
-        List<Span> past = new ArrayList<>(backedUp());
-        snapshots.known().saved().forEach(one -> past.add(one.span()));
+        List<Span> past = new ArrayList<>();
+        for (History one : pasts.reversed()) past.addAll(one.spans());
         past.sort(Comparator.comparingLong(Span::first));
         for (Span span : past) {
             long covered = spans.isEmpty() ? -1 : spans.getLast().last();
@@ -308,7 +296,7 @@ public final class Source implements Closeable {
             spans.add(new Span(joins ? spans.removeLast().first() : first, last, span.from()));
         }
         if (held != null) spans.add(held);
-        if (spans.isEmpty()) throw new Problem(Problem.Kind.UNAVAILABLE, "neither " + name + " nor a backup answers");
+        if (spans.isEmpty()) throw new Problem(Problem.Kind.UNAVAILABLE, "neither " + name() + " nor a backup answers");
         return spans;
     }
 
@@ -333,7 +321,7 @@ public final class Source implements Closeable {
 
     /** The moment that a text names, as for {@link #revision}. */
     public RevisionView at(String moment) throws IOException {
-        return moment.isEmpty() ? inStore(store.newest()) : at(revision(moment));
+        return moment.isEmpty() ? view(store, store, store.newest()) : at(revision(moment));
     }
 
     /** The moment after a revision, from the store, a snapshot or the backups. */
@@ -342,28 +330,24 @@ public final class Source implements Closeable {
         if (held != null && revision > held.last()) {
             throw Problem.invalid("revision " + revision + " lies ahead: the newest is " + held.last());
         }
-        if (held != null && revision >= held.first()) return inStore(revision);
-        Snapshots.Saved saved = checkedSnapshots().holding(revision);
-        if (saved != null) return inFile(snapshots.store(saved, WAIT_NANOS), Origin.SNAPSHOT, revision);
-        Timeline timeline = timeline();
-        if (backups == null || timeline == null) {
-            Backups.Holdings known = holdings();
-            throw new Problem(
-                    Problem.Kind.GONE,
-                    "revision " + revision + " is compacted, and the oldest is " + store.oldest() + ": "
-                            + (known == null ? snapshots.advice(revision) : known.fault()));
+        if (held != null && revision >= held.first()) return view(store, store, revision);
+        checkedSnapshots();
+        for (History past : pasts) {
+            Store from = past.storeAt(revision);
+            if (from != null) return view(past, from, revision);
         }
-        return inFile(backups.store(timeline, revision, WAIT_NANOS), Origin.BACKUP, revision);
+        String advice =
+                backups == null ? snapshots.advice(revision) : backups.known().fault();
+        throw new Problem(
+                Problem.Kind.GONE,
+                "revision " + revision + " is compacted, and the oldest is " + store.oldest() + ": " + advice);
     }
 
-    private RevisionView inFile(FileStore past, Origin origin, long revision) {
-        return new RevisionView(past, origin, revision, time(revision), nanos -> scanned(past, revision, nanos));
-    }
-
-    private RevisionView inStore(long revision) {
-        return new RevisionView(store, origin(), revision, time(revision), nanos -> {
-            PackedIndex index = threads.isEmpty() && nanos > 0 ? null : mirror.at(revision, nanos);
-            return index == null ? scanned(store, revision, nanos) : index;
+    private RevisionView view(History holder, Store from, long revision) {
+        return new RevisionView(from, holder.origin(), revision, time(revision), nanos -> {
+            boolean mirrored = from.equals(store) && (!threads.isEmpty() || nanos <= 0);
+            PackedIndex index = mirrored ? mirror.at(revision, nanos) : null;
+            return index == null ? scanned(from, revision, nanos) : index;
         });
     }
 
@@ -381,11 +365,12 @@ public final class Source implements Closeable {
 
     /** About when a revision was made, or null if nothing tells. */
     public @Nullable Instant time(long revision) {
-        Instant time = backups == null ? null : backups.journal().time(revision, true);
+        Instant time = archived.time(revision, true);
         if (time == null) time = mirror.journal().time(revision, bounds(revision) == null);
-        Snapshots.Saved saved = time == null ? snapshots.holding(revision) : null;
-        if (saved != null && saved.last() == revision) return saved.time();
-        return time == null && backups != null ? backups.time(revision) : time;
+        for (History past : pasts) {
+            if (time == null) time = past.time(revision);
+        }
+        return time;
     }
 
     /** Between which times a revision was made; null if that was before the console's start. */
@@ -410,23 +395,18 @@ public final class Source implements Closeable {
 
     /** The first revision whose changes {@link #edits} has. */
     public long firstEdited() {
-        long own = mirror.journal().start() == 0
-                ? Long.MAX_VALUE
-                : mirror.journal().start() + 1;
-        if (backups == null || backups.journal().last() == 0) return own;
-        return Math.min(own, backups.journal().start() + 1);
+        return Math.min(mirror.journal().first(), archived.first());
     }
 
     /** The last revision whose changes have arrived. */
     public long lastEdited() {
-        return Math.max(
-                mirror.journal().last(), backups == null ? 0 : backups.journal().last());
+        return Math.max(mirror.journal().last(), archived.last());
     }
 
-    /** The changes of these revisions among the latest, in order. Waits until they have arrived, if they can. */
+    /** The changes from {@code first} to {@code last} that the journals still hold, once they have arrived. */
     public List<Edit> edits(long first, long last) throws IOException {
         try {
-            if (backups == null || backups.journal().last() < last) mirror.awaitJournal(last, WAIT_NANOS);
+            if (archived.last() < last) mirror.awaitJournal(last, WAIT_NANOS);
         } catch (Problem stalled) {
             if (firstEdited() == Long.MAX_VALUE) throw stalled;
         }
@@ -437,11 +417,10 @@ public final class Source implements Closeable {
     public List<Edit> editsSoFar(long first, long last) {
         EditJournal own = mirror.journal();
         long ownLast = Math.min(last, own.last());
-        if (backups == null) return own.between(first, ownLast);
-        long start = backups.journal().start();
-        long end = Math.max(start, backups.journal().last());
+        long start = archived.start();
+        long end = Math.max(start, archived.last());
         List<Edit> edits = new ArrayList<>(own.between(first, Math.min(ownLast, start)));
-        edits.addAll(backups.journal().between(first, Math.min(last, end)));
+        edits.addAll(archived.between(first, Math.min(last, end)));
         edits.addAll(own.between(Math.max(first, end + 1), ownLast));
         return edits;
     }
@@ -450,7 +429,7 @@ public final class Source implements Closeable {
     public List<Deletion> dropped(long first, long last) {
         Map<Long, Deletion> all = new TreeMap<>();
         mirror.journal().deletions().forEach(one -> all.put(one.first(), one));
-        if (backups != null) backups.journal().deletions().forEach(one -> all.put(one.first(), one));
+        archived.deletions().forEach(one -> all.put(one.first(), one));
         all.values()
                 .removeIf(one -> one.last() < first
                         || one.first() > last

@@ -5,7 +5,6 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Keys with their history since the last compaction. Thread-safe. */
-public sealed interface Store extends Closeable permits ClusterStore, FileStore {
+public sealed interface Store extends History permits ClusterStore, FileStore {
     /** The times of a lease. The remaining time is null in a file, where no time passes. */
     record Lease(long grantedSeconds, @Nullable Long remainingSeconds) {}
 
@@ -35,6 +34,16 @@ public sealed interface Store extends Closeable permits ClusterStore, FileStore 
     long oldest() throws IOException;
 
     long newest() throws IOException;
+
+    @Override
+    default List<Span> spans() throws IOException {
+        return List.of(new Span(oldest(), newest(), origin()));
+    }
+
+    @Override
+    default Store storeAt(long revision) {
+        return this;
+    }
 
     /** The key at a revision, or null. Its mod revision, if that is not 0, spares a search. */
     @Nullable

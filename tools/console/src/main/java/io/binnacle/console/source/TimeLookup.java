@@ -1,6 +1,5 @@
 package io.binnacle.console.source;
 
-import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Times;
 import java.io.IOException;
 import java.time.Instant;
@@ -59,11 +58,10 @@ public record TimeLookup(Source source, RevisionClock clock, boolean following) 
             long earlier = source.canShow(seen) ? 0 : source.checkedSnapshots().revisionAt(time);
             return earlier > 0 ? Math.min(earlier, seen) : seen;
         }
-        Timeline timeline = source.timeline();
-        Backups backups = source.backups();
-        long saved = source.checkedSnapshots().revisionAt(time);
+        source.checkedSnapshots();
+        long saved = 0;
         try {
-            if (backups != null && timeline != null) return Math.max(saved, backups.revisionAt(timeline, time));
+            for (History past : source.pasts()) saved = Math.max(saved, past.revisionAt(time));
         } catch (Problem beforeTheBackups) {
             if (saved == 0) throw beforeTheBackups;
         }
