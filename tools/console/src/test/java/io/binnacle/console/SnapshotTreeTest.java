@@ -140,6 +140,7 @@ final class SnapshotTreeTest {
                 "mv old.db s; tar cf b/x s; mv new.db s; tar rf b/x s",
                 "ln new.db hard.db; ln -s new.db latest.db; tar cPf b/x $PWD/*.db",
                 "ln -s new.db latest.db; zip -qy x.zip *.db; mv x.zip b/x",
+                "mkdir -p b/x/.metadata; for f in *.db; do zip -q b/x/$f.zip $f; echo {} >b/x/.metadata/$f.zip; done",
                 "zip -q0 - *.db | cat >b/x",
                 "mv new.db $'\\374'.db; zip -q -fz x.zip *.db; mv x.zip b/x",
                 "zip -q -Z bzip2 x.zip *.db; mv x.zip b/x",
@@ -168,7 +169,7 @@ final class SnapshotTreeTest {
         zip -qP a b/n.zip new.db                              ! n.zip/new.db is left out: its zip has a password
         zip -q b/n.zip new.db; truncate -s -99 b/n.zip        ! n.zip is left out: it is a zip that is damaged
         gzip <new.db >b/n; truncate -s -99 b/n                ! n is left out: it is cut short
-        zstd <new.db >b/n; truncate -s -99 b/n                ! n is left out
+        zstd <new.db >b/n; truncate -s -99 b/n                ! n is left out: it cannot be unpacked
         touch a; tar cf b/n a new.db; truncate -s 512 b/n     ! n is left out: it is cut short
         head -c 9000 new.db >b/n                              ! n is left out: it is damaged
         gzip </dev/null >b/n.db.gz                            ! n.db.gz is left out: it is empty

@@ -1,5 +1,6 @@
 package io.binnacle.console.source;
 
+import com.github.luben.zstd.ZstdIOException;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.binnacle.archive.format.Codec;
 import io.binnacle.base.FileFault;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -92,9 +94,13 @@ final class Unpacker {
     }
 
     private void fail(TreeEntry entry, IOException failure) {
-        String reason = failure instanceof EOFException ? "it is cut short" : Log.describe(failure);
-        if (failure instanceof FileSystemException own && entry.path().equals(own.getFile()))
-            reason = FileFault.reason(own);
+        String reason = switch (failure) {
+            case EOFException _ -> "it is cut short";
+            case ZipException _ -> "it is damaged (" + Log.describe(failure) + "): use another copy";
+            case ZstdIOException _ -> "it cannot be unpacked (" + Log.describe(failure) + "): try zstd -d --long=31";
+            case FileSystemException own when entry.path().equals(own.getFile()) -> FileFault.reason(own);
+            default -> Log.describe(failure);
+        };
         failures.add(new Failure(entry, ReportText.printable(reason)));
     }
 
@@ -118,12 +124,16 @@ final class Unpacker {
             case XZ, BZIP2, LZ4, SEVEN_ZIP, RAR, AGE, GPG, OPENSSL, BACKUP -> throw new IOException(form.obstacle());
             case NAMESAKE -> others++;
             case BLANK, UNKNOWN -> {
-                if (SNAPSHOT_NAME.matcher(name).find()
-                        || (form == FileForm.BLANK && DATED_NAME.matcher(name).find()))
-                    throw new IOException(form.obstacle());
+                if (isNamedAsSnapshot(name, form)) throw new IOException(form.obstacle());
                 others++;
             }
         }
+    }
+
+    private static boolean isNamedAsSnapshot(String name, FileForm form) {
+        if (name.contains("/.metadata/")) return false; // k3s keeps notes there, under each snapshot's name
+        return SNAPSHOT_NAME.matcher(name).find()
+                || (form == FileForm.BLANK && DATED_NAME.matcher(name).find());
     }
 
     /** Takes windows up to 128 MiB, as the zstd command does. */
