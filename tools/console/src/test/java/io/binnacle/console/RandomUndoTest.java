@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +36,7 @@ final class RandomUndoTest {
     @Test
     void theConsoleAndBothCommandsBringBackExactlyTheDeletedKeysThatAreStillAbsent() {
         try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--allow-writes")) {
-            for (int round = 0; round < Seed.count(6, 120); round++) play(console, round);
+            for (int round = 0; round < Seed.count(8, 120); round++) play(console, round);
         }
     }
 
@@ -56,7 +57,7 @@ final class RandomUndoTest {
         Object[] line = {
             "put-back", "--endpoints=" + endpoint, "--" + scope + "=" + name, "--deletion=" + deletion, "-y"
         };
-        switch (round % 3) {
+        switch (round / 2 % 4) {
             case 0 -> {
                 JsonNode id = console.post("/api/undo/plan", Map.of(scope, name, "deletion", deletion))
                         .ok()
@@ -67,10 +68,16 @@ final class RandomUndoTest {
                     console.post("/api/undo/apply", Map.of("id", id.asText())).ok();
             }
             case 1 -> Run.of(line).ok();
-            default -> {
-                Run.ofBackups(backups, "snapshot", "--once", "--endpoints=" + endpoint)
-                        .ok();
+            case 2 -> {
+                backUp();
                 Run.ofBackups(backups, line).ok();
+            }
+            default -> {
+                backUp();
+                writer.compact();
+                Run.of(Stream.concat(Stream.of(line), Stream.of("--store-folder=" + backups))
+                                .toArray())
+                        .ok();
             }
         }
         expected.putAll(living);
@@ -93,6 +100,10 @@ final class RandomUndoTest {
             for (int writes = random.nextInt(1, 5); writes > 0; writes--) write(folder);
         }
         return lost;
+    }
+
+    private void backUp() {
+        Run.ofBackups(backups, "snapshot", "--once", "--endpoints=" + endpoint).ok();
     }
 
     private void churn(String folder) {

@@ -3,12 +3,11 @@ package io.binnacle.console.api;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
+import io.binnacle.console.source.Backups;
 import io.binnacle.console.source.Change;
 import io.binnacle.console.source.ChangeReader;
 import io.binnacle.console.source.Edit;
-import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
-import io.binnacle.console.source.ProgressMeter.Progress;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.restore.OrderedPairs;
@@ -109,12 +108,11 @@ record Reversal(
         long newest = source.last();
         if (span.last() > newest)
             throw Problem.invalid("revision " + span.last() + " lies ahead: the newest is " + newest);
+        Backups backups = source.backups();
+        if (backups != null && source.compacted() >= span.first()) backups.awaitChanges();
         List<Edit> edits = source.edits(after + 1, span.last());
-        if (source.firstEdited() <= span.first() && source.lastEdited() >= span.last())
-            return edits.stream().filter(edit -> keys.contains(edit.key())).toList();
-        Progress reading = source.reading(span.last());
-        if (reading != null) throw new Preparing(reading);
-        return null;
+        if (source.firstEdited() > span.first() || source.lastEdited() < span.last()) return null;
+        return edits.stream().filter(edit -> keys.contains(edit.key())).toList();
     }
 
     /** A deletion that has left the list took the keys that existed before it, and not after it. */

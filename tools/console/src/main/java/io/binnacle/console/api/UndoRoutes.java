@@ -71,7 +71,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         if (saved != null || query.flag("fromSnapshot"))
             warnings.addAll(source.checkedSnapshots().known().someFaults());
         if (saved != null) dangers.add(source.doubt(past.revision()));
-        if (query.flag("fromSnapshot") && !query.has("at"))
+        if (query.flag("fromSnapshot") && Stream.of("at", "deletion", "undo").noneMatch(query::has))
             dangers.add(source.snapshots().newerUnread(past.revision()));
         var draft = new Plans.Draft(
                 "put back " + subject + " as of revision " + past.revision(),

@@ -25,6 +25,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -59,7 +61,7 @@ public final class Backups implements History {
     private final Jobs<Replay> replays = new Jobs<>(REPLAYS_MAX, this::dispose);
     private final ProgressMeter progress = new ProgressMeter("Reading the backups");
     private volatile @Nullable Holdings holdings;
-    private volatile boolean reading = true;
+    private final CountDownLatch unread = new CountDownLatch(1);
 
     /** The timeline whose changes the journal holds; null if the journal must be read again. */
     private Fact.@Nullable Began journaled;
@@ -96,7 +98,16 @@ public final class Backups implements History {
     /** Null once the changes have been read for the first time. */
     @Nullable
     ProgressMeter reading() {
-        return reading ? progress : null;
+        return unread.getCount() > 0 ? progress : null;
+    }
+
+    /** Waits a little for the first reading of the changes, and throws {@link Preparing} if it goes on. */
+    public void awaitChanges() throws IOException {
+        try {
+            if (!unread.await(Source.WAIT_NANOS, TimeUnit.NANOSECONDS)) throw new Preparing(progress);
+        } catch (InterruptedException _) {
+            throw ScanThrottle.interrupted();
+        }
     }
 
     @Override
@@ -158,7 +169,7 @@ public final class Backups implements History {
             journaled = null;
             holdings = new Holdings(timeline, found.spans, "cannot read the changes: " + Log.describe(failure));
         }
-        reading = false;
+        unread.countDown();
     }
 
     private void readJournal(Timeline timeline) throws IOException {

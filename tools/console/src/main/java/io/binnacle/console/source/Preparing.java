@@ -10,12 +10,8 @@ public final class Preparing extends IOException {
     private final transient Progress progress;
 
     Preparing(ProgressMeter progress) {
-        this(progress.read());
-    }
-
-    public Preparing(Progress progress) {
-        super(progress.what());
-        this.progress = progress;
+        super(progress.read().what());
+        this.progress = progress.read();
     }
 
     public Progress progress() {
