@@ -163,8 +163,10 @@ final class LauncherIT {
     void withoutALocaleNothingIsLostThatIsNotAscii(@TempDir Path temp) throws Exception {
         Needs.ourServer();
         String bin = Repository.root().resolve("bin").toString();
-        ServerCommand command = new ServerCommand(
-                "no locale", "", List.of("env", "-u", "LANG", "-u", "LC_CTYPE", "LC_ALL=POSIX", bin + "/etcd"));
+        // Its JVM flags are not those of the other tests, so it would first train a cache of its own.
+        List<String> line =
+                List.of("env", "-u", "LANG", "-u", "LC_CTYPE", "LC_ALL=POSIX", "BINNACLE_AOT=off", bin + "/etcd");
+        ServerCommand command = new ServerCommand("no locale", "", line);
         ServerSetup setup =
                 ServerSetup.recorded(temp.resolve("dónde"), List.of("--warning-unary-request-duration=900µs"));
         try (ServerProcess _ = ServerProcess.start(command, setup)) {
