@@ -271,6 +271,8 @@ export type ObjectTable = {
   columns: string[];
   rows: ObjectRow[];
   next: Key | null;
+  unsorted: Key | null;
+  readBytes: number;
 };
 export type OtherPod = {
   uid: string;
@@ -306,6 +308,13 @@ export type PlannedKey = {
 };
 export type Preparing = {
   preparing: Progress;
+};
+export type Preview = {
+  key: Key;
+  text: string;
+};
+export type Previews = {
+  previews: Preview[];
 };
 export type Progress = {
   what: string;

@@ -64,6 +64,8 @@ export interface Routes {
   "GET /api/series": [Record<string, never>, api.Series];
   /** The limit is 200 unless given, and at most 1,000. */
   "GET /api/tree": [At & { prefix?: Key; from?: Key; limit?: number }, api.Folder];
+  /** The start of each value on that page of the tree. */
+  "GET /api/previews": [At & { prefix?: Key; from?: Key }, api.Previews];
   /** 404 if the key does not exist at that moment; its history may. */
   "GET /api/key": [
     At & { key: Key; reveal?: boolean; managedFields?: boolean; as?: "yaml" | "json" | "hex" | "base64" },
@@ -85,7 +87,7 @@ export interface Routes {
   /** Turns a time into a revision, and a revision into a time. With after, finds the first moment known since. */
   "GET /api/moment": [At & { after?: Time }, api.Shown];
   "GET /api/compare": [
-    { from: Moment; to?: Moment; namespace?: string; kind?: string; quick?: boolean },
+    { from: Moment; to?: Moment; namespace?: string; kind?: string; quick?: boolean; gone?: boolean },
     api.Comparison,
   ];
   /**
@@ -124,7 +126,11 @@ export interface Routes {
   /** A namespace as YAML, or a prefix as JSON. */
   "GET /api/export": [At & { namespace?: string; prefix?: Key; reveal?: boolean }, api.Download];
   "GET /api/kinds": [At & { namespace?: string }, api.Kinds];
-  "GET /api/objects": [At & { prefix: Key; from?: Key; troubled?: boolean }, api.ObjectTable];
+  /** The name is any part of one, in any case. Sorts by "key", "Namespace", "Name", "Age", "Size" or a column. */
+  "GET /api/objects": [
+    At & { prefix: Key; from?: Key; troubled?: boolean; name?: string; sort?: string; descending?: boolean },
+    api.ObjectTable,
+  ];
   "GET /api/heat": [At & { prefix?: Key }, api.Heat];
   "GET /api/load": [Record<string, never>, api.Load];
 }

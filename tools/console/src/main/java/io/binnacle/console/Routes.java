@@ -11,6 +11,7 @@ import io.binnacle.console.api.HeatRoute;
 import io.binnacle.console.api.KeyRoutes;
 import io.binnacle.console.api.LeasesRoute;
 import io.binnacle.console.api.Plans;
+import io.binnacle.console.api.PreviewRoute;
 import io.binnacle.console.api.SearchRoute;
 import io.binnacle.console.api.TimelineRoutes;
 import io.binnacle.console.api.TreeRoute;
@@ -95,6 +96,7 @@ final class Routes implements Closeable {
         routes.put("GET /api/series", Route.json(_ -> monitor.series()));
         routes.put("GET /api/load", Route.json(new LoadRoute(monitor)));
         routes.put("GET /api/tree", Route.json(new TreeRoute(source)));
+        routes.put("GET /api/previews", Route.json(new PreviewRoute(source)));
         routes.put("GET /api/key", Route.json(revealing(pairs::get)));
         routes.put("GET /api/search", new SearchRoute(source));
         routes.put("GET /api/changes", Route.json(new ChangesRoute(source)));

@@ -123,6 +123,20 @@ abstract class ClusterCases {
     }
 
     @Test
+    void previewsAreMaskedBeforeTheyAreCutAndReadFourMebibytesAtMost() {
+        writer.put("/p/a", "two\n  lines");
+        writer.put("/p/b/inner", "in a folder");
+        writer.put("/p/c", "postgres://ada:" + "x".repeat(170) + "@db/shop");
+        for (int at = 0; at < 5; at++) writer.put("/p/d" + at, "\0".repeat(1_000_000));
+        writer.put("/p/e", "é".repeat(200));
+        try (RunningConsole console = console()) {
+            String binary = "(binary)";
+            assertThat(console.get("/api/previews", "prefix", "/p/").ok().findValuesAsText("text"))
+                    .containsExactly("two lines", "(hidden)", binary, binary, binary, binary, "é".repeat(160) + "…");
+        }
+    }
+
+    @Test
     void changesAppearLiveAndAnEditIsGuardedByItsRevision() {
         long lease = writer.call(
                         Rpc.leaseGrant(),

@@ -194,6 +194,14 @@ class SafetyTest {
     }
 
     @Test
+    void aPreviewShowsNoSecret() {
+        assertThat(console.get("/api/previews", "prefix", "/registry/secrets/shop/", "reveal", true)
+                        .text())
+                .contains(PLAIN, "(hidden)")
+                .doesNotContain(SECRET, SECRET_IN_BASE64);
+    }
+
+    @Test
     void withoutTheConfigurationAnEncryptedValueStaysShut() {
         try (RunningConsole keyless = RunningConsole.start("--snapshot", snapshot)) {
             JsonNode value = keyless.get("/api/key", "key", "/registry/secrets/shop/under-aesgcm", "reveal", true)

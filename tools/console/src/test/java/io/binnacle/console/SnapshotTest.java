@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -276,7 +277,15 @@ class SnapshotTest {
                 .doesNotContain("nodes", "staging");
         JsonNode pods = console.get("/api/objects", "prefix", "/registry/pods/shop/web-", "at", 652, "troubled", true)
                 .ok();
-        assertThat(pods.get("rows")).singleElement().asString().contains("9j6xw", "\"0/1\",\"OOMKilled\"");
+        assertThat(pods.get("rows")).singleElement().asString().contains("9j6xw", "\"0/1\",\"OOMKilled\"", "node-");
+        JsonNode events = console.get(
+                        "/api/objects", "prefix", "/registry/events/", "name", "9j6xw", "sort", "Last seen")
+                .ok();
+        assertThat(events.findValues("cells").reversed())
+                .hasSizeGreaterThan(1)
+                .allMatch(cells -> cells.get(3).asText().equals("pod/web-7686c4d56c-9j6xw"))
+                .map(cells -> Instant.parse(cells.get(4).asText()).getEpochSecond())
+                .isSorted();
     }
 
     @Test

@@ -60,7 +60,8 @@ public record TreeRoute(Source source) implements Route.Answer {
     }
 
     /** Fills the page from the index, and returns where the next page begins. */
-    private @Nullable Bytes counted(List<Child> page, PackedIndex index, Bytes prefix, KeyRange range, int limit) {
+    @Nullable
+    Bytes counted(List<Child> page, PackedIndex index, Bytes prefix, KeyRange range, int limit) {
         Iterator<Stat> keys = index.keys(range);
         while (keys.hasNext()) {
             Stat stat = keys.next();

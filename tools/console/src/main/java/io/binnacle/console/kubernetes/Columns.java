@@ -2,7 +2,9 @@ package io.binnacle.console.kubernetes;
 
 import io.binnacle.kubernetes.Node;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,8 +22,19 @@ final class Columns {
     private static final Column PHASE = text("Status", "status.phase");
     private static final Column CLASS = text("Storage class", "spec.storageClassName");
     private static final Column MODES = text("Access modes", "spec.accessModes");
+    private static final List<Column> EVENTS = List.of(
+            text("Type", "type"),
+            text("Reason", "reason"),
+            text("Message", "message"),
+            new Column("Object", Columns::involved),
+            new Column("Last seen", Columns::lastSeen, cell -> Ranks.ofAge(new Node.Text(cell).time())));
 
-    record Column(String title, Function<Node, String> cell) {}
+    /** The rank is one of {@link Ranks}. */
+    record Column(String title, Function<Node, String> cell, UnaryOperator<String> rank) {
+        Column(String title, Function<Node, String> cell) {
+            this(title, cell, Ranks::ofText);
+        }
+    }
 
     private Columns() {}
 
@@ -58,21 +71,16 @@ final class Columns {
                         text("Hosts", "spec.rules.host"),
                         text("Address", "status.loadBalancer.ingress.ip", "status.loadBalancer.ingress.hostname"));
             case "persistentvolumeclaims" ->
-                List.of(
-                        PHASE,
-                        text("Volume", "spec.volumeName"),
-                        text("Capacity", "status.capacity.storage"),
-                        MODES,
-                        CLASS);
+                List.of(PHASE, text("Volume", "spec.volumeName"), capacity("status"), MODES, CLASS);
             case "persistentvolumes" ->
                 List.of(
-                        text("Capacity", "spec.capacity.storage"),
+                        capacity("spec"),
                         MODES,
                         text("Reclaim policy", "spec.persistentVolumeReclaimPolicy"),
                         PHASE,
                         text("Claim", "spec.claimRef.name"),
                         CLASS);
-            case "events" -> List.of(text("Type", "type"), text("Reason", "reason"), text("Message", "message"));
+            case "events" -> EVENTS;
             case "leases" -> List.of(text("Holder", "spec.holderIdentity"));
             case "rolebindings", "clusterrolebindings" -> List.of(text("Role", "roleRef.name"));
             default -> ofWorkload(kind);
@@ -85,7 +93,8 @@ final class Columns {
                 List.of(
                         new Column("Ready", PodStatus::ready),
                         new Column("Status", PodStatus::word),
-                        new Column("Restarts", PodStatus::restarts));
+                        new Column("Restarts", PodStatus::restarts),
+                        text("Node", "spec.nodeName"));
             case "deployments" ->
                 List.of(READY, count("Up-to-date", "updatedReplicas"), count("Available", "availableReplicas"));
             case "statefulsets" -> List.of(READY);
@@ -131,6 +140,25 @@ final class Columns {
     private static Column count(String title, String field) {
         return new Column(
                 title, object -> Long.toString(object.get("status", field).whole()));
+    }
+
+    private static Column capacity(String part) {
+        return new Column(
+                "Capacity", one -> one.get(part, "capacity", "storage").text(), Ranks::ofQuantity);
+    }
+
+    private static String involved(Node event) {
+        Node object = event.get("involvedObject");
+        return object.get("kind").text().toLowerCase(Locale.ROOT) + "/"
+                + object.get("name").text();
+    }
+
+    /** The two APIs for events keep their times in different fields. */
+    private static String lastSeen(Node event) {
+        return Stream.of("series.lastObservedTime", "lastTimestamp", "eventTime", "metadata.creationTimestamp")
+                .flatMap(path -> values(event, path))
+                .findFirst()
+                .orElse("");
     }
 
     static Node condition(Node object, String type) {

@@ -4,11 +4,13 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Origin;
+import io.binnacle.console.source.PackedIndex;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Stat;
 import io.binnacle.console.web.Query;
+import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.restore.Difference.Kind;
@@ -19,6 +21,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +32,21 @@ public record CompareRoute(Source source) {
     private static final int READ_KEYS_MAX = 1000;
     private static final long READ_BYTES_MAX = 16 << 20;
 
-    /** Takes {@code from}, {@code to}, {@code namespace} and {@code kind}. With {@code quick} it reads no values. */
+    /** Controllers replace these all day, so they would bury a real loss. */
+    private static final Set<String> FLEETING =
+            Set.of("events", "leases", "masterleases", "pods", "replicasets", "controllerrevisions", "endpointslices");
+
+    /**
+     * Takes {@code from}, {@code to}, {@code namespace} and {@code kind}. With {@code quick} it reads no values. With
+     * {@code gone} it counts all keys, but lists only the objects that were {@link #lost}.
+     */
     public Contract.Comparison answer(Query query) throws IOException {
         if (query.text("from").isEmpty()) throw Problem.invalid("give \"from\": the revision or time to compare with");
         RevisionView from = source.at(query.text("from"));
         RevisionView to = source.at(query.text("to"));
-        Differences differences = new Differences(source.decoder(), query.text("namespace"), query.text("kind"));
+        BiPredicate<Bytes, Kind> listed = query.flag("gone") ? lost(from.index(), to.index()) : (_, _) -> true;
+        Differences differences =
+                new Differences(source.decoder(), query.text("namespace"), query.text("kind"), listed);
         Set<Bytes> doubtful = walk(from.keys(KeyRange.ALL), to.keys(KeyRange.ALL), differences);
         Map<Bytes, Bytes> before = query.flag("quick") ? Map.of() : values(from, doubtful);
         Map<Bytes, Bytes> after = query.flag("quick") ? Map.of() : values(to, doubtful);
@@ -44,6 +56,16 @@ public record CompareRoute(Source source) {
             }
         }
         return differences.between(from, to);
+    }
+
+    /** The objects of lasting kinds that were removed, unless their whole namespace was. */
+    private BiPredicate<Bytes, Kind> lost(PackedIndex from, PackedIndex to) {
+        return (key, change) -> {
+            KubernetesKey object = change == Kind.REMOVED ? source.decoder().key(key) : null;
+            if (object == null || FLEETING.contains(object.kind())) return false;
+            KeyRange namespace = KeyRange.point(source.decoder().prefixes().key("namespaces", "", object.namespace()));
+            return from.first(namespace) == null || to.first(namespace) != null;
+        };
     }
 
     /** Returns the keys that were written and kept their size. */

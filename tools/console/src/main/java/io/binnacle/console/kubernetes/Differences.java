@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /** Counts differing keys by namespace and kind, and lists the first of a chosen group. Confined to one request. */
 final class Differences {
@@ -26,6 +27,7 @@ final class Differences {
 
     private final Decoder decoder;
     private final Group chosen;
+    private final BiPredicate<Bytes, Kind> listed;
     private final Map<Kind, Long> total = new EnumMap<>(Kind.class);
     private final Map<Group, Map<Kind, Long>> groups = new TreeMap<>(
             Comparator.comparing(Group::namespace).thenComparing(Group::kind).thenComparing(Group::plain));
@@ -33,8 +35,9 @@ final class Differences {
     private boolean more;
 
     /** An empty namespace or kind chooses any. */
-    Differences(Decoder decoder, String namespace, String kind) {
+    Differences(Decoder decoder, String namespace, String kind, BiPredicate<Bytes, Kind> listed) {
         this.decoder = decoder;
+        this.listed = listed;
         chosen = new Group(namespace, kind, false);
     }
 
@@ -45,6 +48,7 @@ final class Differences {
         groups.computeIfAbsent(group, _ -> new EnumMap<>(Kind.class)).merge(kind, 1L, Long::sum);
         if (!chosen.namespace().isEmpty() && !chosen.namespace().equals(group.namespace())) return;
         if (!chosen.kind().isEmpty() && !chosen.kind().equals(group.kind())) return;
+        if (!listed.test(key, kind)) return;
         keys.put(key, new Contract.ComparedKey(group.namespace(), group.kind(), key, kind));
         if (keys.size() > KEYS_MAX) {
             keys.pollLastEntry();
