@@ -7,6 +7,7 @@ import { CONTROLS } from "./controls.js";
 import { DAILY } from "./daily.js";
 import { DEMO } from "./demo.js";
 import { JOBS } from "./jobs.js";
+import { OBJECTS } from "./objects.js";
 import { OUTAGE } from "./outage.js";
 import { PLAIN_KEYS } from "./plainKeys.js";
 import { SAFETY } from "./safety.js";
@@ -58,6 +59,6 @@ describe("in Chromium", { concurrency: 2 }, () => {
     ...SNAPSHOT,
     ...CONTROLS,
   });
-  suite("with backups", () => startAfterLoss(browser), { ...BACKUPS, ...PLAIN_KEYS });
+  suite("with backups", () => startAfterLoss(browser), { ...BACKUPS, ...PLAIN_KEYS, ...OBJECTS });
   suite("on the demo", async () => ({ ui: await Console.start(browser, "--demo") }), DEMO);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { Console } from "./support/Console.js";
 import type { Claims } from "./support/Stage.js";
-import { button, card, link, shows } from "./support/seeing.js";
+import { button, card, link, press, shows } from "./support/seeing.js";
 
 const PASSWORD = /not-a-real-password|bm90LWEtcmVhbC1/;
 
@@ -31,9 +31,9 @@ export const CONTROLS: Claims<{ ui: Console }> = {
     await page.keyboard.press("/");
     await page.locator("input:focus").waitFor();
     await page.keyboard.press("Tab");
-    for (const key of ["ArrowDown", "ArrowRight"]) await page.keyboard.press(key);
+    await press(page, "ArrowDown", "ArrowRight");
     await page.getByTitle("/app/cut-envelope").waitFor();
-    for (const key of ["ArrowRight", "ArrowDown", "Enter"]) await page.keyboard.press(key);
+    await press(page, "ArrowRight", "ArrowDown", "Enter");
     await shows(card(page, "Selection").getByRole("heading"), "/app/<img");
     await page.keyboard.press("?");
     await shows(page.getByRole("dialog"), "History");

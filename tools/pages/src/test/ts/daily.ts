@@ -70,6 +70,29 @@ export const DAILY: Claims = {
     assert.deepEqual(await member.range("app:", "app;"), before);
   },
 
+  "a folder shows the start of each value as it changes, but no secret": async ({ ui, member }) => {
+    await member.put("/db/login", JSON.stringify({ user: "ada", password: "not-a-real-one" }));
+    await member.put("/db/mode", "slow");
+    const content = (await ui.open("/keys?prefix=/db/")).getByRole("table", { name: "Content" });
+    await shows(content, '"user": "ada"', '"password": "(hidden)"', "slow");
+    await member.put("/db/mode", "fast");
+    await shows(content, "fast");
+  },
+
+  "the focus stays with a key that is edited or deleted": async ({ ui, member }) => {
+    await member.put("/focus", "first");
+    const page = await ui.open("/keys?key=/focus");
+    const dialog = page.getByRole("dialog");
+    await button(page, "Edit").press("Enter");
+    await dialog.getByLabel("Value").fill("second");
+    await button(dialog, "Save").press("Enter");
+    await shows(page.locator(".code"), "second");
+    await shows(page.locator("button:focus"), "Edit");
+    await button(page, "Delete").press("Enter");
+    await button(dialog, "Delete").press("Enter");
+    await shows(page.locator("h2:focus"), "/focus");
+  },
+
   "a lease is revoked once its keys were shown": async ({ ui, member }) => {
     await member.call("lease/grant", { ID: 7, TTL: 600 });
     await member.put("/lock", "held", "7");

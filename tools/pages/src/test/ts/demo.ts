@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { Console } from "./support/Console.js";
 import type { Claims } from "./support/Stage.js";
-import { button, card, checkAccessible, link, shows } from "./support/seeing.js";
+import { button, card, checkAccessible, link, press, shows } from "./support/seeing.js";
 
 export const DEMO: Claims<{ ui: Console }> = {
   "the demo has three members and a fresh backup": async ({ ui }) => {
@@ -35,6 +35,14 @@ export const DEMO: Claims<{ ui: Console }> = {
     await checkAccessible(page);
     await button(page, /^Put back/).click();
     await checkAccessible(page);
+  },
+
+  "the first Tab on History leads to the first Undo": async ({ ui }) => {
+    const page = await ui.open("/history");
+    await page.reload();
+    await ui.settled();
+    await press(page, "Tab", "Enter");
+    await shows(card(page, "Large deletions").locator("tr:first-child a:focus"), "Undo");
   },
 
   "a time before all that is known leads to the first moment, and says so": async ({ ui }) => {

@@ -23,6 +23,7 @@ export const SAFETY: Claims = {
     await shows(page.locator(".diff .added"), "<script>");
     await staysText();
     for (const address of [
+      "/keys?prefix=/app/",
       "/history?prefix=/app/",
       "/space?prefix=/app/",
       "/time?at=1051&to=1055",

@@ -40,6 +40,7 @@ await shoot("life");
 for (const [name, address] of Object.entries({
   keys: "/keys?key=/registry/deployments/shop/web",
   kubernetes: "/kubernetes",
+  events: "/kubernetes?kind=events",
   folder: "/keys?prefix=/config/checkout/",
   copy: "/keys?copy=/config/&to=/old/",
   import: "/keys?import=1",

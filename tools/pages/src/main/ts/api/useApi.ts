@@ -4,6 +4,9 @@ import type { Progress } from "./contract";
 
 const RETRY_MILLIS = 3000;
 
+/** Each request reads its values anew, so only a view within this size is refreshed often. */
+export const SMALL_BYTES_MAX = 256 * 1024;
+
 export interface Asked<T> {
   /** The last answer. It stays while the next one loads, and through a failure that may pass. */
   data?: T;

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
+import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { SIGNED_OUT } from "../api/client";
 import type { About } from "../api/contract";
 import { useApi } from "../api/useApi";
@@ -21,12 +21,13 @@ export function App() {
   const ownSlider = path === "/time" || (path === "/history" && param("key") === undefined);
 
   useEffect(() => addEventListener(SIGNED_OUT, () => setSignedOut(true)), []);
-  useEffect(() => {
+  useLayoutEffect(() => {
+    if (!about.data) return;
     document.title = `${page?.title ?? "Not found"} · Binnacle`;
     main.current?.scrollTo(0, 0);
-    // A link within the page that was left took the focus with it.
-    if (document.activeElement === document.body) main.current?.focus();
-  }, [page]);
+    // The next Tab leads into the page, not through the rest of the sidebar.
+    if (!main.current?.contains(document.activeElement)) main.current?.focus();
+  }, [page, about.data]);
 
   if (signedOut || about.error?.code === "session") return <SignedOut />;
   if (!about.data) {

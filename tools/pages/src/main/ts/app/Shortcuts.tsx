@@ -5,9 +5,9 @@ import { PAGES, usePages } from "./pages";
 import { changed, go, link } from "./router";
 
 const LIST: [keys: string[], what: string][] = [
-  [["/"], "Search keys and values"],
+  [["/"], "Search keys and values, or filter a table of objects"],
   [["n"], "Return to now"],
-  [["↑", "↓", "←", "→"], "Move in the tree and on the slider"],
+  [["↑", "↓", "←", "→"], "Move in the tree or the list of resources, and on the slider"],
   [["?"], "Show this list"],
 ];
 
@@ -18,7 +18,7 @@ function isTyping(event: KeyboardEvent): boolean {
 }
 
 function focusSearch(): void {
-  if (location.pathname !== "/keys") go(link("/keys"));
+  if (!["/keys", "/kubernetes"].includes(location.pathname)) go(link("/keys"));
   requestAnimationFrame(() => document.querySelector<HTMLInputElement>("input[type=search]")?.select());
 }
 

@@ -4,7 +4,8 @@ import { changed, choice, link, param } from "../app/router";
 import { Bursts } from "../time/Bursts";
 import { Chooser } from "../time/Chooser";
 import { Compare } from "../time/Compare";
-import { Gone, Snapshots } from "../time/Snapshots";
+import { Gone } from "../time/Gone";
+import { Snapshots } from "../time/Snapshots";
 import { isLoss, since, useTimeline } from "../time/timeline";
 import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
@@ -14,6 +15,7 @@ import { Tabs } from "../ui/Tabs";
 import { AllChanges } from "./AllChanges";
 
 const LOSSES_MAX = 3;
+const FIRST_UNDO = { to: "the first Undo", selector: 'td a[href^="/undo"]' };
 
 /** The one page for the past: the timeline, and below it a view of the chosen span or moment. */
 export function Past() {
@@ -32,6 +34,7 @@ export function Past() {
     <Page
       title="History"
       hint="Choose a moment, and every page shows it"
+      skip={running && (view === undefined || view === "bursts") ? FIRST_UNDO : undefined}
       actions={
         <>
           <Tabs label="Views of the past" tabs={tabs} />

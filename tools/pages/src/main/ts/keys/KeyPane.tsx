@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Key, Pair } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { useAbout, useLive } from "../app/about";
@@ -24,6 +24,14 @@ export function KeyPane({ name, version }: { name: Key; version: number }) {
   const at = moment();
   const as = choice("as", ["yaml", "json", "hex"]);
   const pair = useApi("GET /api/key", { key: name, at, as, reveal, managedFields: showsManagedFields() }, { version });
+  const editable = writable && live && pair.data?.editable != null;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const wasEditable = useRef(editable);
+  // A deletion, or an edit that adds a secret, removes the button that had the focus.
+  useLayoutEffect(() => {
+    if (wasEditable.current && document.activeElement === document.body) heading.current?.focus();
+    wasEditable.current = editable;
+  }, [editable]);
   const missing = (
     <Empty icon="history" title={at === undefined ? "This key does not exist" : "This key did not exist then"}>
       If it was deleted, <a href={link("/history", { key: name })}>its revisions</a> show when, and can bring it back.
@@ -32,7 +40,7 @@ export function KeyPane({ name, version }: { name: Key; version: number }) {
   return (
     <>
       <header>
-        <h2>
+        <h2 ref={heading} tabIndex={-1}>
           <Crumbs name={name} href={(prefix) => link("/keys", { prefix })} />
         </h2>
         <CopyButton what="the key" text={name} />
@@ -49,7 +57,7 @@ export function KeyPane({ name, version }: { name: Key; version: number }) {
               {data.value.object && <ManagedFieldsButton />}
               {(data.value.masked || reveal) && <RevealButton revealed={reveal} onChange={setReveal} />}
               <div class="actions">
-                {writable && live && data.editable !== null && <EditButtons pair={data} onWritten={pair.retry} />}
+                {editable && <EditButtons pair={data} onWritten={pair.retry} />}
                 {at !== undefined && source !== "snapshot" && (
                   <Button icon="undo" href={link("/undo", { key: name })}>
                     Put back

@@ -8,13 +8,12 @@ import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { Empty } from "../ui/Empty";
 import { Select } from "../ui/Form";
-import { count } from "../ui/format";
-import { intoView } from "../ui/intoView";
 import { Notice } from "../ui/Notice";
 import { Page } from "../ui/Page";
-import { Scroller } from "../ui/Scroller";
 import { Tabs } from "../ui/Tabs";
-import { Objects } from "./Objects";
+import { Kinds } from "./Kinds";
+import { NameFilter, Objects } from "./Objects";
+import { nameOf, sectionsOf } from "./resources";
 
 export function KubernetesPage() {
   const { source } = useAbout();
@@ -47,18 +46,32 @@ export function KubernetesPage() {
     </>
   );
   return (
-    <Page title="Kubernetes" hint="Objects by namespace, kind and name" actions={actions} fills>
+    <Page
+      title="Kubernetes"
+      hint="Objects by namespace, kind and name"
+      actions={actions}
+      skip={{ to: "the first object", selector: "td a.key" }}
+      fills
+    >
       {kinds.data?.more && <Notice>There are too many namespaces or kinds to list. Keys has them all.</Notice>}
       <Await for={kinds}>{(data) => <Panes kinds={data.kinds} />}</Await>
     </Page>
   );
 }
 
-const nameOf = ({ resource, group }: Kind) => (group ? `${resource}.${group}` : resource);
-
 function Panes({ kinds }: { kinds: Kind[] }) {
-  const chosen = kinds.find((kind) => nameOf(kind) === (param("kind") ?? "pods")) ?? kinds[0];
-  if (!chosen) return <Empty icon="box" title="There are no objects here at this moment" />;
+  const wanted = param("kind");
+  const chosen = wanted ? kinds.find((kind) => nameOf(kind) === wanted) : sectionsOf(kinds)[0]?.kinds[0];
+  if (kinds.length === 0) return <Empty icon="box" title="There are no objects here at this moment" />;
+  return (
+    <div class="panes kinds">
+      <Kinds kinds={kinds} chosen={chosen} />
+      {chosen ? <OfKind chosen={chosen} /> : <Empty icon="box" title={`There are no ${wanted} here at this moment`} />}
+    </div>
+  );
+}
+
+function OfKind({ chosen }: { chosen: Kind }) {
   const pods = nameOf(chosen) === "pods";
   const troubled = pods && param("troubled") !== undefined;
   const tab = (title: string, only: boolean) => ({
@@ -67,32 +80,16 @@ function Panes({ kinds }: { kinds: Kind[] }) {
     current: only === troubled,
   });
   return (
-    <div class="panes kinds">
-      <section class="card" aria-label="Kinds">
-        <Scroller label="List of kinds">
-          <ul class="list">
-            {kinds.map((kind) => (
-              <li key={kind.prefix} ref={kind === chosen ? intoView : undefined}>
-                <a
-                  class="row"
-                  href={changed({ kind: nameOf(kind), start: null })}
-                  aria-current={kind === chosen}
-                  title={nameOf(kind)}
-                >
-                  <span class="clipped">{kind.resource}</span>
-                  <span class="actions muted">{count(kind.count)}</span>
-                </a>
-              </li>
-            ))}
-          </ul>
-        </Scroller>
-      </section>
-      <Card
-        title={nameOf(chosen)}
-        actions={pods && <Tabs label="Which pods" tabs={[tab("All", false), tab("Not ready", true)]} />}
-      >
-        <Objects key={chosen.prefix} prefix={chosen.prefix} troubled={troubled} />
-      </Card>
-    </div>
+    <Card
+      title={nameOf(chosen)}
+      actions={
+        <>
+          <NameFilter />
+          {pods && <Tabs label="Which pods" tabs={[tab("All", false), tab("Not ready", true)]} />}
+        </>
+      }
+    >
+      <Objects key={chosen.prefix} prefix={chosen.prefix} troubled={troubled} kind={nameOf(chosen)} />
+    </Card>
   );
 }

@@ -1,6 +1,7 @@
 import type { Counts, Group } from "../api/contract";
 import { useAbout } from "../app/about";
 import { changed, param } from "../app/router";
+import { resourceOf } from "../kubernetes/resources";
 import { count } from "../ui/format";
 import { Table } from "../ui/Table";
 
@@ -45,7 +46,7 @@ function Kind({ group }: { group: Group }) {
   const chosen = namespace === param("namespace") && kind === param("kind");
   return (
     <a class="chip" href={changed({ namespace, kind })} aria-current={chosen}>
-      {kind}
+      {group.plain ? kind : resourceOf(kind)}
       {FIGURES.filter(({ name }) => group[name] > 0).map(({ name, sign, tone }) => (
         <strong key={name} class={`toned ${tone}`} title={name}>
           {sign + count(group[name])}

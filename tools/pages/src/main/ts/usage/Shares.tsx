@@ -1,6 +1,7 @@
 import type { Key, Share, Usage } from "../api/contract";
 import { useAbout } from "../app/about";
 import { changed, link } from "../app/router";
+import { resourceOf } from "../kubernetes/resources";
 import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { Crumbs } from "../ui/Crumbs";
@@ -31,7 +32,7 @@ function tileOf(share: Share, { by, prefix = "", kind, namespace }: Slice): Tile
   const next = by === "kind" ? namespace === undefined && "namespace" : kind === undefined && "kind";
   return {
     ...share,
-    title: name || "No namespace",
+    title: by === "kind" ? resourceOf(name) : name || "No namespace",
     href: folder ? changed({ [by]: name, by: next || "prefix" }) : undefined,
   };
 }
@@ -50,7 +51,9 @@ export function Shares({ usage, slice }: { usage: Usage; slice: Slice }) {
         .filter((one) => slice[one] !== undefined)
         .map((one) => (
           <Button key={one} icon="close" href={changed({ [one]: null })}>
-            {one === "prefix" ? "Prefix" : `${TITLES[one]} ${slice[one]}`}
+            {one === "prefix"
+              ? "Prefix"
+              : `${TITLES[one]} ${one === "kind" ? resourceOf(slice.kind ?? "") : slice[one]}`}
           </Button>
         ))}
       {kubernetes && <Tabs label="Divide by" tabs={tabs} />}
@@ -69,10 +72,10 @@ export function Shares({ usage, slice }: { usage: Usage; slice: Slice }) {
             <Treemap tiles={tiles} />
             <ul class="legend">
               <li>
-                <i class="live" /> Live data
+                <i data-part="live" /> Live data
               </li>
               <li>
-                <i class="past" /> History, which a compaction frees
+                <i data-part="history" /> History, which a compaction frees
               </li>
             </ul>
           </div>

@@ -15,6 +15,10 @@ export function link(within: Page | Locator, name: string | RegExp): Locator {
   return within.getByRole("link", { name, exact: true });
 }
 
+export async function press(page: Page, ...keys: string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
 /** Clicks, and returns the file that the browser saves. */
 export async function download(control: Locator): Promise<Buffer> {
   const [saved] = await Promise.all([control.page().waitForEvent("download"), control.click()]);
