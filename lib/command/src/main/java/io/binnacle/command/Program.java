@@ -37,7 +37,7 @@ public final class Program {
         return this;
     }
 
-    /** Runs a command line and returns the exit code. All output is flushed on return, unless the pipe is broken. */
+    /** Runs a command line and returns the exit code. All output is flushed on return, unless a write fails. */
     public int run(List<String> line, Console console) {
         int exit;
         try {
@@ -45,9 +45,20 @@ public final class Program {
             console.out().flush();
             console.err().flush();
         } catch (Output.Closed e) {
-            return PIPE_EXIT;
+            return e.isBrokenPipe() ? PIPE_EXIT : lost(e, console);
         }
         return exit;
+    }
+
+    private static int lost(Output.Closed failure, Console console) {
+        try {
+            console.err()
+                    .line("Error: cannot write the output: " + failure.getMessage())
+                    .flush();
+        } catch (Output.Closed alsoLost) {
+            // Only the exit code is left to tell.
+        }
+        return 1;
     }
 
     private int runUnflushed(List<String> line, Console console) {

@@ -112,19 +112,37 @@ final class ProgramTest {
 
     @Test
     void aReaderThatIsGoneEndsTheRunLikeABrokenPipe() {
-        OutputStream gone = new OutputStream() {
+        Output gone = failing("Broken pipe");
+        assertThat(say(gone)).isEqualTo(141);
+        gone.tolerateLoss();
+        assertThat(say(gone)).isEqualTo(141);
+        assertThat(err.size()).isZero();
+    }
+
+    @Test
+    void aFullDiskIsAnErrorUnlessTheProgramToleratesLoss() {
+        Output full = failing("No space left on device");
+        assertThat(say(full)).isOne();
+        full.tolerateLoss();
+        assertThat(say(full)).isZero();
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .isEqualTo("Error: cannot write the output: no space left on device\n");
+    }
+
+    private static Output failing(String message) {
+        return new Output(new OutputStream() {
             @Override
             public void write(int b) throws IOException {
-                throw new IOException("Broken pipe");
+                throw new IOException(message);
             }
-        };
+        });
+    }
+
+    private int say(Output output) {
         Command root = new Command("tool", "A tool.")
                 .children(new Command("say", "Says").runs(call -> call.out().line("word")));
-        Console console = new Console(
-                Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(gone), new Output(err), false);
-
-        assertThat(new Program(root, new ProgramStyle(true, true, "", List.of(), false), "")
-                        .run(List.of("say"), console))
-                .isEqualTo(141);
+        Console console =
+                new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), output, new Output(err), false);
+        return new Program(root, new ProgramStyle(true, true, "", List.of(), false), "").run(List.of("say"), console);
     }
 }

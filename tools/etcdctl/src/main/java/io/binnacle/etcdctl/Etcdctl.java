@@ -20,6 +20,8 @@ public final class Etcdctl {
     public static void main(String[] arguments) {
         NameCache.disableWhenNeeded();
         Console console = Console.ofProcess();
+        console.out().tolerateLoss();
+        console.err().tolerateLoss();
         int exit = run(NativeLine.of(arguments), console);
         Interrupts.ended(exit); // everything is flushed, and there is nothing to wait for
     }

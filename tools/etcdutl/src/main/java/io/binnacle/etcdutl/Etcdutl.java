@@ -21,6 +21,8 @@ public final class Etcdutl {
     /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
         Console console = Console.ofProcess();
+        console.out().tolerateLoss();
+        console.err().tolerateLoss();
         // everything is flushed, and there is nothing to wait for
         Runtime.getRuntime().halt(run(NativeLine.of(arguments), console));
     }
