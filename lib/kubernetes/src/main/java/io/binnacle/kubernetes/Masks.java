@@ -29,12 +29,19 @@ final class Masks {
     private static final Pattern DATA_IN_TEXT = Pattern.compile("(\\b|\\\\n)(data|stringData)\\W{0,8}:");
 
     private static final String CREDENTIAL =
-            "(?i)(password|passwd|passphrase|secret|token|(secret|private|access|api)[-_]?key)";
-    private static final Pattern CREDENTIAL_NAME = Pattern.compile(CREDENTIAL + "$");
+            "(?i)(password|passwd|passphrase|secret|token|(secret|private|access|api)[-_]?key|client-key-data"
+                    + "|(?<![a-z]|allow[-_]|proxy_|cgi_)(pass|pwd|credentials?))";
+    /** In APISIX, {@code key-auth} holds a consumer's key. */
+    private static final Pattern CREDENTIAL_NAME = Pattern.compile(CREDENTIAL + "$|^key-auth$");
 
-    /** A private key in PEM, a password in a URL, or an assignment. Each repetition is bounded, for linear time. */
-    private static final Pattern CREDENTIAL_IN_TEXT = Pattern.compile(
-            "PRIVATE KEY( BLOCK)?-----|://[^\\s/:@]{0,256}:[^\\s/@]{1,256}@|" + CREDENTIAL + "[\\\\\"' ]{0,8}[:=]");
+    /** Each repetition is bounded, for linear time. */
+    private static final Pattern CREDENTIAL_IN_TEXT = Pattern.compile(String.join(
+            "|",
+            "PRIVATE KEY( BLOCK)?-----",
+            "://[^\\s/:@]{0,256}:[^\\s/@]{1,256}@", // a URL
+            ":[^\\s:]{1,256}@(tcp|unix)\\(", // a data source of Go's MySQL driver
+            "[Bb]earer [\\w.~+/-]{8}",
+            CREDENTIAL + "([\\\\\"' ]{0,8}[:=]|>[^<]{1,256}</|[\\\\\"',\\s]{1,32}value\\W{0,2}[:=])"));
 
     private Masks() {}
 
@@ -54,7 +61,12 @@ final class Masks {
     static Node credentials(String name, Node node, Node before) {
         if (isSecret(node)) return secret(node, before);
         if (node instanceof Node.Mapping && namesCredential(name)) return values(node, before, Set.of());
-        if (node instanceof Node.Mapping) return each(node, (own, field) -> credentials(own, field, before.get(own)));
+        if (node instanceof Node.Mapping) {
+            // A variable of an environment has its name beside its value.
+            String variable = node.get("name").text();
+            return each(
+                    node, (own, field) -> credentials(own.equals("value") ? variable : own, field, before.get(own)));
+        }
         if (isCredential(name, node.text()) || holdsManifest(node.text())) return hide(node, before);
         return elements(node, before, (element, old) -> credentials(name, element, old));
     }

@@ -58,6 +58,16 @@ final class MasksTest {
                 json("{\"users\":[{\"dbPassword\":\"hunter22\"}]}"),
                 json("[\"-----BEGIN EC PRIVATE KEY-----hunter22\"]"),
                 json("redis://:hunter22@db.example"),
+                json("app:hunter22@tcp(db:3306)/shop"),
+                json("Server=db;Uid=app;Pwd=hunter22"),
+                json("<db><password>hunter22</password></db>"),
+                json("[{\"name\":\"DB_PASSWORD\",\"value\":\"hunter22\"}]"),
+                json("- name: DB_PASSWORD\n  value: hunter22"),
+                json("{\"Authorization\":\"Bearer hunter22\"}"),
+                json("{\"plugins\":{\"key-auth\":{\"key\":\"hunter22\"}}}"),
+                json("users:\n- user:\n    client-key-data: hunter22"),
+                decode("/app/db/pass", Bytes.utf8(WORD)),
+                decode("/app/db/credentials", Bytes.utf8(WORD)),
                 json("host=db password=hunter22"),
                 decode("/app/db/password", Bytes.utf8(WORD)),
                 decode("/app/api_key", Bytes.utf8("[\"hunter22\"]")),
@@ -106,6 +116,9 @@ final class MasksTest {
 
     @Test
     void aUrlWithAPortAndASettingAboutPasswordsAreNoSecrets() {
+        assertThat(json("{\"bypass\":1,\"proxy_pass\":\"a\",\"allow_credential\":true,\"key-auth\":{}}")
+                        .isMasked())
+                .isFalse();
         assertThat(json("{\"url\":\"https://db.example:8443/a@b\",\"password_length\":8}")
                         .isMasked())
                 .isFalse();
