@@ -83,11 +83,10 @@ final class WriteCommands {
     }
 
     static Command importing() {
-        return common(Binnacle.importing())
-                .describes("Shows how the keys in a file of binnacle export differ from the cluster's, asks, and writes"
-                        + " them.")
-                .exactly(1)
-                .runs(WriteCommands::runImport);
+        return common(Binnacle.importing()).describes("""
+            Shows how the keys in a file of binnacle export or etcdctl get -w json differ from the cluster's,
+            asks, and writes them. The file - is standard input, and needs --yes or --dry-run.\
+            """).exactly(1).runs(WriteCommands::runImport);
     }
 
     private static Command common(Command command) {
@@ -149,14 +148,17 @@ final class WriteCommands {
 
     private static void runImport(Invocation call) throws CommandFailure, InterruptedException {
         Query query = QueryFlags.read(call.flags());
-        try (InputStream file = Files.newInputStream(
-                        call.console().file(call.arguments().getFirst()));
+        String name = call.arguments().getFirst();
+        try (InputStream file = name.equals("-")
+                        ? null
+                        : Files.newInputStream(call.console().file(name));
                 Source source = SourceFlags.open(call, null, true);
                 Plans plans = new Plans(source, Log.of(call), new PastedFlags(call), (plan, writes) -> {
                     call.out().line(plan.sentence());
                     print(call, source, writes);
                 })) {
-            PlanContract.UndoPlan plan = new BulkRoutes(source, plans).plan(KeysJson.read(file), query);
+            PlanContract.UndoPlan plan = new BulkRoutes(source, plans)
+                    .plan(KeysJson.read(file == null ? call.console().in() : file), query);
             apply(call, source, plans, plan);
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));

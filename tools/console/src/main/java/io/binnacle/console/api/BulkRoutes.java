@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.UnaryOperator;
@@ -36,7 +37,7 @@ public record BulkRoutes(Source source, Plans plans) {
     }
 
     /** Plans an import of any size. */
-    public PlanContract.UndoPlan plan(NavigableMap<Bytes, Bytes> imported, Query choices) throws IOException {
+    public PlanContract.UndoPlan plan(KeysJson.Contents imported, Query choices) throws IOException {
         return plans.make(importing(imported, Bytes.EMPTY), choices, "adds", null);
     }
 
@@ -91,13 +92,22 @@ public record BulkRoutes(Source source, Plans plans) {
         return bare && Keys.isFolder(from, Bytes.EMPTY) ? target.append(from.at(from.length() - 1)) : target;
     }
 
-    private Plans.Draft importing(NavigableMap<Bytes, Bytes> all, Bytes first) throws IOException {
+    private Plans.Draft importing(KeysJson.Contents file, Bytes first) throws IOException {
+        NavigableMap<Bytes, Bytes> all = file.pairs();
         if (all.isEmpty()) throw Problem.invalid("the file has no keys");
         for (Bytes key : all.keySet()) checkPlain(key);
         var keys = new KeySelection(
                 new KeyRange(all.firstKey(), Keys.after(all.lastKey())), all::containsKey, Scope.Shape.RANGE);
         return new Plans.Draft(
-                "import", keys, false, source.at(""), () -> pairs(all.tailMap(first)), UnaryOperator.identity());
+                "import",
+                keys,
+                false,
+                source.at(""),
+                () -> pairs(all.tailMap(first)),
+                file.warnings(),
+                List.of(),
+                Reversal.NONE,
+                UnaryOperator.identity());
     }
 
     private void checkPlain(Bytes key) throws Problem {
