@@ -6,11 +6,10 @@ import { useAction } from "../api/useAction";
 import { useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
 import { Await } from "../ui/Await";
-import { Badge } from "../ui/Badge";
 import { Button, IconButton } from "../ui/Button";
 import { Confirm } from "../ui/Dialog";
 import { count, plural } from "../ui/format";
-import { KeyName } from "../ui/KeyName";
+import { Notice } from "../ui/Notice";
 
 function save(name: string, content: BlobPart): void {
   const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
@@ -41,7 +40,7 @@ function ExportDialog({ subject, onClose }: { subject: Subject; onClose: () => v
   const file = useApi("GET /api/export", { ...subject, reveal });
   const name = subject.namespace ?? (subject.prefix || "all keys");
   const [noun, ending, use] = subject.namespace
-    ? ["object", "yaml", "YAML for kubectl apply"]
+    ? ["object", "yaml", "YAML for kubectl create"]
     : ["key", "json", "JSON for an import"];
   const run = () => {
     if (file.data) save(`${name}-${file.data.shown.revision}.${ending}`, file.data.text);
@@ -61,18 +60,25 @@ function ExportDialog({ subject, onClose }: { subject: Subject; onClose: () => v
             <p>
               {plural(data.count, noun)} of revision {data.shown.revision}, as {use}.
             </p>
-            <ul class="muted">
-              {Object.entries(data.notes).map(([note, keys]) => (
-                <li key={note}>
-                  {note}: {count(keys)}
-                </li>
+            {data.failed > 0 && (
+              <Notice tone="bad">The file lacks {plural(data.failed, noun)} that only a put-back can bring.</Notice>
+            )}
+            {data.warnings.map((warning) => (
+              <Notice key={warning} tone="warn">
+                {warning}
+              </Notice>
+            ))}
+            {Object.entries(data.notes)
+              .reverse()
+              .map(([note, keys], index) => (
+                <details key={note} class="export-note" open={index === 0}>
+                  <summary>
+                    {note}: {count(keys)}
+                  </summary>
+                  <pre>{data.named[note]?.join("\n")}</pre>
+                </details>
               ))}
-              {data.withheld.map((key) => (
-                <li key={key}>
-                  <Badge tone="warn">left out</Badge> <KeyName name={key} />
-                </li>
-              ))}
-            </ul>
+            {!reveal && <p class="muted">Only what looks like a secret is left out. The file may hold others.</p>}
           </>
         )}
       </Await>

@@ -20,18 +20,20 @@ import io.binnacle.kubernetes.Metadata;
 import io.binnacle.kubernetes.Node;
 import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.kubernetes.YamlPrinter;
-import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.toolkit.restore.KeySelection;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
-/** Writes a namespace or a prefix of one moment, and notes what it leaves out. Secrets need {@code reveal}. */
+/** Writes a namespace or a prefix of one moment, and names what it leaves out. Secrets need {@code reveal}. */
 public final class Export {
     private static final int PAGE_CHARS_MAX = 16 << 20;
     private static final int NAMED_MAX = 20;
@@ -39,22 +41,52 @@ public final class Export {
     /** How the decoder names a field that its schema lacks. */
     private static final Pattern UNKNOWN_FIELD = Pattern.compile("(?m)^[ -]*field_\\d+:");
 
+    private static final Pattern UNSTABLE_VERSION = Pattern.compile("(\\w+|.*[.]k8s[.]io)/v\\d+(alpha|beta)\\d+");
+
+    /** {@code kubectl apply} copies an object into its annotations, which may have 256 KiB. */
+    private static final int APPLY_BYTES_MAX = 250 << 10;
+
+    /**
+     * These kinds come first, in this order. A token is deleted unless its account exists, a controller makes an empty
+     * claim or a new password unless it finds one, and the rest applies to the pods that are made afterwards.
+     */
+    private static final List<String> EARLY = List.of(
+            "serviceaccounts",
+            "secrets",
+            "configmaps",
+            "persistentvolumeclaims",
+            "limitranges",
+            "networkpolicies",
+            "roles",
+            "services/specs");
+
+    /** A new quota refuses objects until it has been counted. */
+    private static final List<String> LATE = List.of("pods", "resourcequotas");
+
     /** Takes the file in parts. */
     public interface Sink {
         void write(String text) throws IOException;
+    }
+
+    /** Takes each note, with its key as text and perhaps a reason. */
+    public interface Listener {
+        void noted(Note note, String subject) throws IOException;
     }
 
     private final Decoder decoder;
     private final RevisionView moment;
     private final Query query;
     private final Sink sink;
-    private final Map<String, Long> notes = new TreeMap<>();
+    private final Listener listener;
+    private final Map<Note, Long> notes = new EnumMap<>(Note.class);
+    private final List<String> warnings = new ArrayList<>();
+    private final Set<String> accounts = new HashSet<>();
     private final Set<String> selecting = new HashSet<>();
     private final List<Bytes> withheld = new ArrayList<>();
     private long count;
 
     /** Finds the moment, and writes nothing yet. */
-    public Export(Source source, Query query, Sink sink) throws IOException {
+    public Export(Source source, Query query, Sink sink, Listener listener) throws IOException {
         if (query.has("namespace") == query.has("prefix")) throw Problem.invalid("give either a namespace or a prefix");
         if (source.facts() != null && source.hash() == SnapshotHash.WRONG)
             throw new Problem(Problem.Kind.CONFLICT, SnapshotHash.WRONG.sentence());
@@ -62,17 +94,28 @@ public final class Export {
         moment = source.at(query.text("at"));
         this.query = query;
         this.sink = sink;
+        this.listener = listener;
     }
 
     /** The whole file in one answer. */
     public static Contract.Download download(Source source, Query query) throws IOException {
         StringBuilder text = new StringBuilder();
-        Contract.Exported exported = new Export(source, query, part -> {
-                    if (text.append(part).length() > PAGE_CHARS_MAX)
-                        throw Problem.invalid("this is too much for a page: use binnacle export");
-                })
-                .write();
-        return new Contract.Download(exported, text.toString());
+        Map<String, List<String>> named = new TreeMap<>();
+        AtomicLong chars = new AtomicLong();
+        Sink meter = part -> {
+            if (chars.addAndGet(part.length()) > PAGE_CHARS_MAX)
+                throw Problem.invalid("this is too much for a page: use binnacle export");
+        };
+        Sink file = part -> {
+            meter.write(part);
+            text.append(part);
+        };
+        Listener names = (note, subject) -> {
+            meter.write(subject);
+            named.computeIfAbsent(note.heading(), _ -> new ArrayList<>()).add(subject);
+        };
+        Contract.Exported exported = new Export(source, query, file, names).write();
+        return new Contract.Download(exported, text.toString(), named);
     }
 
     public long revision() {
@@ -89,22 +132,24 @@ public final class Export {
                 throw Problem.missing("no key has that prefix at revision " + moment.revision());
             sink.write(count == 0 ? "[]\n" : "\n]\n");
         }
-        return new Contract.Exported(moment.shown(), count, notes, withheld);
+        Map<String, Long> counts = new LinkedHashMap<>();
+        notes.forEach((note, keys) -> counts.put(note.heading(), keys));
+        return new Contract.Exported(
+                moment.shown(), count, counts, withheld, notes.getOrDefault(Note.FAILED, 0L), warnings);
     }
 
     private void plain(KeyValue pair) throws IOException {
         Decoded value = decoder.decode(pair);
         if (pair.lease() != 0) {
-            note("Left out because they end with a lease");
+            note(Note.LEASED, pair);
         } else if (!query.flag("reveal") && isSecret(value)) {
-            withhold(pair.key());
+            withhold(pair);
         } else {
-            if (decoder.key(pair.key()) != null) note("Keys of Kubernetes, which an import refuses");
+            if (decoder.key(pair.key()) != null) note(Note.OF_KUBERNETES, pair);
             sink.write((count++ == 0 ? "[\n  " : ",\n  ") + KeysJson.element(pair));
         }
     }
 
-    /** The namespace comes first and pods come last, since the API server refuses one without its account. */
     private void namespace(String name) throws IOException {
         KeyValue own = moment.get(decoder.prefixes().key("namespaces", name, name));
         if (own == null || ObjectMeta.isTerminating(own.value())) {
@@ -118,10 +163,20 @@ public final class Export {
         });
         object(own);
         KeySelection all = KeySelection.namespace(name, decoder.prefixes());
-        KeyRange pods = Keys.under(decoder.prefixes().key("pods", name, ""));
+        kinds(EARLY, name);
         moment.each(
-                all.range(), key -> all.contains(key) && !pods.contains(key) && !key.equals(own.key()), this::object);
-        moment.each(pods, _ -> true, this::object);
+                all.range(), key -> all.contains(key) && !hasOwnTurn(Check.present(decoder.key(key))), this::object);
+        kinds(LATE, name);
+    }
+
+    private boolean hasOwnTurn(KubernetesKey key) {
+        return key.prefix().equals(decoder.prefixes().main())
+                && (key.isNamespace() || EARLY.contains(key.kind()) || LATE.contains(key.kind()));
+    }
+
+    private void kinds(List<String> kinds, String namespace) throws IOException {
+        for (String kind : kinds)
+            moment.each(Keys.under(decoder.prefixes().key(kind, namespace, "")), _ -> true, this::object);
     }
 
     private void object(KeyValue pair) throws IOException {
@@ -129,36 +184,70 @@ public final class Export {
         Decoded value = decoder.decode(pair);
         Node object = value.revealed().tree();
         if (Summaries.isRoutine(key) || Manifest.isGenerated(key, object, selecting)) {
-            note("Left out because controllers make them");
+            note(Note.GENERATED, pair);
         } else if (!query.flag("reveal") && (isSecret(value) || key.kind().equals("secrets"))) {
-            withhold(pair.key());
+            withhold(pair);
         } else if (value.metadata() == null) {
-            throw Problem.invalid((Keys.text(pair.key()) + " is no readable object. " + value.note()).strip());
+            note(Note.FAILED, (Keys.text(pair.key()) + " is no readable object. " + value.note()).strip());
         } else if (Manifest.isFinished(key, object) || Metadata.of(object).deletionRequested() != null) {
-            note("Left out because they had finished or were being deleted");
+            note(Note.ENDED, pair);
         } else {
             String yaml = YamlPrinter.print(Manifest.of(key, object));
-            if (YamlPrinter.isCut(yaml))
-                throw Problem.invalid(Keys.text(pair.key()) + " is too large for an export: put it back instead");
+            if (YamlPrinter.isCut(yaml)) {
+                note(Note.FAILED, Keys.text(pair.key()) + " is too large for an export");
+                return;
+            }
             if (value.format() == ValueFormat.PROTOBUF
-                    && UNKNOWN_FIELD.matcher(yaml).find())
-                note("Objects with fields of a newer Kubernetes, named field_N, which kubectl refuses");
-            if (object.get("spec", "volumeName").exists())
-                note("Claims that bind only once their volume exists and its claimRef has no uid");
+                    && UNKNOWN_FIELD.matcher(yaml).find()) note(Note.NEWER, pair);
+            if (yaml.chars().map(Export::bytesInJson).sum() > APPLY_BYTES_MAX) note(Note.LARGE, pair);
+            noteObstacles(pair, key, object);
             sink.write((count++ == 0 ? "" : "---\n") + yaml);
         }
+    }
+
+    /** At most, as Go escapes it. */
+    private static int bytesInJson(int character) {
+        return switch (character) {
+            case '<', '>', '&' -> 6;
+            case '"', '\\', '\n', '\t' -> 2;
+            default -> character < 0x80 ? 1 : 3;
+        };
+    }
+
+    /** Notes what may keep an exported object from coming back as it was. */
+    private void noteObstacles(KeyValue pair, KubernetesKey key, Node object) throws IOException {
+        if (!key.isNamespace() && !Manifest.controller(object).isEmpty()) note(Note.DISOWNED, pair);
+        if (key.group().isEmpty()
+                && UNSTABLE_VERSION.matcher(object.get("apiVersion").text()).matches()) note(Note.UNSTABLE, pair);
+        Node spec = object.get("spec");
+        if (key.kind().equals("persistentvolumeclaims")
+                && spec.get("volumeName").exists()) note(Note.BOUND, pair);
+        if (spec.get("persistentVolumeClaimRetentionPolicy", "whenScaled")
+                .text()
+                .equals("Delete")) note(Note.SCALED, pair);
+        if (key.kind().equals("serviceaccounts")) {
+            accounts.add(key.name());
+            if (key.name().equals("default")) note(Note.ACCOUNT, pair);
+        }
+        Node account = object.get("metadata", "annotations", "kubernetes.io/service-account.name");
+        if (account.exists() && !accounts.contains(account.text())) note(Note.TOKEN, pair);
     }
 
     private static boolean isSecret(Decoded value) {
         return value.isMasked() || !value.encryption().isEmpty();
     }
 
-    private void withhold(Bytes key) {
-        note("Left out because they hold secrets");
-        if (withheld.size() < NAMED_MAX) withheld.add(key.compact());
+    private void withhold(KeyValue pair) throws IOException {
+        note(Note.SECRET, pair);
+        if (withheld.size() < NAMED_MAX) withheld.add(pair.key().compact());
     }
 
-    private void note(String what) {
-        notes.merge(what, 1L, Long::sum);
+    private void note(Note note, KeyValue pair) throws IOException {
+        note(note, Keys.text(pair.key()));
+    }
+
+    private void note(Note note, String subject) throws IOException {
+        notes.merge(note, 1L, Long::sum);
+        listener.noted(note, subject);
     }
 }

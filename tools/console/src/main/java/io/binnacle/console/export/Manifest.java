@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** A stored object without what the cluster has added, so that {@code kubectl apply} creates it anew. */
+/** A stored object without what the cluster has added, so that kubectl creates it anew. */
 final class Manifest {
     private static final Set<String> METADATA = Set.of("name", "namespace", "labels", "annotations");
     private static final Pattern ASSIGNED = Pattern.compile(String.join(
@@ -28,13 +28,27 @@ final class Manifest {
 
     /** Whether Kubernetes makes the object by itself. It makes the Endpoints of the Services that select pods. */
     static boolean isGenerated(KubernetesKey key, Node object, Set<String> selecting) {
-        return Metadata.of(object).owners().stream().anyMatch(Metadata.Owner::controller)
-                || switch (key.kind()) {
-                    case "configmaps" -> key.name().equals("kube-root-ca.crt");
-                    case "services/endpoints" -> selecting.contains(key.name());
-                    case "serviceaccounts" -> key.name().equals("default") && isBare(of(key, object));
-                    default -> false;
-                };
+        String controller = controller(object);
+        boolean owned = !controller.isEmpty();
+        return switch (key.kind()) {
+            // A controller would make another password, or an empty volume.
+            case "namespaces", "secrets" -> false;
+            // A pod refuses an ephemeral volume whose claim it does not own.
+            case "persistentvolumeclaims" -> controller.equals("Pod");
+            case "configmaps" -> owned || key.name().equals("kube-root-ca.crt");
+            case "services/endpoints" -> owned || selecting.contains(key.name());
+            case "serviceaccounts" -> owned || (key.name().equals("default") && isBare(of(key, object)));
+            default -> owned;
+        };
+    }
+
+    /** The kind of the object's controller; empty without one. */
+    static String controller(Node object) {
+        return Metadata.of(object).owners().stream()
+                .filter(Metadata.Owner::controller)
+                .map(Metadata.Owner::kind)
+                .findAny()
+                .orElse("");
     }
 
     private static boolean isBare(Node manifest) {
