@@ -137,13 +137,18 @@ export type Download = {
   count: number;
   notes: Record<string, number>;
   withheld: Key[];
+  failed: number;
+  warnings: string[];
   text: string;
+  named: Record<string, string[]>;
 };
 export type Exported = {
   shown: Shown;
   count: number;
   notes: Record<string, number>;
   withheld: Key[];
+  failed: number;
+  warnings: string[];
 };
 export type Failure = {
   error: string;

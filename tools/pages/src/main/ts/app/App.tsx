@@ -38,7 +38,7 @@ export function App() {
     );
   }
   return (
-    <Setting about={about.data}>
+    <Setting about={about.data} refresh={about.retry}>
       <div class="shell">
         <button type="button" class="skip" onClick={() => main.current?.focus()}>
           Skip to the page
@@ -61,9 +61,16 @@ export function App() {
 }
 
 /** The pages do not wait for this answer, since the cluster may give none. */
-function Setting({ about, children }: { about: About; children: ComponentChildren }) {
-  const namespaces = useApi("GET /api/tree", { prefix: `${about.kubernetesPrefix}namespaces/`, limit: 1 });
-  const kubernetes = Boolean(namespaces.data?.children.length);
+function Setting({ about, refresh, children }: { about: About; refresh: () => void; children: ComponentChildren }) {
+  const { data } = useApi(
+    "GET /api/tree",
+    { prefix: `${about.kubernetesPrefix}namespaces/`, limit: 1 },
+    { again: (folder) => folder.children.length === 0 && folder.counting !== null && 1000 },
+  );
+  // The console learns Kubernetes' prefixes before it counts the keys.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: refresh is another function after each render
+  useEffect(() => data && refresh(), [data]);
+  const kubernetes = Boolean(data?.children.length);
   return <AboutContext.Provider value={{ ...about, kubernetes }}>{children}</AboutContext.Provider>;
 }
 

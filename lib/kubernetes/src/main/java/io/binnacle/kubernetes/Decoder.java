@@ -8,34 +8,43 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes any value, in bounded time and memory. Thread-safe. */
 public final class Decoder {
-    private final KubernetesPrefixes prefixes;
+    private final PrefixSurvey survey;
     private final EncryptionConfig keyring;
     private final Predicate<Bytes> masked;
 
     /** Takes where the objects are, and the keys that open values. */
     public Decoder(KubernetesPrefixes prefixes, EncryptionConfig keyring) {
-        this(prefixes, keyring, unused -> false);
+        this(new PrefixSurvey(prefixes, true), keyring);
     }
 
-    private Decoder(KubernetesPrefixes prefixes, EncryptionConfig keyring, Predicate<Bytes> masked) {
-        this.prefixes = prefixes;
+    /** A decoder whose prefixes follow what the survey learns. */
+    public Decoder(PrefixSurvey survey, EncryptionConfig keyring) {
+        this(survey, keyring, unused -> false);
+    }
+
+    private Decoder(PrefixSurvey survey, EncryptionConfig keyring, Predicate<Bytes> masked) {
+        this.survey = survey;
         this.keyring = keyring;
         this.masked = masked;
     }
 
     /** A decoder that also masks the values of the keys in which the pattern is found. */
     public Decoder masking(Pattern keys) {
-        return new Decoder(prefixes, keyring, key -> keys.matcher(key.toUtf8()).find());
+        return new Decoder(survey, keyring, key -> keys.matcher(key.toUtf8()).find());
     }
 
     /** What the keys of Kubernetes begin with. */
     public KubernetesPrefixes prefixes() {
-        return prefixes;
+        return survey.prefixes();
+    }
+
+    public PrefixSurvey survey() {
+        return survey;
     }
 
     /** The parts of a key, or null if it is not the key of a Kubernetes object. */
     public @Nullable KubernetesKey key(Bytes key) {
-        return prefixes.parse(key);
+        return prefixes().parse(key);
     }
 
     /** Whether it has the API server's {@code EncryptionConfiguration}. */

@@ -23,6 +23,8 @@ public record KubernetesKey(String prefix, String kind, String namespace, String
     private static final Bytes USUAL_START = Bytes.utf8(USUAL_PREFIX);
     /** The API server writes this key under any prefix. */
     private static final Bytes COMPACTOR = Bytes.utf8("compact_rev_key");
+    /** The second is OpenShift's. */
+    private static final List<String> FOLDERS_OF_KINDS = List.of("services", "oauth");
     /** The resources that are stored under another name. */
     private static final Map<String, String> RESOURCES = Map.of(
             "minions", "nodes",
@@ -42,7 +44,7 @@ public record KubernetesKey(String prefix, String kind, String namespace, String
         if (!text.startsWith(prefix)) return null;
         String path = text.substring(prefix.length());
         List<String> first = List.of(path.split("/", 2));
-        int kindParts = first.getFirst().contains(".") || first.getFirst().equals("services") ? 2 : 1;
+        int kindParts = first.getFirst().contains(".") || FOLDERS_OF_KINDS.contains(first.getFirst()) ? 2 : 1;
         List<String> parts = List.of(path.split("/", kindParts + 2));
         if (parts.size() <= kindParts) return null;
         String kind = String.join("/", parts.subList(0, kindParts));

@@ -5,8 +5,9 @@ import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
-import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.ExportContract;
 import io.binnacle.console.export.Export;
+import io.binnacle.console.source.PrefixSearch;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
@@ -40,10 +41,11 @@ final class ExportCommand {
     private static void run(Invocation call) throws CommandFailure {
         Query query = QueryFlags.read(call.flags());
         try (Source source = SourceFlags.openAt(call, query.prefix("prefix"), false)) {
+            if (query.has("namespace")) new PrefixSearch(source).widen();
             Export.Listener names = (note, subject) -> call.err().line(note.label() + ": " + subject);
             Export export = Preparing.await(() -> new Export(source, query, call.out()::print, names));
             WriteCommands.warnOfSnapshots(call, source, export.revision());
-            Contract.Exported done = export.write();
+            ExportContract.Exported done = export.write();
             call.out().flush();
             call.err().line("Exported from " + WriteCommands.describe(done.shown(), source) + ": " + done.count());
             done.notes().forEach((note, count) -> call.err().line(note + ": " + count));

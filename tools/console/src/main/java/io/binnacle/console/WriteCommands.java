@@ -18,6 +18,7 @@ import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.export.KeysJson;
 import io.binnacle.console.kubernetes.DiffRoute;
 import io.binnacle.console.source.Keys;
+import io.binnacle.console.source.PrefixSearch;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
@@ -137,6 +138,8 @@ final class WriteCommands {
                     call.out().line(plan.sentence()).line("Back to " + describe(plan.shown(), source));
                     print(call, source, writes);
                 })) {
+            if (query.has("namespace")) new PrefixSearch(source).widen();
+            new PrefixSearch(source).learn();
             if (query.has("deletion") || query.has("undo")) source.follow();
             PlanContract.UndoPlan plan =
                     Preparing.await(() -> new UndoRoutes(source, plans, (_, _) -> null).plan(query));
@@ -157,6 +160,7 @@ final class WriteCommands {
                     call.out().line(plan.sentence());
                     print(call, source, writes);
                 })) {
+            new PrefixSearch(source).learn();
             PlanContract.UndoPlan plan = new BulkRoutes(source, plans)
                     .plan(KeysJson.read(file == null ? call.console().in() : file), query);
             apply(call, source, plans, plan);

@@ -190,6 +190,22 @@ final class PutBackIT {
     }
 
     @Test
+    void bothPrefixesOfOpenShiftAreLearned() {
+        put("/kubernetes.io/namespaces/shop", "{\"kind\":\"Namespace\"}");
+        put("/openshift.io/routes/shop/r", "{\"apiVersion\":\"route.openshift.io/v1\"}");
+        Map<String, String> shop = everything();
+        backUp();
+        deleteAll();
+        assertThat(run(0, "diff latest live --namespace shop")).contains(shop.keySet());
+        assertThat(run(0, "restore --dry-run -o json")).contains("{\"namespace\":\"shop\",\"keys\":2");
+        backUp();
+        assertThat(run(0, "log --namespace shop")).contains(shop.keySet());
+        assertThat(run(1, "put-back --namespace shpo --latest")).contains("under /kubernetes.io/ and /openshift.io/");
+        run(0, "put-back --namespace shop --before-deletion --yes");
+        assertThat(everything()).isEqualTo(shop);
+    }
+
+    @Test
     void anotherPrefixIsNamed() {
         put("/kubernetes.io/namespaces/shop", "namespace");
         put("/openshift.io/routes/shop/r", "route");
@@ -242,7 +258,7 @@ final class PutBackIT {
 
     private String run(int exit, String line, InputStream in) {
         List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
-        words.addAll(folder.flags("--endpoints=" + address));
+        words.addAll(line.startsWith("log ") ? folder.flags() : folder.flags("--endpoints=" + address));
         ByteArrayOutputStream both = new ByteArrayOutputStream();
         Output out = new Output(both);
         int actual = Etcdbrctl.run(words, new Console(Map.of(), folder.directory(), in, out, out, false));

@@ -1,6 +1,7 @@
 package io.binnacle.console.api;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.console.contract.Contract;
@@ -217,7 +218,7 @@ public final class Plans implements Closeable {
         applied.put(id, undo);
     }
 
-    private static void compare(Draft draft, UndoFilter filter, RevisionView live, PutBack writes) throws IOException {
+    private void compare(Draft draft, UndoFilter filter, RevisionView live, PutBack writes) throws IOException {
         try (OrderedPairs now =
                         live.pairs(draft.keys.range(), draft.keys.filter().and(filter::see));
                 OrderedPairs then = draft.wanted.open()) {
@@ -225,7 +226,11 @@ public final class Plans implements Closeable {
         } catch (PutBack.Incomplete incomplete) {
             throw new Problem(Problem.Kind.CONFLICT, incomplete.getMessage() + ": choose an earlier moment");
         }
-        if (writes.foundNothing()) throw Problem.missing("no such key existed at revision " + draft.past.revision());
+        if (writes.foundNothing()) {
+            boolean namespace = draft.keys.shape() == Scope.Shape.NAMESPACE;
+            throw Problem.missing("no such key existed at revision " + draft.past.revision()
+                    + (namespace ? " (" + source.decoder().survey().searched() + ")" : ""));
+        }
     }
 
     /** Lists the first keys, and notes the leases of all. */

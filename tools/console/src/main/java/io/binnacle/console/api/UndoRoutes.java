@@ -9,6 +9,7 @@ import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Origin;
+import io.binnacle.console.source.PrefixSearch;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.SnapshotHash;
@@ -64,6 +65,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         }
         List<String> warnings = new ArrayList<>();
         if (query.has("namespace")) warnings.addAll(missingOutside(query.text("namespace"), live, past));
+        if (query.has("namespace")) warnings.addAll(source.decoder().survey().warnings());
         Snapshots.Saved saved =
                 past.origin() == Origin.SNAPSHOT ? source.snapshots().holding(past.revision()) : null;
         if (saved != null && saved.hash() == SnapshotHash.ABSENT)
@@ -97,40 +99,42 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
                 throw Problem.invalid("undo takes ascending revisions, such as 12-15,17");
             runs.add(run);
         }
-        KeySelection named = SUBJECTS.stream().anyMatch(query::has) ? selection(query) : KeySelection.ALL;
         RevisionView past = before(runs.getFirst());
+        KeySelection named = SUBJECTS.stream().anyMatch(query::has) ? selection(query, past) : KeySelection.ALL;
         Reversal reversal = Reversal.ofChanges(source, named, runs, past.revision());
         return new Goal(selection(reversal.undone().navigableKeySet()), past, reversal, "--undo=" + list);
     }
 
     private Goal goal(Query query) throws IOException {
-        KeySelection keys = selection(query);
         if (query.has("deletion")) {
             Revisions span = Revisions.parse(query.text("deletion"));
             if (span == null) throw Problem.invalid("deletion takes revisions, such as 9051-9480");
-            return deletion(query, keys, span, before(span));
+            return deletion(query, span, before(span));
         }
-        if (!query.text("at").isEmpty()) return moment(keys, source.at(source.revision(query.text("at"))));
-        KeyRange own = query.has("namespace") ? KeyRange.point(namespaceKey(query)) : keys.range();
+        if (!query.text("at").isEmpty()) return moment(query, source.at(source.revision(query.text("at"))));
+        KeyRange own = query.has("namespace")
+                ? KeyRange.point(namespaceKey(query))
+                : plain(query).range();
         long until = source.revision(query.text("until"));
         Revisions span = query.has("prefix") || query.flag("fromSnapshot") ? null : lastDeletion(own.from(), until);
         RevisionView past = source.at(lastWhole(query, own, span == null ? 0 : span.first() - 1, until));
-        return span == null ? moment(keys, past) : deletion(query, keys, span, past);
+        return span == null ? moment(query, past) : deletion(query, span, past);
     }
 
-    private static Goal moment(KeySelection keys, RevisionView past) {
-        return new Goal(keys, past, Reversal.NONE, "--at=" + past.revision());
+    private Goal moment(Query query, RevisionView past) throws IOException {
+        return new Goal(selection(query, past), past, Reversal.NONE, "--at=" + past.revision());
     }
 
     /** To delete the newer keys means the whole moment. A namespace's deletion takes all that it held at its mark. */
-    private Goal deletion(Query query, KeySelection keys, Revisions span, RevisionView past) throws IOException {
+    private Goal deletion(Query query, Revisions span, RevisionView past) throws IOException {
         boolean whole = query.has("namespace") && !query.has("deletion") && past.revision() == span.first() - 1;
-        if (whole || query.flag("deleteNewer")) return moment(keys, past);
+        if (whole || query.flag("deleteNewer")) return moment(query, past);
+        KeySelection keys = selection(query, past);
         return new Goal(keys, past, Reversal.ofDeletion(source, keys, span, past), "--deletion=" + span);
     }
 
-    private Bytes namespaceKey(Query query) throws Problem {
-        return source.decoder().prefixes().key("namespaces", "", RawText.of(query.key("namespace")));
+    private Bytes namespaceKey(Query query) throws IOException {
+        return new PrefixSearch(source).namespaceKey(RawText.of(query.key("namespace")));
     }
 
     /** The moment just before some revisions, or else the nearest earlier one that can be shown. */
@@ -188,17 +192,23 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         long saved = source.checkedSnapshots().newestWith(range, whole > 0 ? whole : until);
         if (saved > 0 || whole > 0) return saved > 0 ? saved : whole;
         List<String> faults = source.snapshots().known().faults();
+        String searched =
+                query.has("namespace") ? " (" + source.decoder().survey().searched() + ")" : "";
         if (query.flag("fromSnapshot"))
-            throw Problem.missing("no snapshot has it: " + (faults.isEmpty() ? "check the name" : faults.getFirst()));
+            throw Problem.missing(
+                    "no snapshot has it: " + (faults.isEmpty() ? "check the name" : faults.getFirst()) + searched);
         if (query.has("prefix")) throw Problem.invalid("choose the moment to put the prefix back from");
-        throw Problem.missing("it was not deleted in the latest changes: choose the moment yourself");
+        throw Problem.missing("it was not deleted in the latest changes: choose the moment yourself" + searched);
     }
 
-    private KeySelection selection(Query query) throws Problem {
+    private KeySelection selection(Query query, RevisionView past) throws IOException {
+        if (!query.has("namespace")) return plain(query);
+        return KeySelection.namespace(RawText.of(query.key("namespace")), new PrefixSearch(source).with(past));
+    }
+
+    private static KeySelection plain(Query query) throws Problem {
         if (query.has("key")) return new KeySelection(KeyRange.point(query.key("key")), _ -> true, Scope.Shape.KEY);
-        if (query.has("prefix")) return new KeySelection(Keys.under(query.key("prefix")), _ -> true, Scope.Shape.RANGE);
-        return KeySelection.namespace(
-                RawText.of(query.key("namespace")), source.decoder().prefixes());
+        return new KeySelection(Keys.under(query.key("prefix")), _ -> true, Scope.Shape.RANGE);
     }
 
     /**

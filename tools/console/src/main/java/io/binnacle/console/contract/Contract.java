@@ -459,22 +459,4 @@ public interface Contract {
 
     /** A snapshot of the past, and the revision at its end. */
     record SavedSnapshot(String name, long revision, Instant time, long bytes) {}
-
-    /**
-     * What an export has written.
-     *
-     * @param notes to how many keys each applies
-     * @param withheld the first keys that were left out for secrets
-     * @param failed how many objects belong into the file, but could not be written
-     */
-    record Exported(
-            Shown shown,
-            long count,
-            Map<String, Long> notes,
-            List<Bytes> withheld,
-            long failed,
-            List<String> warnings) {}
-
-    /** An export with its file, and all keys of each note. */
-    record Download(@JsonUnwrapped Exported exported, String text, Map<String, List<String>> named) {}
 }

@@ -5,8 +5,9 @@ import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.text.RawText;
-import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.ExportContract;
 import io.binnacle.console.source.Keys;
+import io.binnacle.console.source.PrefixSearch;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.SnapshotHash;
@@ -92,13 +93,17 @@ public final class Export {
             throw new Problem(Problem.Kind.CONFLICT, SnapshotHash.WRONG.sentence());
         decoder = source.decoder();
         moment = source.at(query.text("at"));
+        if (query.has("namespace")) {
+            new PrefixSearch(source).with(moment);
+            warnings.addAll(decoder.survey().warnings());
+        }
         this.query = query;
         this.sink = sink;
         this.listener = listener;
     }
 
     /** The whole file in one answer. */
-    public static Contract.Download download(Source source, Query query) throws IOException {
+    public static ExportContract.Download download(Source source, Query query) throws IOException {
         StringBuilder text = new StringBuilder();
         Map<String, List<String>> named = new TreeMap<>();
         AtomicLong chars = new AtomicLong();
@@ -114,8 +119,8 @@ public final class Export {
             meter.write(subject);
             named.computeIfAbsent(note.heading(), _ -> new ArrayList<>()).add(subject);
         };
-        Contract.Exported exported = new Export(source, query, file, names).write();
-        return new Contract.Download(exported, text.toString(), named);
+        ExportContract.Exported exported = new Export(source, query, file, names).write();
+        return new ExportContract.Download(exported, text.toString(), named);
     }
 
     public long revision() {
@@ -123,7 +128,7 @@ public final class Export {
     }
 
     /** Writes the file, once. */
-    public Contract.Exported write() throws IOException {
+    public ExportContract.Exported write() throws IOException {
         if (query.has("namespace")) {
             namespace(RawText.of(query.key("namespace")));
         } else {
@@ -134,7 +139,7 @@ public final class Export {
         }
         Map<String, Long> counts = new LinkedHashMap<>();
         notes.forEach((note, keys) -> counts.put(note.heading(), keys));
-        return new Contract.Exported(
+        return new ExportContract.Exported(
                 moment.shown(), count, counts, withheld, notes.getOrDefault(Note.FAILED, 0L), warnings);
     }
 
@@ -154,7 +159,8 @@ public final class Export {
         KeyValue own = moment.get(decoder.prefixes().key("namespaces", name, name));
         if (own == null || ObjectMeta.isTerminating(own.value())) {
             throw Problem.missing("the namespace is absent or being deleted at revision " + moment.revision()
-                    + ": check its name, or choose an earlier moment");
+                    + ": check its name, or choose an earlier moment ("
+                    + decoder.survey().searched() + ")");
         }
         moment.each(Keys.under(decoder.prefixes().key("services/specs", name, "")), _ -> true, pair -> {
             Node service = decoder.decode(pair).revealed().tree();

@@ -7,7 +7,7 @@ public enum Note {
     LEASED("Left out for its lease", "Left out because they end with a lease"),
     OF_KUBERNETES("Not for an import", "Keys of Kubernetes, which an import refuses"),
     DISOWNED("Without its owner", "Claims and Secrets that no longer name their controller"),
-    LARGE("Large", "Objects so large that they need kubectl create or kubectl apply --server-side"),
+    LARGE("Large", "Large objects, which need kubectl create or kubectl apply --server-side"),
     SCALED("Deletes claims", "StatefulSets that delete claims when scaled down, so never apply them over living ones"),
     ACCOUNT("Needs kubectl apply", "Default accounts with settings, which Kubernetes may create before kubectl does"),
     TOKEN("Needs its account", "Tokens that Kubernetes deletes unless a controller has made their account by then"),

@@ -5,7 +5,6 @@ import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Decoder;
-import io.binnacle.kubernetes.KubernetesKey;
 import java.time.DateTimeException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +23,8 @@ record ChangeClassifier(Decoder decoder) {
     /** A store keeps no times, but Kubernetes renews its leases every few seconds and writes the time into them. */
     @Nullable
     Instant stated(KeyValue pair) {
-        KubernetesKey object = decoder.key(pair.key());
-        return pair.version() > 1 && object != null && object.kind().equals("leases") ? renewed(pair) : null;
+        // A snapshot is dated before its prefixes are known.
+        return pair.version() > 1 && pair.key().toUtf8().contains("/leases/") ? renewed(pair) : null;
     }
 
     private ChangeLogEntry.Kind kind(boolean delete, KeyValue pair) {

@@ -25,6 +25,7 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.kubernetes.PrefixSurvey;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.restore.LiveCluster;
@@ -61,6 +62,26 @@ final class ClusterStore implements Store {
 
     Bytes prefix() {
         return Objects.requireNonNullElse(prefix, Bytes.EMPTY);
+    }
+
+    /** Takes the first of these prefixes that the user may read, or else leaves it to the roles. */
+    void widen(List<Bytes> prefixes) {
+        for (Bytes candidate : prefixes) {
+            prefix = candidate;
+            try {
+                header();
+                return;
+            } catch (Problem problem) {
+                // Without an answer, the snapshots and backups can still be read.
+                if (problem.kind() != Problem.Kind.FORBIDDEN) return;
+            }
+        }
+        prefix = null;
+    }
+
+    @Override
+    public void survey(PrefixSurvey survey, long revision) throws Problem {
+        new PrefixWalk(this, survey, revision).run();
     }
 
     /** The part of a range that has the prefix. */

@@ -5,6 +5,7 @@ import io.binnacle.api.authpb.Role;
 import io.binnacle.api.authpb.User;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
+import io.binnacle.kubernetes.PrefixSurvey;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
@@ -31,6 +32,7 @@ final class FileStore implements Store {
     private final DatabaseFacts facts;
     private final Ttls ttls;
     private final Path scratch;
+    private boolean surveyed;
 
     /** Takes ownership of the database. Keys are sorted in the scratch directory, without their values. */
     FileStore(Database database, Ttls ttls, Path scratch) throws IOException {
@@ -82,8 +84,18 @@ final class FileStore implements Store {
         return database.pairs(revision, key -> range.contains(key) && keys.test(key), scratch);
     }
 
+    /** Shows all records, once. */
+    @Override
+    public synchronized void survey(PrefixSurvey survey, long revision) throws IOException {
+        if (surveyed) return;
+        database.changes(1, newest(), (_, pair) -> survey.see(pair.key(), pair.value()));
+        survey.settle(true);
+        surveyed = true;
+    }
+
     /** Feeds a mirror with all records, oldest first. */
     void mirror(IndexMirror mirror, ChangeClassifier changes) throws IOException {
+        survey(changes.decoder().survey(), newest());
         mirror.restart(newest(), oldest());
         database.changes(1, newest(), (delete, pair) -> {
             if (pair.key().isEmpty()) return; // the record that bumps a revision

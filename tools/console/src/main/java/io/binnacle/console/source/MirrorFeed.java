@@ -147,6 +147,7 @@ final class MirrorFeed {
     }
 
     private void restart(ResponseHeader header) throws Problem {
+        store.survey(changes.decoder().survey(), 0);
         long retained = Math.max(0, header.getRevision() - store.oldest());
         StatusResponse status = store.status();
         double share = status == null ? 1 : (double) PAST_BYTES_MAX / Math.max(PAST_BYTES_MAX, status.getDbSizeInUse());

@@ -3,6 +3,7 @@ package io.binnacle.console.source;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
+import io.binnacle.kubernetes.PrefixSurvey;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
@@ -51,6 +52,9 @@ public sealed interface Store extends History permits ClusterStore, FileStore {
 
     /** The matching keys of a range at a revision, in order. */
     OrderedPairs pairs(long revision, KeyRange range, Predicate<Bytes> keys) throws IOException;
+
+    /** Shows a survey enough pairs to learn the prefixes of a revision. */
+    void survey(PrefixSurvey survey, long revision) throws IOException;
 
     /** The leases at the newest revision. */
     List<Long> leaseIds() throws IOException;

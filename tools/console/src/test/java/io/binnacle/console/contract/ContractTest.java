@@ -48,7 +48,7 @@ class ContractTest {
 
     @Test
     void thePagesTypesAreThoseOfTheRecords() throws IOException {
-        Stream.of(Contract.class, ObjectContract.class, PlanContract.class)
+        Stream.of(Contract.class, ObjectContract.class, PlanContract.class, ExportContract.class)
                 .flatMap(part -> Stream.of(part.getDeclaredClasses()))
                 .filter(type -> type.isRecord() || type.isSealed())
                 .forEach(this::declare);

@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -30,13 +31,15 @@ public final class DiffCommand {
 
     private final Invocation call;
     private final Archive archive;
-    private final KeySelection keys;
+    private final BackupPrefixes prefixes;
+    private final boolean ofNamespace;
     private final DiffRows rows;
 
     private DiffCommand(Invocation call, Archive archive) throws CommandFailure {
         this.call = call;
         this.archive = archive;
-        keys = KeySelection.read(call.flags());
+        prefixes = new BackupPrefixes(call.flags(), Log.of(call));
+        ofNamespace = prefixes.keys().shape() == Scope.Shape.NAMESPACE;
         rows = DiffRows.of(call);
         if (rows.decoder() == null && call.flags().given(DecoderFlags.ENCRYPTION_CONFIG.name())) {
             throw Options.invalid("--encryption-config needs --show-diff");
@@ -82,8 +85,8 @@ public final class DiffCommand {
     private void withLive(RestorePoint moment, boolean liveFirst, Path scratch) throws IOException, CommandFailure {
         try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
                 Replayed past = replayer(scratch).reach(moment, moment.planTarget(archive));
-                OrderedPairs stored = past.pairs(keys, scratch);
-                OrderedPairs live = new LivePairs(cluster, keys)) {
+                OrderedPairs stored = past.pairs(keys(past), scratch);
+                OrderedPairs live = new LivePairs(cluster, prefixes.keys())) {
             print(liveFirst ? live : stored, liveFirst ? stored : live);
         }
     }
@@ -95,11 +98,19 @@ public final class DiffCommand {
                         ? null
                         : replayer(scratch.resolve("a")).reach(first, plan);
                 OrderedPairs from = own == null
-                        ? later.database().pairs(plan.revision(), keys::contains, scratch)
-                        : own.pairs(keys, scratch);
-                OrderedPairs to = later.pairs(keys, scratch)) {
+                        ? later.database().pairs(plan.revision(), keys(later)::contains, scratch)
+                        : own.pairs(keys(later, own), scratch);
+                OrderedPairs to = later.pairs(prefixes.keys(), scratch)) {
             print(from, to);
         }
+    }
+
+    private KeySelection keys(Replayed... moments) throws IOException, CommandFailure {
+        if (ofNamespace) {
+            for (Replayed moment : moments) prefixes.learn(moment);
+            prefixes.survey().warnings().forEach(Log.of(call)::warn);
+        }
+        return prefixes.keys();
     }
 
     /** Whether the plan's revision is part of a history that is already here. */
@@ -121,5 +132,9 @@ public final class DiffCommand {
             if (kind != Difference.Kind.UNCHANGED) call.out().line(rows.line(difference));
         });
         new CommandResult(call).counts(counts::of).print(call.out());
+        if (ofNamespace && counts.remaining() + counts.of(Difference.Kind.REMOVED) == 0)
+            Log.of(call)
+                    .info("neither moment has the namespace ("
+                            + prefixes.survey().searched() + ")");
     }
 }

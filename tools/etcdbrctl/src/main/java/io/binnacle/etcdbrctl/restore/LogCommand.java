@@ -47,7 +47,7 @@ public final class LogCommand {
     private final Invocation call;
     private final FlagValues flags;
     private final boolean json;
-    private final Scope scope;
+    private final BackupPrefixes prefixes;
     private final Bursts bursts;
     private final Map<ChangeLogEntry.Kind, Long> counts = new EnumMap<>(ChangeLogEntry.Kind.class);
     private boolean headed;
@@ -56,7 +56,7 @@ public final class LogCommand {
         this.call = call;
         flags = call.flags();
         json = OutputFormat.of(flags) == OutputFormat.JSON;
-        scope = KeySelection.read(flags).scope(flags);
+        prefixes = new BackupPrefixes(flags, Log.of(call));
         bursts = new Bursts();
     }
 
@@ -79,6 +79,7 @@ public final class LogCommand {
     }
 
     private void run(Archive archive) throws IOException, CommandFailure {
+        Scope.Shape shape = prefixes.keys().shape();
         Catalog catalog = archive.catalog();
         List<Timeline> timelines = catalog.timelines();
         if (timelines.isEmpty()) throw CommandFailure.of(1, "there is no backup in " + archive.location());
@@ -89,10 +90,11 @@ public final class LogCommand {
         try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
             ChangeLog log = ArchiveHistory.log(archive, timeline, scratch.path());
             ChangeLog.Span span = log.span(since, until);
+            Scope scope = prefixes.learn(archive, timeline, scratch.path()).scope();
             ChangeLog.Extent extent = log.read(span, scope, this::print);
             if (headed) call.out().line("");
             summarize(timeline, extent);
-            if (counts.isEmpty()) adviseOnNothing(since == null && span.first() > ChangeLog.FIRST_REVISION);
+            if (counts.isEmpty()) adviseOnNothing(shape, since == null && span.first() > ChangeLog.FIRST_REVISION);
         }
         if (timelines.size() == 1 || flags.given(RestorePoint.TIMELINE.name())) return;
         Takeover takeover = catalog.takeover();
@@ -204,9 +206,10 @@ public final class LogCommand {
                 .print(call.out());
     }
 
-    private void adviseOnNothing(boolean older) {
+    private void adviseOnNothing(Scope.Shape shape, boolean older) {
         String advice = "no change was found";
-        if (scope.shape() == Scope.Shape.NAMESPACE) advice += "; check the name and --kubernetes-prefix";
+        if (shape == Scope.Shape.NAMESPACE)
+            advice += "; check the name (" + prefixes.survey().searched() + ")";
         if (older) advice += "; --since 1 also reads the older history inside full snapshots";
         Log.of(call).info(advice);
     }

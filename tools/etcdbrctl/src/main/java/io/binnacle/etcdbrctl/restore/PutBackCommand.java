@@ -61,8 +61,8 @@ public final class PutBackCommand {
     private final FlagValues flags;
     private final Log log;
     private final DiffRows rows;
-    private final Scope scope;
-    private final KeySelection keys;
+    private final BackupPrefixes prefixes;
+    private final Scope.Shape shape;
     private final RestorePoint moment;
     private final LeasePolicy leases;
     private final Decoder decoder;
@@ -90,11 +90,11 @@ public final class PutBackCommand {
         }
         log = Log.of(call);
         rows = DiffRows.of(call);
-        keys = KeySelection.read(flags);
-        scope = keys.scope(flags);
+        prefixes = new BackupPrefixes(flags, log);
+        shape = prefixes.keys().shape();
         moment = RestorePoint.read(flags);
         leases = LeasePolicy.read(flags);
-        decoder = DecoderFlags.read(flags);
+        decoder = DecoderFlags.read(flags, prefixes.survey());
     }
 
     public static Command command() {
@@ -132,7 +132,7 @@ public final class PutBackCommand {
         try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
                 Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
             Plan end = moment.planTarget(archive);
-            long clusterId = cluster.id(keys.range().from());
+            long clusterId = cluster.id(prefixes.keys().range().from());
             checkCluster(archive.catalog(), end.timeline(), clusterId, cluster);
             CommandResult summary = new CommandResult(call);
             ArchivedDeletion deletion = deletion(archive, end, scratch.path(), summary);
@@ -141,14 +141,12 @@ public final class PutBackCommand {
                     : new RestorePoint(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
             // To delete the newer keys means the whole moment before the deletion.
             ArchivedDeletion undone = given(Consent.DELETE_NEWER) ? null : deletion;
-            Safeguards safeguards =
-                    new Safeguards(decoder, scope.shape(), consent(), undone == null ? null : undone.keys());
             try (Replayed past = new PlanReplayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn)
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
-                    PutBack writes = new PutBack(safeguards, UnaryOperator.identity(), scratch.path())) {
-                try (OrderedPairs old = past.pairs(keys, scratch.path())) {
+                    PutBack writes = new PutBack(safeguards(past, undone), UnaryOperator.identity(), scratch.path())) {
+                try (OrderedPairs old = past.pairs(prefixes.keys(), scratch.path())) {
                     writes.compare(
-                            new LivePairs(cluster, keys),
+                            new LivePairs(cluster, prefixes.keys()),
                             undone == null ? old : undone.values().apply(old),
                             this::admit);
                 } catch (PutBack.Incomplete e) {
@@ -165,6 +163,12 @@ public final class PutBackCommand {
                 write(cluster, past, writes);
             }
         }
+    }
+
+    /** The keys of a deletion were found by the prefixes that were known then, so those stay. */
+    private Safeguards safeguards(Replayed past, @Nullable ArchivedDeletion undone) throws IOException {
+        if (undone == null) prefixes.learn(past);
+        return new Safeguards(decoder, shape, consent(), undone == null ? null : undone.keys());
     }
 
     private Consent consent() {
@@ -221,22 +225,26 @@ public final class PutBackCommand {
 
     /** Null if the flags name a moment. */
     private @Nullable ArchivedDeletion deletion(Archive archive, Plan end, Path scratch, CommandResult summary)
-            throws IOException {
+            throws IOException, CommandFailure {
         if (namedDeletion == null && !flags.bool(BEFORE_DELETION)) return null;
-        ChangeLog changes = ArchiveHistory.log(archive, ArchiveHistory.timeline(archive, end.timeline()), scratch);
+        Timeline timeline = ArchiveHistory.timeline(archive, end.timeline());
+        Scope scope = prefixes.learn(archive, timeline, scratch).scope();
+        ChangeLog changes = ArchiveHistory.log(archive, timeline, scratch);
         if (namedDeletion != null) return ArchivedDeletion.read(changes, scope, namedDeletion);
-        Burst found = findDeletion(changes, end);
+        Burst found = findDeletion(changes, scope, end);
         summary.put("deletion", HistoryText.json(found), HistoryText.sentence(found));
         return ArchivedDeletion.of(changes, scope, found);
     }
 
     private void checkSelection(Replayed past, PutBack writes) throws IOException, CommandFailure {
-        String others = scope.shape() == Scope.Shape.NAMESPACE
+        String others = shape == Scope.Shape.NAMESPACE
                 ? OtherPrefixes.flagsFor(
-                        past, flags.string("namespace"), scope.kubernetes().main())
+                        past, flags.string("namespace"), prefixes.survey().prefixes())
                 : "";
         if (writes.foundNothing()) {
             String advice = others.isEmpty() ? "check the name, or choose another moment" : "try " + others;
+            if (shape == Scope.Shape.NAMESPACE)
+                advice += " (" + prefixes.survey().searched() + ")";
             throw CommandFailure.of(1, "no such key existed at revision " + past.revision() + ": " + advice);
         }
         if (!others.isEmpty()) {
@@ -282,7 +290,7 @@ public final class PutBackCommand {
     }
 
     /** Searches back from a plan's end for the deletion that {@code --before-deletion} means. Fails if in doubt. */
-    private Burst findDeletion(ChangeLog changes, Plan end) throws IOException {
+    private Burst findDeletion(ChangeLog changes, Scope scope, Plan end) throws IOException {
         DeletionSearch.Result found = DeletionSearch.find(
                 changes,
                 scope,
@@ -297,7 +305,9 @@ public final class PutBackCommand {
                     + (gap == null ? "" : " (" + HistoryText.sentence(gap) + ")")
                     + ": if it came later, use --latest --only-missing instead of --before-deletion; otherwise check"
                     + " the name"
-                    + (scope.shape() == Scope.Shape.NAMESPACE ? ", --kubernetes-prefix" : "") + " and --timeline");
+                    + (scope.shape() == Scope.Shape.NAMESPACE
+                            ? " (" + prefixes.survey().searched() + ")"
+                            : "") + " and --timeline");
         }
         if (candidates.size() > 1) {
             throw new IOException("several deletions may be meant, so choose one instead of --before-deletion: "
@@ -307,7 +317,7 @@ public final class PutBackCommand {
         if (!found.lesser().isEmpty()) log.warn("there are other deletions: " + offers(found.lesser()));
         if (gap != null && gap.last() >= deletion.revisionBefore()) log.warn(HistoryText.sentence(gap));
         if (!deletion.first().dated()
-                && scope.shape() != Scope.Shape.KEY
+                && shape != Scope.Shape.KEY
                 && deletion.group().type() != Burst.Type.WHOLE_NAMESPACE) {
             log.warn("these changes have no times, so only their order tells where the deletion began");
         }

@@ -158,7 +158,8 @@ public final class RestoreCommand {
 
     private KeyBreakdown breakdown(Replayed past, @Nullable ClusterConnection cluster, Path scratch)
             throws IOException {
-        KubernetesPrefixes prefixes = KeySelection.kubernetes(call.flags());
+        KubernetesPrefixes prefixes =
+                new BackupPrefixes(call.flags(), log).learn(past).survey().prefixes();
         if (cluster != null) {
             try (LiveCluster live = new LiveCluster(cluster);
                     OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {

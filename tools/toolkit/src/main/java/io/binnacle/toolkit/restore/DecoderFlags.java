@@ -5,6 +5,7 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagValues;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
+import io.binnacle.kubernetes.PrefixSurvey;
 import io.binnacle.toolkit.cli.Options;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,11 +19,13 @@ public final class DecoderFlags {
 
     /** The command must also have {@code --kubernetes-prefix}. */
     public static Decoder read(FlagValues flags) throws CommandFailure {
+        return read(flags, KeySelection.survey(flags));
+    }
+
+    public static Decoder read(FlagValues flags, PrefixSurvey survey) throws CommandFailure {
         String file = flags.string(ENCRYPTION_CONFIG.name());
         try {
-            return new Decoder(
-                    KeySelection.kubernetes(flags),
-                    file.isEmpty() ? EncryptionConfig.EMPTY : EncryptionConfig.read(Path.of(file)));
+            return new Decoder(survey, file.isEmpty() ? EncryptionConfig.EMPTY : EncryptionConfig.read(Path.of(file)));
         } catch (IOException e) {
             throw Options.invalid("--encryption-config: " + e.getMessage());
         }

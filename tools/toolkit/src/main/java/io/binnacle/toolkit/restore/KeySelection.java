@@ -10,6 +10,7 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.KubernetesPrefixes;
+import io.binnacle.kubernetes.PrefixSurvey;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.toolkit.cli.Options;
 import java.util.Collections;
@@ -25,8 +26,11 @@ import java.util.function.Predicate;
  */
 public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape shape) {
     public static final KeySelection ALL = new KeySelection(KeyRange.ALL, _ -> true, Scope.Shape.RANGE);
-    public static final Flag KUBERNETES_PREFIX =
-            Flag.of(FlagType.STRING, "kubernetes-prefix", "/registry", "the API server's --etcd-prefix");
+    public static final Flag KUBERNETES_PREFIX = Flag.of(
+            FlagType.STRING,
+            "kubernetes-prefix",
+            "/registry",
+            "only this --etcd-prefix of an API server, in place of those that the keys show");
 
     private static final List<String> WAYS = List.of("etcd-key", "prefix", "namespace");
 
@@ -44,7 +48,12 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
         return WAYS.stream().anyMatch(flags::given);
     }
 
+    /** Before any prefix is learned. */
     public static KeySelection read(FlagValues flags) throws CommandFailure {
+        return read(flags, kubernetes(flags));
+    }
+
+    public static KeySelection read(FlagValues flags, KubernetesPrefixes prefixes) throws CommandFailure {
         List<String> given = WAYS.stream().filter(flags::given).toList();
         if (given.size() > 1) throw Options.invalid("give only one of --etcd-key, --prefix and --namespace");
         if (flags.given("range-end") && !flags.given("etcd-key")) throw Options.invalid("--range-end needs --etcd-key");
@@ -53,7 +62,7 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
         // An unset shell variable must not select everything.
         if (value.isEmpty()) throw Options.invalid("--" + given.getFirst() + " is empty");
         if (flags.given("prefix")) return prefix(value);
-        if (flags.given("namespace")) return namespace(value, kubernetes(flags));
+        if (flags.given("namespace")) return namespace(value, prefixes);
         KeyRange range = KeyRange.of(bytes(value), bytes(flags.string("range-end")));
         if (range.isEmpty()) throw Options.invalid("--range-end must come after --etcd-key");
         return new KeySelection(
@@ -64,6 +73,11 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
     public static KubernetesPrefixes kubernetes(FlagValues flags) {
         String prefix = flags.string(KUBERNETES_PREFIX.name());
         return KubernetesPrefixes.of(prefix.endsWith("/") ? prefix : prefix + "/");
+    }
+
+    /** Learns the prefixes unless the flag is given. */
+    public static PrefixSurvey survey(FlagValues flags) {
+        return new PrefixSurvey(kubernetes(flags), flags.given(KUBERNETES_PREFIX.name()));
     }
 
     static KeySelection prefix(String prefix) {
@@ -86,8 +100,8 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
         return Bytes.of(RawText.bytes(text));
     }
 
-    public Scope scope(FlagValues flags) {
-        return new Scope(this::contains, shape, kubernetes(flags));
+    public Scope scope(KubernetesPrefixes prefixes) {
+        return new Scope(this::contains, shape, prefixes);
     }
 
     public boolean contains(Bytes key) {
