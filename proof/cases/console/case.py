@@ -1,4 +1,4 @@
-"""What the cases of this folder share: a scratch directory, a member, a console, and requests to both."""
+"""What the cases of console and recovery share: a scratch directory, a member, a console, and requests to both."""
 import atexit, base64, json, os, shutil, signal, subprocess, sys, tempfile, time, urllib.error, urllib.parse, urllib.request
 REAL = (os.environ.get('BINNACLE_ETCD37') or os.path.dirname(__file__) + '/../../interop/target/etcd37') + '/server'
 if os.path.exists(REAL): os.environ.setdefault('ETCD', os.path.abspath(REAL))
@@ -25,6 +25,10 @@ def ask(url, body=None, **headers):
     except urllib.error.HTTPError as refused: return json.load(refused)
 def b64(text): return base64.b64encode(text.encode()).decode()
 def put(key, value, **more): return int(ask(URL + '/v3/kv/put', {'key': b64(key), 'value': b64(value), **more})['header']['revision'])
+def unfit(text): print('could not be set up: ' + text); sys.exit(2)
+def get(key): return ''.join(base64.b64decode(one['value']).decode() for one in ask(URL + '/v3/kv/range', {'key': b64(key)}).get('kvs', []))
+def lose_all():
+    ask(URL + '/v3/kv/deleterange', {'key': b64('/'), 'range_end': b64('0')}); ask(URL + '/v3/kv/compaction', {'revision': put('other', 'x')})
 def member(*flags):
     peer = f'http://127.0.0.1:{P+1}'
     log = start('etcd', '--data-dir=d', '--listen-client-urls=' + URL, '--advertise-client-urls=' + URL, '--listen-peer-urls=' + peer,
@@ -34,8 +38,9 @@ def console(*flags):
     log = start('binnacle', 'console', f'--listen=127.0.0.1:{P+2}', '--snapstore-temp-directory=' + D, *flags); site = f'http://127.0.0.1:{P+2}/api/'
     until(lambda: '#token=' in log() or started[-1].poll() is not None)
     if '#token=' not in log(): end(False, 'the console does not start: ' + log().splitlines()[0])
-    session = ask(site + 'session', {'token': log().split('#token=')[1].split()[0]})['session']
+    token = log().split('#token=')[1].split()[0]; session = ask(site + 'session', {'token': token})['session']
     def api(route, body=None, **query):
         get = lambda: ask(site + route + '?' + urllib.parse.urlencode(query), body, Authorization='Bearer ' + session)
         return until(lambda: 'preparing' not in (answer := get()) and answer)
+    api.url = lambda address: f'http://127.0.0.1:{P+2}{address}#token={token}'
     return api

@@ -3,7 +3,7 @@
 # namespace back must bring its Route too, or say that it does not.
 # No counterpart in etcd. BIN: folder with the programs; needs python3. Exit 0: right, 1: wrong, 2: not set up.
 PYTHONPATH=$(dirname "$(readlink -f "$0")") exec python3 -B - <<'P'
-from exports import *
+from commands import *
 ROUTE = '/openshift.io/routes/shop/web'
 put('/kubernetes.io/namespaces/shop', thing('Namespace', 'shop'))
 put('/kubernetes.io/configmaps/shop/web', thing('ConfigMap', 'web', {'namespace': 'shop'}))

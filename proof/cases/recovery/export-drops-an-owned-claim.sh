@@ -3,7 +3,7 @@
 # does not make those again: it makes an empty volume and another password. The export must hold them, or name each one.
 # No counterpart in etcd. BIN: folder with Binnacle's programs; needs python3. Exit 0: right, 1: wrong, 2: not set up.
 PYTHONPATH=$(dirname "$(readlink -f "$0")") exec python3 -B - <<'P'
-from exports import *
+from commands import *
 owner = {'namespace': 'shop', 'ownerReferences': [{'apiVersion': 'apps/v1', 'kind': 'StatefulSet', 'name': 'db', 'uid': '1', 'controller': True}]}
 put('/registry/namespaces/shop', thing('Namespace', 'shop'))
 put('/registry/persistentvolumeclaims/shop/data-db-0', thing('PersistentVolumeClaim', 'data-db-0', owner, spec={'volumeName': 'disk-7'}))

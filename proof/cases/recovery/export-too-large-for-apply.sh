@@ -3,7 +3,7 @@
 # dashboard, and takes the rest. The export must say so and name "kubectl apply --server-side" or "kubectl create".
 # No counterpart in etcd. BIN: folder with Binnacle's programs; needs python3. Exit 0: right, 1: wrong, 2: not set up.
 PYTHONPATH=$(dirname "$(readlink -f "$0")") exec python3 -B - <<'P'
-from exports import *
+from commands import *
 put('/registry/namespaces/shop', thing('Namespace', 'shop'))
 put('/registry/configmaps/shop/dashboard', thing('ConfigMap', 'dashboard', {'namespace': 'shop'}, data={'a.json': 'x' * 300_000}))
 done = run('binnacle', 'export', '--namespace=shop')

@@ -6,7 +6,7 @@ PYTHONPATH=$(dirname "$(readlink -f "$0")") exec python3 -B - <<'P'
 from snapshots import *
 member()
 put('/config/a', 'kept'); save('b/talos-2026-12-01T03:15:00Z.snap'); lose_all()
-if subprocess.run('zstd -q --rm b/*.snap', shell=True).returncode: broken('no zstd')
+if subprocess.run('zstd -q --rm b/*.snap', shell=True).returncode: unfit('no zstd')
 code, out = put_back('b')
 end(get('/config/a') == 'kept', out)
 P
