@@ -18,16 +18,17 @@ export function App() {
   const [signedOut, setSignedOut] = useState(false);
   const main = useRef<HTMLElement>(null);
   const page = PAGES.find((one) => one.path === path);
+  const loaded = about.data !== undefined;
   const ownSlider = path === "/time" || (path === "/history" && param("key") === undefined);
 
   useEffect(() => addEventListener(SIGNED_OUT, () => setSignedOut(true)), []);
   useLayoutEffect(() => {
-    if (!about.data) return;
+    if (!loaded) return;
     document.title = `${page?.title ?? "Not found"} · Binnacle`;
     main.current?.scrollTo(0, 0);
     // The next Tab leads into the page, not through the rest of the sidebar.
     if (!main.current?.contains(document.activeElement)) main.current?.focus();
-  }, [page, about.data]);
+  }, [page, loaded]);
 
   if (signedOut || about.error?.code === "session") return <SignedOut />;
   if (!about.data) {
