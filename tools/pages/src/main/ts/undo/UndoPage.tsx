@@ -53,7 +53,13 @@ export function UndoPage() {
   if (named && !param("edit")) {
     return (
       <Page
-        title={at === undefined ? "Undo a deletion" : "Go back to a moment"}
+        title={
+          at === undefined
+            ? "Undo a deletion"
+            : subject.onlyMissing
+              ? "Put back what is missing"
+              : "Go back to a moment"
+        }
         hint={
           <>
             {TITLES[scope]} <span class="key">{name}</span>. Nothing is written until you confirm

@@ -309,7 +309,7 @@ public final class Plans implements Closeable {
             log.warn(plan.subject + ": " + stopped.getMessage());
             log.warn("to undo it: "
                     + pasted.apply("binnacle put-back --undo=" + Revisions.list(plan.writes.revisions())));
-            throw new Problem(Problem.Kind.STOPPED, stopped.getMessage());
+            throw new Problem(Problem.Kind.STOPPED, Check.present(stopped.getMessage()));
         } finally {
             if (!plan.writes.revisions().isEmpty()) remember(id, new Applied(plan.writes.revisions(), plan.clusterId));
         }
