@@ -309,7 +309,7 @@ export type PlannedKey = {
   key: Key;
   change: keyof Counts;
   at: number;
-  omission: "recreated" | "unreadable" | "exists" | "otherDeletion" | "orphan" | "held" | "leased" | "declined" | null;
+  omission: "recreated" | "unreadable" | "exists" | "present" | "otherDeletion" | "orphan" | "held" | "leased" | "declined" | null;
 };
 export type Preparing = {
   preparing: Progress;

@@ -5,6 +5,7 @@ export const OMISSIONS: Record<NonNullable<PlannedKey["omission"]>, string> = {
   recreated: "made anew",
   unreadable: "unreadable",
   exists: "changed since",
+  present: "changed since",
   otherDeletion: "another deletion",
   orphan: "owner made anew",
   held: "on a lease",

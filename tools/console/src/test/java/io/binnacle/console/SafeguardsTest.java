@@ -206,6 +206,16 @@ final class SafeguardsTest {
     }
 
     @Test
+    void anImportShowsItsDiffAndCanKeepToTheMissingKeys() throws IOException {
+        writer.put("/a", "living");
+        Path file = Files.writeString(
+                folder.resolve("keys.json"),
+                "[{\"key\":\"/a\",\"value\":\"old\"},{\"key\":\"/b\",\"value\":\"lost\"}]");
+        assertThat(run("import --only-missing --show-diff " + file).ok()).contains("+lost", "/a\tit exists");
+        assertThat(writer.read("/", 0)).isEqualTo(Map.of("/a", "living", "/b", "lost"));
+    }
+
+    @Test
     void aCopyGoesIntoAFolderAndSkipsAnOriginalThatHasChanged() {
         writer.fill(200, at -> "/alpha/" + at, "old");
         try (RunningConsole console = console()) {

@@ -4,7 +4,8 @@ package io.binnacle.toolkit.restore;
 public enum Omission {
     RECREATED("it was made anew, with another uid", "--replace-recreated replaces it"),
     UNREADABLE("the API server could not read it", "add its provider to the EncryptionConfiguration"),
-    EXISTS("it has another value now", "--overwrite, without --only-missing, writes it"),
+    EXISTS("it has another value now", "--overwrite writes it"),
+    PRESENT("it exists, and only missing keys are wanted", ""),
     OTHER_DELETION("it was deleted at another time", "going back to a moment writes it"),
     ORPHAN("its owner was made anew", "Kubernetes would delete it again"),
     HELD("it is on a living lease", "--with-held writes it"),

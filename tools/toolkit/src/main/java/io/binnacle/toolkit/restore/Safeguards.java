@@ -92,7 +92,7 @@ public final class Safeguards {
         if (isRecreated(write)) {
             if (stands(Omission.RECREATED, replaces())) return Omission.RECREATED;
         } else if (write.kind() == Difference.Kind.CHANGED && !unmarks(write)) {
-            if (stands(Omission.EXISTS, overwrites)) return Omission.EXISTS;
+            if (stands(Omission.EXISTS, overwrites)) return consent.onlyMissing() ? Omission.PRESENT : Omission.EXISTS;
         }
         if (isOrphan(write)) return Omission.ORPHAN;
         // A leased key is often a lock.
