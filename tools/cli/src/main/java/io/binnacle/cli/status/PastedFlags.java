@@ -52,7 +52,7 @@ public final class PastedFlags implements UnaryOperator<String> {
         }
     }
 
-    /** For a cluster that needs no other flag. */
+    /** For a cluster that no flag names, so that a command at least reaches no other. */
     public PastedFlags(String endpoints) {
         flags.add(" --endpoints=" + forShell(endpoints));
     }
