@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which values win. No client is built, so nothing is sent. */
 final class CredentialSearchTest {
@@ -123,6 +125,8 @@ final class CredentialSearchTest {
         AWS_APPLICATION_CREDENTIALS_JSON | {/"a": "hush"/         | line 2
         AWS_APPLICATION_CREDENTIALS_JSON | {/}//hush/hush         | line 4
         AWS_SHARED_CREDENTIALS_FILE      | [default]/hush/a = b   | line 2
+        AWS_SHARED_CREDENTIALS_FILE      | [default]/role_arn = a/[hush | line 3
+        AWS_SHARED_CREDENTIALS_FILE      | aws_access_key_id = hush | line 1
         """)
     void aBrokenFileIsNamedWithItsLineButNotQuoted(String variable, String lines, String place) throws IOException {
         files.write("broken", lines.replace('/', '\n'));
@@ -148,5 +152,36 @@ final class CredentialSearchTest {
         assertThat(find(Provider.SWIFT, "", "OPENSTACK_APPLICATION_CREDENTIALS_JSON=swift OS_TENANT_ID=other")
                         .has("tenantID"))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[default]\nAWS_ACCESS_KEY_ID=k\nAws_Secret_Access_Key=%s",
+                "\uFEFF[default]\r\naws_access_key_id = k \r\naws_secret_access_key = %s\r\n",
+                "[default]\naws_access_key_id:\u00A0k\naws_secret_access_key:%s",
+                "[default]\naws_access_key_id = \"k\" # mine\naws_secret_access_key = '%s'\t; old",
+                "; a\n [ default ]# b\n aws_access_key_id=k\n #aws_access_key_id=c\n\taws_secret_access_key=%s",
+                "[default]\naws_access_key_id=old\naws_secret_access_key=%s\n[b]\n[default]\naws_access_key_id=k",
+                "a = b\n[default]\naws_access_key_id = k\nfrom the wiki\naws_secret_access_key = %s",
+                "[default]\naws_access_key_id=k\ns3=\n aws_access_key_id=nested\naws_secret_access_key=%s",
+                "[default]\ncredential_process = unused\naws_access_key_id = k\naws_secret_access_key = %s"
+            })
+    void amazonsFilesAreReadInTheFormsThatItsSdkForGoTakes(String text) throws IOException {
+        String secret = "a/b+c#d;e:$1==";
+        files.write("typed", text.formatted(secret));
+        for (String variable : List.of("AWS_SHARED_CREDENTIALS_FILE", "AWS_CONFIG_FILE")) {
+            Credentials found = find(Provider.S3, "", variable + "=typed");
+            assertThat(found.get("accessKeyID")).isEqualTo("k");
+            assertThat(found.get("secretAccessKey")).isEqualTo(secret);
+        }
+    }
+
+    @Test
+    void aPrefixedDefaultProfileReplacesThePlainOneAndTheCredentialsFileWins() throws IOException {
+        files.write("typed", "[profile \t default]\nregion=new\naws_access_key_id=k\n[default]\nregion=old");
+        Credentials found = find(Provider.S3, "", "HOME=home AWS_CONFIG_FILE=typed");
+        assertThat(found.get("region")).isEqualTo("new");
+        assertThat(found.get("accessKeyID")).isEqualTo("usual");
     }
 }

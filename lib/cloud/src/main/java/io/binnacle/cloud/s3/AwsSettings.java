@@ -1,24 +1,18 @@
 package io.binnacle.cloud.s3;
 
-import io.binnacle.base.TextFile;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Environment;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import software.amazon.awssdk.profiles.Profile;
-import software.amazon.awssdk.profiles.ProfileFile;
 
 /** Completes credentials as Amazon's tools do: from their variables, and then from a profile. */
 public final class AwsSettings {
-    private static final Pattern LINE = Pattern.compile("on line \\d+");
+
     /** A host without a domain, or with a port. It is unlikely to have DNS names for buckets, so it gets path style. */
     private static final Pattern PLAIN_SERVER = Pattern.compile("(https?://)?([^./:]+|[^/]+:\\d+)(/.*)?");
 
@@ -76,19 +70,27 @@ public final class AwsSettings {
     private Credentials profile(boolean hasLogin) throws IOException {
         String named = environment.variable("AWS_PROFILE", "AWS_DEFAULT_PROFILE");
         String name = named.isEmpty() ? "default" : named;
-        ProfileFile config = file("AWS_CONFIG_FILE", ".aws/config", ProfileFile.Type.CONFIGURATION);
-        ProfileFile keys = file("AWS_SHARED_CREDENTIALS_FILE", ".aws/credentials", ProfileFile.Type.CREDENTIALS);
-        Optional<Profile> profile =
-                ProfileFile.aggregator().addFile(keys).addFile(config).build().profile(name);
-        if (profile.isEmpty() && !named.isEmpty() && !hasLogin) {
+        AwsFile config = file("AWS_CONFIG_FILE", ".aws/config");
+        AwsFile keys = file("AWS_SHARED_CREDENTIALS_FILE", ".aws/credentials");
+        Optional<Map<String, String>> configured = config.section("profile " + name);
+        if (configured.isEmpty() && name.equals("default")) configured = config.section(name);
+        if (configured.isEmpty() && keys.section(name).isEmpty() && !named.isEmpty() && !hasLogin) {
             throw new IOException("the AWS profile " + name + " is in neither the config nor the credentials file");
         }
-        Map<String, String> properties = profile.map(Profile::properties).orElse(Map.of());
+        Map<String, String> properties = new HashMap<>(configured.orElse(Map.of()));
+        keys.section(name).ifPresent(properties::putAll);
         Map<String, String> values = new HashMap<>();
         if (!hasLogin) {
-            if (OTHER_LOGINS.stream().anyMatch(properties::containsKey)) {
+            boolean hasKeys =
+                    properties.containsKey("aws_access_key_id") && properties.containsKey("aws_secret_access_key");
+            boolean hasRole = properties.containsKey("role_arn");
+            if ((hasRole || !hasKeys) && OTHER_LOGINS.stream().anyMatch(properties::containsKey)) {
                 throw new IOException("the AWS profile " + name + " has neither keys nor a web identity of its own: set"
                         + " the variables that \"aws configure export-credentials --format env\" prints");
+            }
+            if (!hasKeys && !hasRole) {
+                keys.requireUnderstood();
+                config.requireUnderstood();
             }
             LOGIN.forEach((value, property) -> values.put(value, properties.getOrDefault(property, "")));
         }
@@ -97,8 +99,7 @@ public final class AwsSettings {
         String style = properties.getOrDefault("s3.addressing_style", "auto");
         if (!style.equals("auto")) values.put("s3ForcePathStyle", Boolean.toString(style.equals("path")));
         if (!ignoresEndpoints && !"true".equalsIgnoreCase(properties.get("ignore_configured_endpoint_urls"))) {
-            Map<String, String> services = config.getSection("services", properties.getOrDefault("services", ""))
-                    .map(Profile::properties)
+            Map<String, String> services = config.section("services " + properties.getOrDefault("services", ""))
                     .orElse(Map.of());
             String common = properties.getOrDefault("endpoint_url", "");
             values.put("endpoint", services.getOrDefault("s3.endpoint_url", common));
@@ -107,16 +108,8 @@ public final class AwsSettings {
         return new Credentials("the AWS profile " + name, values);
     }
 
-    /** Like the tools, this takes a file that does not exist for an empty one. */
-    private ProfileFile file(String variable, String usual, ProfileFile.Type type) throws IOException {
+    private AwsFile file(String variable, String usual) throws IOException {
         String named = environment.sharedVariable(variable);
-        Path file = environment.directory().resolve(named.isEmpty() ? environment.inHome(usual) : named);
-        String text = Files.isRegularFile(file) ? TextFile.indented(file) : "";
-        try {
-            return ProfileFile.builder().content(text).type(type).build();
-        } catch (IllegalArgumentException e) {
-            Matcher line = LINE.matcher(String.valueOf(e.getMessage())); // the rest may quote a secret
-            throw new IOException(file + " is malformed" + (line.find() ? " " + line.group() : ""));
-        }
+        return new AwsFile(environment.directory().resolve(named.isEmpty() ? environment.inHome(usual) : named));
     }
 }
