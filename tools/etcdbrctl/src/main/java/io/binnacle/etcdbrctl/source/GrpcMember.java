@@ -1,8 +1,12 @@
 package io.binnacle.etcdbrctl.source;
 
 import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.AuthStatusRequest;
 import io.binnacle.api.etcdserverpb.AuthStatusResponse;
+import io.binnacle.api.etcdserverpb.AuthUserGetRequest;
+import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
@@ -15,6 +19,7 @@ import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.archive.format.Sha256;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Client;
@@ -24,6 +29,9 @@ import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class GrpcMember implements MemberConnection {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(KeyRanges.ZERO).setCountOnly(true).build();
+
+    /** On etcd 3.4, each user and role that is looked at costs an entry in the log per period. */
+    private static final int AUTH_DETAILS_MAX = 50;
 
     private final ClusterConnection cluster;
     private final Client client;
@@ -119,8 +130,42 @@ final class GrpcMember implements MemberConnection {
 
     @Override
     public long authState() throws IOException {
-        AuthStatusResponse status = ask(Rpc.authStatus(), AuthStatusRequest.getDefaultInstance());
-        return 2 * status.getAuthRevision() + (status.getEnabled() ? 1 : 0);
+        try {
+            AuthStatusResponse status =
+                    client.unary(Rpc.authStatus(), AuthStatusRequest.getDefaultInstance(), cluster.callNanos());
+            return 2 * status.getAuthRevision() + (status.getEnabled() ? 1 : 0);
+        } catch (RpcFailure e) {
+            if (e.code() != Code.UNIMPLEMENTED) throw explained(e);
+            return visibleAuthState();
+        }
+    }
+
+    /** etcd 3.4 tells no revision of its users and roles, so this hashes what it shows of them: all but passwords. */
+    private long visibleAuthState() throws IOException {
+        List<String> users =
+                ask(Rpc.userList(), AuthUserListRequest.getDefaultInstance()).getUsersList();
+        List<String> roles =
+                ask(Rpc.roleList(), AuthRoleListRequest.getDefaultInstance()).getRolesList();
+        MessageDigest digest = Sha256.digest();
+        digest.update((users + " " + roles + " " + client.token().isEmpty()).getBytes(StandardCharsets.UTF_8));
+        try {
+            for (String user : users.subList(0, Math.min(users.size(), AUTH_DETAILS_MAX))) {
+                var request = AuthUserGetRequest.newBuilder().setName(user).build();
+                var granted = client.unary(Rpc.userGet(), request, cluster.callNanos());
+                digest.update(request.toByteArray());
+                digest.update(granted.toBuilder().clearHeader().build().toByteArray());
+            }
+            for (String role : roles.subList(0, Math.min(roles.size(), AUTH_DETAILS_MAX))) {
+                var request = AuthRoleGetRequest.newBuilder().setRole(role).build();
+                var granted = client.unary(Rpc.roleGet(), request, cluster.callNanos());
+                digest.update(request.toByteArray());
+                digest.update(granted.toBuilder().clearHeader().build().toByteArray());
+            }
+        } catch (RpcFailure e) {
+            // One was deleted since the listing, which the shorter digest shows as a change.
+            if (e.code() != Code.FAILED_PRECONDITION) throw explained(e);
+        }
+        return (ByteBuffer.wrap(digest.digest()).getLong() >>> 1) | 1; // 0 means unknown
     }
 
     @Override
