@@ -15,6 +15,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the cluster's newest state cannot be restored; the writer's log names the remedy"
+      - alert: EtcdBackupTwoClusters
+        expr: etcdbr_backup_refused_clusters{job="etcdbrctl"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "two clusters back up to one store, and one is refused; run etcdbrctl status"
       - alert: EtcdBackupStale
         # An idle cluster's backup does not age, because idle periods are recorded too.
         expr: etcdbr_backup_age_seconds{job="etcdbrctl"} > 600

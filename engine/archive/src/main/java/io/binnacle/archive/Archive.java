@@ -184,13 +184,21 @@ public final class Archive implements Closeable {
             throw new SettingsConflict("the newest timeline in " + location() + " is " + newest
                     + "; only that or the next can be accepted");
         }
-        configure(profile -> profile.accepting(timeline));
+        configure(profile -> profile.confirming(timeline));
     }
 
     /** Lets the next object be written with any key, or with none. */
     public void acceptOtherKey() throws IOException {
         adopt();
         configure(profile -> profile.withKey(null));
+    }
+
+    /** Changes the settings, provided that a timeline is still the newest. */
+    public void configure(long timeline, UnaryOperator<Profile> change) throws IOException {
+        journal()
+                .append(ledger -> ledger.timeline() == timeline
+                        ? change.apply(profile(ledger)).facts()
+                        : List.of());
     }
 
     /** An archive gets its first settings with its first backup. */

@@ -217,6 +217,8 @@ public final class Copier {
         if (Check.present(ids.get(current)) == newest) {
             if (theirs.members() > 0) profile = profile.withMembers(theirs.members());
             if (theirs.stranger() == 0 && theirs.accepted() == current) profile = profile.accepting(newest);
+            Long disputed = ids.get(theirs.stranger());
+            if (disputed != null) profile = profile.disputing(disputed);
         }
         facts.addAll(profile.facts());
         return facts;

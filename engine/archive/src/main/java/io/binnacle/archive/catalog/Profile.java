@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,14 @@ public final class Profile {
     private static final String INHERITED = "inherited";
     private static final String STRANGER = "stranger";
     private static final String ACCEPTED = "accepted";
+    private static final String CONFIRMED = "confirmed";
+    private static final String PLACE = "place";
+    private static final String PERIOD = "period";
+    private static final String INTERVAL = "interval";
+    private static final String RIVALS = "rivals";
     private static final String NO_KEY = "none";
+    /** All settings share one text of 2,000 characters. */
+    private static final int RIVALS_MAX = 8;
 
     private final Fact.Configured recorded;
     private final Map<String, String> values;
@@ -155,6 +163,68 @@ public final class Profile {
         return tip != null && timeline <= tip.timeline() ? accepting.with(STRANGER, 0) : accepting;
     }
 
+    /** The last timeline that an operator accepted, which no returning cluster can put in doubt. */
+    public long confirmed() {
+        return number(CONFIRMED);
+    }
+
+    /** Like {@link #accepting}, on an operator's own word. */
+    public Profile confirming(long timeline) {
+        return accepting(timeline).with(CONFIRMED, Math.max(timeline, confirmed()));
+    }
+
+    /** Records that a restored cluster began this timeline although its original lives. */
+    public Profile disputing(long timeline) {
+        return stranger() == 0 && confirmed() < timeline ? with(STRANGER, timeline) : this;
+    }
+
+    /** Stands for the machine and the endpoints of the newest timeline's last writer; empty if unknown. */
+    public String place() {
+        return values.getOrDefault(PLACE, "");
+    }
+
+    /** How often the last service was set to store something; zero if unknown. */
+    public Duration period() {
+        return Duration.ofSeconds(number(PERIOD));
+    }
+
+    /** How long the store had been left alone before the last single run; zero if a service came after it. */
+    public Duration interval() {
+        return Duration.ofSeconds(number(INTERVAL));
+    }
+
+    public Profile withWriter(String place, Duration period, Duration interval) {
+        return with(PLACE, place).with(PERIOD, period.toSeconds()).with(INTERVAL, Math.max(0, interval.toSeconds()));
+    }
+
+    public @Nullable Rival rival(String name) {
+        return rivals().filter(one -> one.name().equals(name)).findFirst().orElse(null);
+    }
+
+    /** The rivals that are refused and keep asking. */
+    public List<Rival> presentRivals() {
+        return rivals().filter(one -> tip != null && one.refusedWithin(Rival.PRESENCE, tip))
+                .toList();
+    }
+
+    /** With news of a rival. Those that were not heard of for longest make room. */
+    public Profile withRival(Rival rival) {
+        if (rival.equals(rival(rival.name()))) return this;
+        Stream<Rival> others = rivals().filter(one -> !one.name().equals(rival.name()));
+        return with(
+                RIVALS,
+                Stream.concat(Stream.of(rival), others)
+                        .limit(RIVALS_MAX)
+                        .map(Rival::encoded)
+                        .collect(Collectors.joining(",")));
+    }
+
+    private Stream<Rival> rivals() {
+        return Stream.of(values.getOrDefault(RIVALS, "").split(",", -1))
+                .map(Rival::parse)
+                .filter(Objects::nonNull);
+    }
+
     /**
      * With a new timeline.
      *
@@ -162,7 +232,7 @@ public final class Profile {
      * @param vouched whether it is known to be meant, as after a restore
      */
     public Profile beginning(long timeline, boolean foreign, boolean vouched) {
-        Profile begun = withMembers(0);
+        Profile begun = withMembers(0).with(PLACE, "").with(RIVALS, "");
         if (vouched || accepted() >= timeline) {
             return begun.with(STRANGER, 0).with(ACCEPTED, Math.max(timeline, accepted()));
         }

@@ -6,7 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timeline of an unrelated cluster that became the newest, without a restore or {@code etcdbrctl accept}.
+ * A timeline of an unrelated cluster that became the newest, without a restore or {@code etcdbrctl accept}. Or that
+ * of a restored cluster whose original has come back.
  *
  * @param displaced the last timeline before it
  * @param newest the timeline that a restore would choose
@@ -37,14 +38,22 @@ public record Takeover(Timeline displaced, Timeline newest, boolean certain) {
     }
 
     public String what() {
+        if (newest.origin().byRestore()) {
+            return describe(newest) + " may be of a copy: it began with a restore, but the cluster of "
+                    + describe(displaced) + " has been seen alive since";
+        }
         return describe(newest) + " does not descend from " + describe(displaced)
                 + ", so it may be of an emptied or another cluster";
     }
 
-    /** The two ways to go on. */
+    /** The ways to go on. */
     public String remedy() {
         return "to get the earlier data back, restore with --timeline " + displaced.id()
-                + "; if the newest is the right one, run: etcdbrctl accept --timeline " + newest.id();
+                + "; if the newest is the right one, run: etcdbrctl accept --timeline " + newest.id()
+                + (newest.origin().byRestore()
+                        ? "; to give the store back to the original, run: etcdbrctl accept --timeline "
+                                + (newest.id() + 1)
+                        : "");
     }
 
     private static String describe(Timeline timeline) {

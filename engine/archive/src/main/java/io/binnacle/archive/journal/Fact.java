@@ -24,7 +24,14 @@ public sealed interface Fact
 
     /** A timeline began. Its cluster id is 0 if it was inferred from names, and its parent 0 if there is none. */
     record Began(long timeline, long clusterId, long parent, long parentRevision, String reason, Instant time)
-            implements Fact {}
+            implements Fact {
+        /** How the reason begins after a restore. One that left no record has no parent to show it. */
+        public static final String RESTORED = "the cluster was restored";
+
+        public boolean byRestore() {
+            return parent != 0 || reason.startsWith(RESTORED);
+        }
+    }
 
     /** All of the archive's settings, whose names and values hold no space. The highest serial number counts. */
     record Configured(long serial, Map<String, String> values) implements Fact {

@@ -240,9 +240,7 @@ public final class Ledger {
     public boolean foreign(Fact.Began began, long revision) {
         Tip tip = tip();
         if (tip == null) return false;
-        Item base = tip.base();
-        return (clusterId != 0 && began.clusterId() != 0 && clusterId != began.clusterId())
-                || revision < Math.max(tip.revision(), base == null ? 0 : base.last());
+        return (clusterId != 0 && began.clusterId() != 0 && clusterId != began.clusterId()) || revision < tip.end();
     }
 
     /**
@@ -267,8 +265,11 @@ public final class Ledger {
         Item last = delta != null ? delta : base;
         long revision = last == null ? 0 : last.last();
         long authRevision = 0;
+        Instant time = last == null ? Instant.EPOCH : last.time();
         for (Fact.Seen one : seen) {
-            if (one.timeline() == timeline && one.authRevision() != 0) authRevision = one.authRevision();
+            if (one.timeline() != timeline) continue;
+            time = one.time();
+            if (one.authRevision() != 0) authRevision = one.authRevision();
         }
         Fact.Digest digest = digests.values().stream()
                 .max(Comparator.comparingLong(Fact.Digest::revision))
@@ -282,6 +283,7 @@ public final class Ledger {
                 authRevision,
                 digest.revision(),
                 digest.blinded(),
-                List.copyOf(restores));
+                List.copyOf(restores),
+                time);
     }
 }

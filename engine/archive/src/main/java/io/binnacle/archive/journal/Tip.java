@@ -1,6 +1,7 @@
 package io.binnacle.archive.journal;
 
 import io.binnacle.base.Bytes;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param digestRevision the highest revision with a digest; 0 if there is none
  * @param digest blinded if the archive is encrypted
  * @param restores those since the timeline began, oldest first; some may have been drills
+ * @param time of the last record or object, by its writer's clock
  */
 public record Tip(
         long timeline,
@@ -26,7 +28,17 @@ public record Tip(
         long authRevision,
         long digestRevision,
         Bytes digest,
-        List<Fact.Restored> restores) {
+        List<Fact.Restored> restores,
+        Instant time) {
+    /** The last stored revision. */
+    public long end() {
+        return Math.max(revision, base == null ? 0 : base.last());
+    }
+
+    /** A word that changes whenever the cluster is backed up, even if it is idle. */
+    public String sign() {
+        return end() + "@" + time.toEpochMilli();
+    }
 
     /** The last restore that can have led to a cluster which is at this revision. */
     public Fact.@Nullable Restored restoreOf(long cluster, long atRevision) {

@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Rival;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -25,6 +26,8 @@ final class Audit implements Routine.Step {
     private final Context context;
     private final Wakeups wakeups;
     private volatile @Nullable BadBase badBase;
+    /** Guarded by this. */
+    private boolean contested;
 
     Audit(Context context, Wakeups wakeups) {
         this.context = context;
@@ -79,7 +82,12 @@ final class Audit implements Routine.Step {
             }
         }
         badBase = found;
-        context.report(new BackupEvent.Audited(health.restorable()));
+        // A rival is no fault: a drill must not make production's writer unready.
+        List<Rival> rivals = catalog.profile().presentRivals();
+        if (!contested && !rivals.isEmpty())
+            context.report(new BackupEvent.Warning(rivals.getFirst().objection()));
+        contested = !rivals.isEmpty();
+        context.report(new BackupEvent.Audited(health.restorable(), rivals.size()));
         if (health.needsBase()) wakeups.bases().wake();
         return new Survey(catalog, health);
     }

@@ -58,8 +58,8 @@ public sealed interface BackupEvent {
             long storedBytes,
             @Nullable Instant verified) implements BackupEvent {}
 
-    /** Whether the store's journal and listing say that its newest state can be restored. */
-    record Audited(boolean restorable) implements BackupEvent {}
+    /** Whether the store's journal and listing say that its newest state can be restored, and who else wants it. */
+    record Audited(boolean restorable, int rivals) implements BackupEvent {}
 
     /** Something that is no failure, but that the operator should know. */
     record Warning(String text) implements BackupEvent {}

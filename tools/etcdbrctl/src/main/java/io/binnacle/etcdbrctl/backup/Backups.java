@@ -8,6 +8,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The settings, cluster and open stores from which backups start. Thread-safe. */
@@ -37,7 +38,9 @@ public final class Backups implements Closeable {
                 scheduler,
                 new Context.Workspace(settings.tempDirectory()),
                 _ -> {},
-                new AtomicBoolean());
+                new AtomicBoolean(),
+                new AtomicLong(),
+                false);
         this.secondary = secondary;
     }
 
@@ -59,7 +62,7 @@ public final class Backups implements Closeable {
 
     /** Starts a backup, which goes on from what the store holds. */
     public Backup start(BackupListener listener) {
-        Backup backup = new Backup(context, secondary, listener);
+        Backup backup = new Backup(context, secondary, false, listener);
         backup.startRoutines();
         return backup;
     }
@@ -71,7 +74,7 @@ public final class Backups implements Closeable {
      * @return whether every step succeeded and the newest state can be restored; the listener was told of any failure
      */
     public boolean once(BackupListener listener, boolean full) throws InterruptedException {
-        try (Backup backup = new Backup(context, secondary, listener)) {
+        try (Backup backup = new Backup(context, secondary, true, listener)) {
             return backup.runOnce(full);
         }
     }

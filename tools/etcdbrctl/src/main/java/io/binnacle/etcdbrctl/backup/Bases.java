@@ -180,6 +180,7 @@ final class Bases implements Routine.Step {
             wakeups.verifier().wake();
             if (!context.settings().takesDeltas()) {
                 context.archive().recordMembers(clusterId, voters);
+                context.recordWriter(item.timeline(), Duration.ZERO);
                 context.report(new BackupEvent.Fresh(item.last(), asOf));
             }
             return item;

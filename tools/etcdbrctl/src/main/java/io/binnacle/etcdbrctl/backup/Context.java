@@ -10,15 +10,19 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * What all parts of a running backup share.
  *
  * @param admitted whether the store has been up to date with the cluster in this run. Until then the cluster may be a
  *     stranger, and an empty store is no fault
+ * @param followed the timeline that this process last brought up to date; 0 if none
+ * @param once whether this is a single run
  */
 record Context(
         BackupSettings settings,
@@ -28,7 +32,9 @@ record Context(
         Scheduler scheduler,
         Workspace workspace,
         BackupListener listener,
-        AtomicBoolean admitted) {
+        AtomicBoolean admitted,
+        AtomicLong followed,
+        boolean once) {
     /** The writer's scratch directory. It is made again if it vanishes, as old ones in {@code /tmp} do. Thread-safe. */
     static final class Workspace implements Closeable {
         private final Path parent;
@@ -70,8 +76,32 @@ record Context(
         return scheduler.start(name, (reason, cause) -> report(new BackupEvent.Crashed(reason, cause)), work);
     }
 
-    Context forRun(BackupListener other) {
-        return new Context(settings, source, archive, clock, scheduler, workspace, other, new AtomicBoolean());
+    Context forRun(boolean single, BackupListener other) {
+        return new Context(
+                settings, source, archive, clock, scheduler, workspace, other, new AtomicBoolean(), followed, single);
+    }
+
+    /**
+     * Records what a {@link Succession} needs: where this writer finds the cluster, and when to expect it again.
+     *
+     * @param silence how long nothing had been recorded before it came, which is all that a timer's run knows
+     */
+    void recordWriter(long timeline, Duration silence) throws IOException {
+        boolean timed = once && settings.takesDeltas();
+        archive.configure(
+                timeline,
+                old -> timed
+                        ? old.withWriter(source.place(), old.period(), silence)
+                        : old.withWriter(source.place(), period(), Duration.ZERO));
+        followed.set(timeline);
+    }
+
+    private Duration period() {
+        if (settings.takesDeltas()) return settings.deltaPeriod();
+        Instant now = now();
+        return settings.bases().endsBy(now)
+                ? Duration.ZERO
+                : Duration.between(now, settings.bases().next(now));
     }
 
     void report(BackupEvent event) {

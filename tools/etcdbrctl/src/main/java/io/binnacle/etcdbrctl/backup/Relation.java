@@ -36,7 +36,20 @@ sealed interface Relation {
     record Restored(long timeline, Fact.Restored restore) implements Break {
         @Override
         public String reason() {
-            return "the cluster was restored from revision " + restore.revision();
+            return Fact.Began.RESTORED + " from revision " + restore.revision();
+        }
+
+        @Override
+        public boolean unexpected() {
+            return false;
+        }
+    }
+
+    /** A stranger that may be the original of the newest timeline's cluster. Its snapshot tells, and is not stored. */
+    record Displaced(long timeline, String difference) implements Break {
+        @Override
+        public String reason() {
+            return "to see whether this is the cluster of an earlier timeline";
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ final class SessionRunner {
     private int lostRaces;
     private boolean adopted;
     private String jump = "";
+    private Duration silence = Duration.ZERO;
 
     SessionRunner(Context context, Wakeups wakeups) {
         this.context = context;
@@ -82,9 +84,12 @@ final class SessionRunner {
             if (!adopted) context.archive().adopt();
             adopted = true;
             Tip tip = context.archive().tip();
+            if (tip != null) silence = Duration.between(tip.time(), context.now());
             duty = BackupEvent.Duty.WATCH;
             Relation relation = new ContinuityCheck(context, member).check(tip);
             if (!jump.isEmpty() && relation instanceof Relation.Continues) {
+                new Succession(context, member)
+                        .awaitEnd(relation.timeline(), context.source().place());
                 relation = new Relation.Begins(relation.timeline(), jump, true);
             }
             jump = "";
@@ -107,7 +112,7 @@ final class SessionRunner {
             throws IOException, InterruptedException {
         duty = BackupEvent.Duty.WATCH;
         Uploader uploader =
-                new Uploader(context, wakeups, relation, member.head().clusterId());
+                new Uploader(context, wakeups, relation, member.head().clusterId(), silence);
         WatchSession next = new WatchSession(context, wakeups, member, uploader, revision);
         session = next;
         try {

@@ -6,13 +6,14 @@ import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Stores a session's batches in order, retrying each for as long as the store fails. Run by one thread. */
 final class Uploader {
     /** With a short period, an idle cluster would otherwise fill the journal. */
-    private static final long IDLE_RECORD_NANOS_MIN = TimeUnit.SECONDS.toNanos(15);
+    static final long IDLE_RECORD_NANOS_MIN = TimeUnit.SECONDS.toNanos(15);
 
     @FunctionalInterface
     private interface Attempt {
@@ -23,6 +24,7 @@ final class Uploader {
     private final Context context;
     private final Wakeups wakeups;
     private final long clusterId;
+    private final Duration silence;
     private long timeline;
     private long recordedNanos;
     private long compactRevision;
@@ -30,11 +32,12 @@ final class Uploader {
     private volatile long revision;
     private volatile boolean caughtUp;
 
-    Uploader(Context context, Wakeups wakeups, Relation relation, long clusterId) {
+    Uploader(Context context, Wakeups wakeups, Relation relation, long clusterId, Duration silence) {
         this.recordedNanos = context.nanoTime() - IDLE_RECORD_NANOS_MIN;
         this.context = context;
         this.wakeups = wakeups;
         this.clusterId = clusterId;
+        this.silence = silence;
         this.timeline = relation.timeline();
         this.revision = relation instanceof Relation.Continues from ? from.revision() : 0;
     }
@@ -85,6 +88,7 @@ final class Uploader {
         Batch.Mark mark = batch.mark();
         if (mark != null && mark.voters() != voters) {
             context.archive().recordMembers(mark.clusterId(), mark.voters());
+            context.recordWriter(timeline, silence);
             voters = mark.voters();
         }
         DeltaWriter delta = batch.delta();

@@ -5,6 +5,7 @@ import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.Rival;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Fact;
@@ -109,7 +110,15 @@ public final class StatusCommand {
                 unless(health, ArchiveHealth.Kind.DAMAGE, "NothingMissing", whole),
                 verified(health, catalog.newestVerdict(current), verificationAgeMax),
                 unless(health, ArchiveHealth.Kind.KEY, "KeyUsable", keys(catalog, archive.keys())),
-                unless(health, ArchiveHealth.Kind.STRANGER, "SameCluster", owner(catalog.profile())));
+                sameCluster(health, catalog.profile()));
+    }
+
+    private static Condition sameCluster(ArchiveHealth health, Profile profile) {
+        Condition owned = unless(health, ArchiveHealth.Kind.STRANGER, "SameCluster", owner(profile));
+        List<Rival> rivals = profile.presentRivals();
+        if (!owned.met || rivals.isEmpty()) return owned;
+        return new Condition(
+                owned.name, false, owned.detail + "; " + rivals.getFirst().objection());
     }
 
     /** A condition that is met, with this detail, unless there is a fault of a kind. */

@@ -103,6 +103,7 @@ public final class BackupMetrics {
         storedUpToNanos = nanoTime.getAsLong();
         set(Metric.BACKUP_WRITER, writing ? 1 : 0);
         set(Metric.BACKUP_HEALTHY, 0);
+        set(Metric.BACKUP_REFUSED_CLUSTERS, 0);
     }
 
     /** The page that Prometheus scrapes. */

@@ -79,12 +79,12 @@ public final class BackupReport implements BackupListener {
                 metrics.add(Metric.SNAPSHOT_GC_TOTAL, pruned.deltas(), DELTA, "true");
             }
             case BackupEvent.Failed failed -> failed(failed);
+            case BackupEvent.Audited audit -> metrics.set(Metric.BACKUP_REFUSED_CLUSTERS, audit.rivals());
             case BackupEvent.Following _,
                     BackupEvent.Verified _,
                     BackupEvent.BaseNeeded _,
                     BackupEvent.Synced _,
                     BackupEvent.Crashed _,
-                    BackupEvent.Audited _,
                     BackupEvent.Warning _ -> {}
         }
     }

@@ -17,6 +17,11 @@ public record GrpcSource(ClusterConnection cluster) implements BackupSource {
     }
 
     @Override
+    public String place() {
+        return Place.of(endpoints());
+    }
+
+    @Override
     public Role role(String url) throws InterruptedException {
         try {
             StatusResponse status = new Calls(cluster, List.of(url), STATUS_NANOS_MAX).status();

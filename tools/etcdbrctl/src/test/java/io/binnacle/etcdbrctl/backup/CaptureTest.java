@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +65,9 @@ class CaptureTest {
                         new SystemScheduler(),
                         new Context.Workspace(temp),
                         _ -> {},
-                        new AtomicBoolean()),
+                        new AtomicBoolean(),
+                        new AtomicLong(),
+                        false),
                 spool,
                 leases,
                 STORED);

@@ -35,6 +35,8 @@ final class ModelSite implements BackupSource {
 
     /** Replacing it ends all connections. */
     ModelCluster cluster;
+    /** How far its writers' clock is off from that of the others. */
+    Duration clockError = Duration.ZERO;
 
     ModelSite(String name, ModelCluster cluster, SeededScheduler scheduler, Random random, Path temp) {
         this.name = name;
@@ -52,6 +54,11 @@ final class ModelSite implements BackupSource {
     @Override
     public List<String> endpoints() {
         return IntStream.range(0, cluster.size).mapToObj(at -> name + at).toList();
+    }
+
+    @Override
+    public String place() {
+        return name;
     }
 
     @Override

@@ -38,6 +38,7 @@ final class Operators {
         START_OR_STOP_SERVICE(3),
         RECREATE_CLUSTER(2),
         RESTORE(3),
+        DRILL(2),
         FOLLOW_REMEDIES(3),
         STEP_CLOCK(3),
         EMPTY_STORE(1),
@@ -104,6 +105,7 @@ final class Operators {
             case START_OR_STOP_SERVICE -> startOrStop(site);
             case RECREATE_CLUSTER -> recreate(site);
             case RESTORE -> restore(site);
+            case DRILL -> drill(site);
             case FOLLOW_REMEDIES -> {
                 followRemedies(site);
                 if (random.nextBoolean()) startOrStop(site);
@@ -203,8 +205,42 @@ final class Operators {
         promises.restored(restored);
         Archive archive = world.archive();
         if (recorded) archive.restored(moment.plan(), start, id);
-        owner = world.services.isEmpty() && (recorded || archive.profile().clusterId() == id) ? restored : null;
+        // Elsewhere it may have to wait for the next run of the old cluster's timer.
+        boolean inPlace = archive.profile().place().equals(site.place());
+        owner = world.services.isEmpty()
+                        && (inPlace || archive.profile().interval().isZero())
+                        && (recorded || archive.profile().clusterId() == id)
+                ? restored
+                : null;
         if (random.nextInt(4) != 0) once(timer(site), false);
+    }
+
+    /** Restores a copy beside a cluster that is being backed up, and gives it the same store. */
+    private void drill(ModelSite site) throws IOException, InterruptedException {
+        followRemedies(site);
+        startOrStop(site);
+        World.Run original = soleGreenService();
+        Archive archive = world.archive();
+        if (original == null) return;
+        Plan plan = Check.present(archive.health().plan());
+        if (archive.profile().accepted() > plan.timeline()) return;
+        boolean recorded = random.nextBoolean();
+        long id = random.nextBoolean() ? 0x100L + world.clusters.size() : site.cluster.id;
+        long start = id != site.cluster.id && random.nextBoolean() ? plan.revision() : ++bumps * BUMP;
+        ModelSite copy = world.elsewhere(site.cluster.restored(id, plan.revision(), start));
+        if (recorded) archive.restored(plan, start, id);
+        if (random.nextBoolean()) copy.clockError = any(CLOCK_ERRORS);
+        write(copy);
+        try (World.Run drill = timer(copy).serve()) {
+            if (random.nextBoolean()) write(site);
+            world.scheduler.pass(World.SETTLING);
+            Promises.require(original.readiness.isGreen(), "a drill has disturbed its original");
+            Promises.require(!archive.profile().presentRivals().isEmpty(), "status does not show a drill");
+            if (random.nextBoolean()) original.close();
+            world.scheduler.pass(World.SETTLING);
+            Promises.require(!drill.readiness.isGreen(), "a copy has taken its original's backups");
+        }
+        promises.checkGreen(site);
     }
 
     private void followRemedies(ModelSite site) throws IOException, InterruptedException {

@@ -72,7 +72,7 @@ final class World implements Closeable {
                     retention,
                     new Backoff(2, 6, TimeUnit.SECONDS.toNanos(30)),
                     scratch);
-            InstantSource clock = () -> now().plus(clockError);
+            InstantSource clock = () -> now().plus(clockError).plus(site.clockError);
             backups = new Backups(settings, site, archive(keys, clock), null, clock, scheduler);
         }
 
@@ -216,6 +216,12 @@ final class World implements Closeable {
     void replace(ModelSite site, ModelCluster cluster) {
         clusters.add(cluster);
         site.cluster = cluster;
+    }
+
+    /** Runs a cluster at new addresses. */
+    ModelSite elsewhere(ModelCluster cluster) {
+        clusters.add(cluster);
+        return new ModelSite("copy" + clusters.size() + "-", cluster, scheduler, random, temp);
     }
 
     void removeScratch() throws IOException {

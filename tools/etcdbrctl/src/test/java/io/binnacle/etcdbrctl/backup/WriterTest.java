@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single accidents, played on the real writer in a {@link World}. */
 class WriterTest {
-    private static final RetentionRequest NO_FLAGS = RetentionRequest.none(RetentionRequest.Caller.ONE_OFF);
+    static final RetentionRequest NO_FLAGS = RetentionRequest.none(RetentionRequest.Caller.ONE_OFF);
 
     @FunctionalInterface
-    private interface Story {
+    interface Story {
         void tell(World world, ModelSite site) throws IOException, InterruptedException;
     }
 
@@ -35,8 +35,12 @@ class WriterTest {
         this.temp = temp;
     }
 
-    /** The site has three members, and three writes. */
     private void play(Story story) throws InterruptedException {
+        play(temp, story);
+    }
+
+    /** The site has three members, and three writes. */
+    static void play(Path temp, Story story) throws InterruptedException {
         World.play(Seed.value(), temp, world -> {
             ModelSite site = world.sites.getFirst();
             write(world, site, 3);
@@ -50,7 +54,7 @@ class WriterTest {
         for (int done = 0; done < revisions; done++) world.write(site);
     }
 
-    private static World.Run backUp(World world, ModelSite site) throws IOException, InterruptedException {
+    static World.Run backUp(World world, ModelSite site) throws IOException, InterruptedException {
         World.Run run = world.run(site, world.keys, NO_FLAGS);
         assertThat(run.once(false)).isTrue();
         new Promises(world).checkGreen(site);
@@ -58,28 +62,27 @@ class WriterTest {
     }
 
     /** Returns the failures. The run may have tried another member before it ended, so one may repeat. */
-    private static List<String> fail(World world, ModelSite site, Keyring keys)
-            throws IOException, InterruptedException {
+    static List<String> fail(World world, ModelSite site, Keyring keys) throws IOException, InterruptedException {
         World.Run run = world.run(site, keys, NO_FLAGS);
         assertThat(run.once(false)).isFalse();
         assertThat(run.failures).isNotEmpty();
         return run.failures;
     }
 
-    private static World.Run serve(World world, ModelSite site) throws IOException, InterruptedException {
+    static World.Run serve(World world, ModelSite site) throws IOException, InterruptedException {
         World.Run service = world.run(site, world.keys, NO_FLAGS).serve();
         world.scheduler.pass(World.SETTLING);
         return service;
     }
 
-    private static void requireGreen(World world, World.Run service) throws IOException, InterruptedException {
+    static void requireGreen(World world, World.Run service) throws IOException, InterruptedException {
         write(world, service.site, 1);
         world.scheduler.pass(World.SETTLING);
         assertThat(service.readiness.isGreen()).isTrue();
         new Promises(world).checkGreen(service.site);
     }
 
-    private static List<Timeline> timelines(World world) throws IOException {
+    static List<Timeline> timelines(World world) throws IOException {
         return world.archive().catalog().timelines();
     }
 

@@ -93,12 +93,13 @@ class MetricsTest {
     void theBackupIsHealthyOnlyWhileItKeepsUpAndCanBeRestored() throws CommandFailure {
         try (Monitor monitor = Monitor.open(Invocations.of(Monitor.flags(), Map.of()))) {
             BackupReport report = new BackupReport(monitor, "memory", true);
-            report.on(new BackupEvent.Audited(false));
+            report.on(new BackupEvent.Audited(false, 0));
             report.on(new BackupEvent.Fresh(7, Instant.now()));
             assertThat(lines(monitor.metrics())).contains("etcdbr_backup_healthy 0");
-            report.on(new BackupEvent.Audited(true));
+            report.on(new BackupEvent.Audited(true, 1));
             report.on(new BackupEvent.Failed(BackupEvent.Duty.PRUNE, "denied", 1));
-            assertThat(lines(monitor.metrics())).contains("etcdbr_backup_healthy 1");
+            assertThat(lines(monitor.metrics()))
+                    .contains("etcdbr_backup_healthy 1", "etcdbr_backup_refused_clusters 1");
             report.on(new BackupEvent.Failed(BackupEvent.Duty.WATCH, "a stranger", 1));
             assertThat(lines(monitor.metrics())).contains("etcdbr_backup_healthy 0");
         }
