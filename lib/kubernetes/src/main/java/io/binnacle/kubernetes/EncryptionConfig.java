@@ -104,8 +104,8 @@ public final class EncryptionConfig {
     boolean reads(String resource, @Nullable String group, Bytes etcdKey, Bytes value) {
         String label = label(value);
         for (String start : List.of(resource + ".", "*.", "*.*")) {
-            Predicate<String> names =
-                    name -> group == null || start.equals("*.*") ? name.startsWith(start) : name.equals(start + group);
+            Predicate<String> names = name ->
+                    (group == null || start.equals("*.*")) ? name.startsWith(start) : name.equals(start + group);
             List<Rule> applying = rules.stream()
                     .filter(rule -> rule.resources.stream().anyMatch(names))
                     .toList();

@@ -43,17 +43,6 @@ final class RecreatedNamespaceIT {
         - resources: [secrets]
           providers: [{aescbc: {keys: [{name: key1, secret: MDEyMzQ1Njc4OWFiY2RlZg==}]}}]
         """;
-    private static final String VOLUME_AND_CLAIM = """
-        apiVersion: v1
-        kind: PersistentVolume
-        metadata: {name: %1$s}
-        spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, csi: {driver: example.com, volumeHandle: %1$s}}
-        ---
-        apiVersion: v1
-        kind: PersistentVolumeClaim
-        metadata: {namespace: %2$s, name: %3$s}
-        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: %1$s}
-        """;
 
     private final BackupFolder folder;
     private final ServerProcess member;
@@ -154,8 +143,18 @@ final class RecreatedNamespaceIT {
     }
 
     private void bind(String volume, String namespace, String claim) {
-        api.kubectl("create -f -", VOLUME_AND_CLAIM.formatted(volume, namespace, claim))
-                .output();
+        String manifests = """
+            apiVersion: v1
+            kind: PersistentVolume
+            metadata: {name: %1$s}
+            spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, csi: {driver: example.com, volumeHandle: %1$s}}
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {namespace: %2$s, name: %3$s}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: %1$s}
+            """.formatted(volume, namespace, claim);
+        api.kubectl("create -f -", manifests).output();
         api.await(
                 "/api/v1/namespaces/" + namespace + "/persistentvolumeclaims/" + claim,
                 body -> body.contains("\"Bound\""));

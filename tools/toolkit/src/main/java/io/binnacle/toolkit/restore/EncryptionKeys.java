@@ -66,7 +66,7 @@ final class EncryptionKeys {
             if (!failure.isForbidden()) throw failure; // a user of a few keys learns nothing of the others
         }
         boolean configured = decoder.hasConfiguration() && !prefix.isEmpty();
-        if (configured && (pair == null || !decoder.isUnreadable(pair))) return Set.of();
+        if (configured && (pair == null || !decoder.isUnreadable(pair))) unseen.clear();
         if (pair == null) unseen.remove(PLAIN);
         for (; pair != null && !unseen.isEmpty(); pair = live.next())
             unseen.remove(EncryptionConfig.label(pair.value()));
