@@ -3,6 +3,7 @@
 #
 #   .tool ctl|utl MAIN_CLASS TRAINING_CLASS ARGUMENTS…
 set -eu
+_exported=$(export -p)
 self=$(readlink -f "$0")
 root=${self%/bin/.tool}
 # shellcheck source=bin/.jdk
@@ -12,7 +13,8 @@ shift 3
 dist="$root/tools/etcd$tool/target/dist"
 build_once "$root" "$dist" "tools/etcd$tool"
 java=$(find_java)
-unicode_locale
+hide_host_settings
+check_jvm "$java"
 tool_flags "$tool"
 plain=("${flags[@]}")
 if [ -n "${BINNACLE_JAVA_OPTS:-}" ]; then
@@ -28,20 +30,21 @@ quoted() {
 }
 
 # The fast path checks its assumptions (JDK path and version, build, cache) using only shell builtins. The launcher
-# supplies the build's location (dist), so a copied checkout runs its own files. A JDK in a home directory is used only
+# supplies the build's location (_dist), so a copied checkout runs its own files. A JDK in a home directory is used only
 # by that user.
 note() {
   local release="${java%/bin/java}/release" one two jar class_path='' whose=''
   { IFS= read -r one && IFS= read -r two; } <"$release" || return 0
-  for jar in "$dist"/lib/*.jar; do class_path+=":\$dist/lib/${jar##*/}"; done
+  for jar in "$dist"/lib/*.jar; do class_path+=":\$_dist/lib/${jar##*/}"; done
   case $java in "${HOME:-/nonexistent}"/*) whose=" [ \"\${HOME-}\" =$(quoted "$HOME") ] &&" ;; esac
   {
     echo "# Written by bin/.tool. Where anything differs from what is said here, the launcher goes the slow way."
     echo "if [ \"\${JAVA_HOME-}:\${BINNACLE_AOT-on}:\${BINNACLE_JAVA_OPTS-}\" =$(quoted "${JAVA_HOME-}:on:") ] &&$whose"
-    echo "    [ -x$(quoted "$java") ] && [ -r$(quoted "$release") ] && [ \"\$dist/aot/$cache\" -nt \"\$dist/complete\" ] &&"
-    echo "    { IFS= read -r one && IFS= read -r two; } <$(quoted "$release") && [ \"\$one\$two\" =$(quoted "$one$two") ]; then"
-    echo "  case \${LC_ALL:-\${LC_CTYPE:-\${LANG:-}}} in *[Uu][Tt][Ff]*) ;; *) export LC_ALL=C.UTF-8 ;; esac"
-    echo "  exec$(quoted "$java" "${flags[@]}" "${aot[0]}") \"-XX:AOTCache=\$dist/aot/$cache\" -cp \"${class_path#:}\" $main \"\$@\""
+    echo "    [ -x$(quoted "$java") ] && [ -r$(quoted "$release") ] && [ \"\$_dist/aot/$cache\" -nt \"\$_dist/complete\" ] &&"
+    echo "    { IFS= read -r _one && IFS= read -r _two; } <$(quoted "$release") && [ \"\$_one\$_two\" =$(quoted "$one$two") ]; then"
+    echo "  . \"\$_bin/.host\" && hide_host_settings"
+    echo "  [ -z \"\${INVOCATION_ID-}\" ] || check_jvm$(quoted "$java")"
+    echo "  exec$(quoted "$java" "${flags[@]}" "${aot[0]}") \"-XX:AOTCache=\$_dist/aot/$cache\" -cp \"${class_path#:}\" $main \"\$@\""
     echo "fi"
   } >"$dist/quick.$$" 2>/dev/null && mv "$dist/quick.$$" "$dist/quick"
 }
@@ -50,4 +53,9 @@ if [ ${#aot[@]} -gt 0 ] && [ "${flags[*]}" = "${plain[*]}" ] && [ "${BINNACLE_AO
   cache=${aot[1]##*/}
   note || true
 fi
-exec "$java" "${flags[@]}" ${aot[@]+"${aot[@]}"} -cp "$(class_path "$dist")" "$main" "$@"
+set -- "$java" "${flags[@]}" ${aot[@]+"${aot[@]}"} -cp "$(class_path "$dist")" "$main" "$@"
+# The caller may have exported a name that this script uses, and the children of lock and watch must get its value.
+unset LC_ALL flags plain aot
+eval "$_exported" 2>/dev/null || true # bash's own are read-only
+hide_host_settings
+exec "$@"

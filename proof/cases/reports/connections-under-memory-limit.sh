@@ -6,7 +6,7 @@ PYTHONPATH=$(dirname "$(readlink -f "$0")") exec python3 -B - <<'P'
 from case import *
 import resource
 resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
-serves(start(JAVA_TOOL_OPTIONS='-XX:MaxRAM=512m')) or broken('the member did not start')
+serves(start(BINNACLE_JAVA_OPTS='-XX:MaxRAM=512m')) or broken('the member did not start')
 waiting, held = [], []
 for n in range(640):
     s, body = socket.create_connection(('127.0.0.1', P), 30), json.dumps({'create_request': {'key': b64(f'/gateway/{n % 13}')}})

@@ -4,7 +4,7 @@
 # BIN: folder with the programs; needs python3. Exit 0: right, 1: wrong, 2: the preparation failed.
 PYTHONPATH=$(dirname "$(readlink -f "$0")") exec python3 -B - <<'P'
 from case import *
-limit = {'JAVA_TOOL_OPTIONS': '-XX:MaxRAM=128m'}
+limit = {'BINNACLE_JAVA_OPTS': '-XX:MaxRAM=128m'}
 member = start(**limit)
 serves(member) or broken('the member did not start')
 def held(p):

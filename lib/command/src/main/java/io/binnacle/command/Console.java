@@ -23,7 +23,7 @@ public record Console(
 
     public static Console ofProcess() {
         return new Console(
-                System.getenv(),
+                HostEnvironment.of(System.getenv()),
                 Path.of(""),
                 System.in,
                 new Output(new FileOutputStream(FileDescriptor.out)),

@@ -216,7 +216,7 @@ final class LargeValuesIT {
     }
 
     private static ToolRun tool(String name, String... arguments) {
-        return ToolRun.of(List.of("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=128m", Repository.launcher(name)), arguments);
+        return ToolRun.of(List.of("env", "BINNACLE_JAVA_OPTS=-XX:MaxRAM=128m", Repository.launcher(name)), arguments);
     }
 
     private static String key(int number) {

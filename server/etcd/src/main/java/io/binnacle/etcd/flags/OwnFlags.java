@@ -80,10 +80,7 @@ public final class OwnFlags {
                     "BINNACLE_AOT",
                     "on",
                     "'off' runs without the cache that speeds up starts. In a checkout, 'now' builds it first."),
-            new LauncherVariable(
-                    "BINNACLE_AOT_DELAY_SECONDS",
-                    "5",
-                    "In a checkout, how long after a start a missing cache is built."),
+            new LauncherVariable("BINNACLE_AOT_DELAY_SECONDS", "5", "How long after a start a missing cache is built."),
             new LauncherVariable("JAVA_HOME", "", "In a checkout, the JDK to try first."));
 
     private OwnFlags() {}

@@ -127,8 +127,8 @@ public enum StoreFlags {
             };
         } else {
             if (StoreFlags.class.getResource("/software/amazon/awssdk/services/s3/S3Client.class") == null) {
-                throw Options.invalid("the server's packages read backups only from folders: for " + provider.label()
-                        + ", install binnacle-console and run that");
+                throw Options.invalid("the server's packages keep backups only in folders: for " + provider.label()
+                        + ", install binnacle-console or binnacle-etcdbrctl, and run that");
             }
             CloudSettings settings = cloud(values, console, container, prefix, url == null ? "" : url.endpoint());
             opener = _ -> CloudStore.open(provider, settings);
