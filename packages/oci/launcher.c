@@ -2,9 +2,11 @@
  * Takes the place of a program's launcher script in an image without a shell. The packager compiles it for each
  * program, and defines the strings PROGRAM, JAVA, OPTIONS, CACHE, CLASS_PATH, MAIN_CLASS and CONSOLE.
  */
+#define _GNU_SOURCE
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 enum { FIXED_WORDS = 9, CANNOT_RUN = 126 };
@@ -32,8 +34,23 @@ static int needs_console(const char *word) {
     return *command != NULL;
 }
 
+/* As in bin/.host. Returns 0 if memory has run out. */
+static int hide_host_settings(void) {
+    static const char *const names[] = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "LC_ALL", NULL};
+    for (const char *const *name = names; *name; name++) {
+        char *saved;
+        if (asprintf(&saved, "_BINNACLE_HOST_%s=%s%s", *name, getenv(*name) ? "=" : "", variable(*name)) < 0) return 0;
+        putenv(saved);
+        unsetenv(*name);
+    }
+    return setenv("LC_ALL", "C.UTF-8", 1) == 0;
+}
+
 int main(int count, char **arguments) {
-    setenv("LC_ALL", "C.UTF-8", 1); /* the image's only locale */
+    if (mmap(NULL, 1, PROT_WRITE | PROT_EXEC, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0) == MAP_FAILED) {
+        perror(PROGRAM ": Java needs executable memory: set MemoryDenyWriteExecute=no, or allow execmem");
+        return CANNOT_RUN;
+    }
     for (int at = 1; at < count && strcmp(PROGRAM, "binnacle") == 0; at++) {
         if (!needs_console(arguments[at])) continue;
         execv(CONSOLE, arguments);
@@ -42,14 +59,14 @@ int main(int count, char **arguments) {
     }
     if (strcmp(PROGRAM, "etcdbrctl") == 0 || strstr(PROGRAM, "console")) setenv("MALLOC_ARENA_MAX", "2", 0);
     if (strcmp(PROGRAM, "etcd") == 0) {
-        default_for(arguments, "data-dir", "ETCD_DATA_DIR", "/var/lib/etcd");
+        setenv("_BINNACLE_IMAGE", "/", 1); /* see ImageLayouts */
         default_for(arguments, "listen-client-urls", "ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:2379");
         default_for(arguments, "advertise-client-urls", "ETCD_ADVERTISE_CLIENT_URLS", "http://localhost:2379");
     }
 
     char *added = strdup(variable("BINNACLE_JAVA_OPTS"));
     char **line = added ? calloc(FIXED_WORDS + strlen(added) + count, sizeof *line) : NULL;
-    if (!line) {
+    if (!line || !hide_host_settings()) {
         perror(PROGRAM);
         return CANNOT_RUN;
     }

@@ -6,6 +6,7 @@ import io.binnacle.base.Threads;
 import io.binnacle.client.dns.NameCache;
 import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.config.DiscoveryFlags;
+import io.binnacle.etcd.config.ImageLayouts;
 import io.binnacle.etcd.config.LogFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.DiscoveryService;
@@ -40,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -193,6 +195,8 @@ public final class Etcd {
         // A config file replaces all other flags and variables, so check for one before logging anything about them.
         String named = given.text("config-file", "");
         String file = named.isEmpty() ? environment.getOrDefault(Flags.variable("config-file"), "") : named;
+        Optional<ImageLayouts> image = ImageLayouts.of(environment);
+        if (file.isEmpty() && image.isPresent()) file = image.orElseThrow().configFile();
         Flags flags = file.isEmpty() ? given : ConfigFile.read(EtcdFlags.all(), file);
         if (file.isEmpty()) takeEnvironment(flags, environment);
         LogSettings log = LogFlags.settings(flags);
@@ -207,6 +211,7 @@ public final class Etcd {
                     .addKeyValue("flag", "--" + old)
                     .addKeyValue("instead", now)
                     .log("the flag was renamed in etcd 3.6"));
+            if (image.isPresent()) image.orElseThrow().locateData(flags);
             ServerConfig config = ServerConfig.of(flags);
             if (flags.ofFile()) sayLoaded(file, flags, environment);
             warnOfDeprecated(flags);

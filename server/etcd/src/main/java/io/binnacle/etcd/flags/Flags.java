@@ -186,6 +186,11 @@ public final class Flags {
         OldFlags.take(values, onOldName);
     }
 
+    /** Sets a flag that takes text, whatever it was. */
+    public void replace(String name, String text) {
+        values.put(name, text);
+    }
+
     /** Whether these settings came from a configuration file. */
     public boolean ofFile() {
         return ofFile;

@@ -1,0 +1,130 @@
+package io.binnacle.etcd.config;
+
+import io.binnacle.base.FileFault;
+import io.binnacle.etcd.flags.ConfigError;
+import io.binnacle.etcd.flags.Flags;
+import io.binnacle.io.DataLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds a member's files in a container that another image ran before. The same settings mean different places:
+ *
+ * <ul>
+ *   <li>etcd's image works in {@code /var/lib/etcd}, as ours does, and its default is {@code NAME.etcd} there.
+ *   <li>Our default is {@code /var/lib/etcd} itself, and our earlier images worked in {@code /}.
+ *   <li>Bitnami's uses {@code /bitnami/etcd/data} whatever {@code ETCD_DATA_DIR} says, and reads a configuration file
+ *       unasked.
+ * </ul>
+ */
+public record ImageLayouts(Path root, Path workingDirectory, Map<String, String> environment) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ImageLayouts.class);
+    private static final String DATA_DIR = "data-dir";
+    private static final String BITNAMI_VOLUME = "bitnami/etcd";
+    private static final String BITNAMI_HOME = "opt/bitnami/etcd";
+
+    /** Present in an image, whose launcher names the root directory. */
+    public static Optional<ImageLayouts> of(Map<String, String> environment) {
+        String root = environment.get("_BINNACLE_IMAGE");
+        return root == null
+                ? Optional.empty()
+                : Optional.of(new ImageLayouts(Path.of(root), Path.of("").toAbsolutePath(), environment));
+    }
+
+    /** The value of {@code --config-file} where none is given. */
+    public String configFile() {
+        Path file = root.resolve(BITNAMI_HOME).resolve("conf/etcd.yaml");
+        return Files.isRegularFile(file) ? file.toString() : "";
+    }
+
+    /**
+     * Sets the data directory to the one place that has a store. Without any, a place that is mounted goes first.
+     *
+     * @throws ConfigError if several have one
+     */
+    public void locateData(Flags flags) throws ConfigError {
+        String given = flags.text(DATA_DIR, "");
+        Path named = Path.of(given.isEmpty() ? flags.text("name", ServerConfig.NAME) + ".etcd" : given);
+        Path bitnami = root.resolve(BITNAMI_VOLUME).resolve("data");
+        Path usual = given.isEmpty() ? root.resolve("var/lib/etcd") : workingDirectory.resolve(named);
+        List<Path> places = new ArrayList<>();
+        for (Path base : bases()) places.add(base.resolve(named));
+        if (given.isEmpty() || (isMeantForBitnami() && !mayHoldStore(usual))) places.add(bitnami);
+        places.add(usual);
+
+        List<Path> stores = stores(places);
+        if (stores.size() > 1) {
+            throw new ConfigError("there is a store in each of " + stores
+                    + ": set data-dir to the absolute path of the one that this member is to serve");
+        }
+        if (stores.isEmpty() && hasBitnamisPassword()) {
+            LOG.warn("ETCD_ROOT_PASSWORD does not protect a new store; set BINNACLE_ROOT_PASSWORD_FILE");
+        }
+        Path chosen = !stores.isEmpty() ? stores.getFirst() : named.isAbsolute() ? named : mounted(places, bitnami);
+        flags.replace(DATA_DIR, chosen.toString());
+        locateLog(flags);
+    }
+
+    private void locateLog(Flags flags) {
+        String given = flags.text("wal-dir", "");
+        if (given.isEmpty()) return;
+        for (Path base : bases()) {
+            if (!Files.isDirectory(base.resolve(given))) continue;
+            flags.replace("wal-dir", base.resolve(given).toString());
+            return;
+        }
+    }
+
+    /** What a relative path may have been relative to. */
+    private List<Path> bases() {
+        return List.of(workingDirectory, root, root.resolve(BITNAMI_HOME));
+    }
+
+    /** The first place that was prepared for data, or else the last. */
+    private Path mounted(List<Path> places, Path bitnami) {
+        for (Path place : places) {
+            Path volume = place.equals(bitnami) ? root.resolve(BITNAMI_VOLUME) : place;
+            if (Files.isDirectory(volume) && Files.isWritable(volume)) return place;
+        }
+        return places.getLast();
+    }
+
+    /** Bitnami's image starts only with a password, or with the permission to have none. */
+    private boolean isMeantForBitnami() {
+        return environment.containsKey(Flags.variable(DATA_DIR))
+                && (hasBitnamisPassword() || environment.containsKey("ALLOW_NONE_AUTHENTICATION"));
+    }
+
+    private boolean hasBitnamisPassword() {
+        return environment.containsKey("ETCD_ROOT_PASSWORD") || environment.containsKey("ETCD_ROOT_PASSWORD_FILE");
+    }
+
+    /** A volume that is mounted twice counts once. */
+    private static List<Path> stores(List<Path> places) throws ConfigError {
+        List<Path> stores = new ArrayList<>();
+        for (Path place : places) {
+            boolean isNew = mayHoldStore(place);
+            try {
+                for (Path store : stores) isNew = isNew && !Files.isSameFile(store, place);
+            } catch (IOException unreadable) {
+                throw new ConfigError("cannot compare " + place + " with " + stores + ": "
+                        + FileFault.reason(unreadable) + "; set data-dir to the absolute path of this member's store");
+            }
+            if (isNew) stores.add(place);
+        }
+        return stores;
+    }
+
+    /** A directory that this user may not enter counts, so that no empty store is founded beside it. */
+    private static boolean mayHoldStore(Path place) {
+        return !Files.isRegularFile(place) && !Files.notExists(place.resolve(DataLayout.MEMBER));
+    }
+}
