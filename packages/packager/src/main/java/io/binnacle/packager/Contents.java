@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What all packages of a product are made from: a fresh runtime, its licences, and what goes with the commands. */
 final class Contents {
-    private static final List<String> EXAMPLES = List.of("grafana", "kubernetes", "prometheus", "systemd", "tls");
+    private static final List<String> EXAMPLES =
+            List.of("compose", "grafana", "kubernetes", "prometheus", "systemd", "tls");
 
     private final Workshop shop;
     private final Product product;
@@ -91,8 +92,8 @@ final class Contents {
             for (String jar : jars(program)) {
                 Files.setLastModifiedTime(directory.resolve(jar), FileTime.from(stamp.time()));
             }
-            if (program != Program.CONSOLE) caches.copy(cache(program), directory.resolve(cache(program)));
         }
+        for (Program program : product.commands()) caches.copy(cache(program), directory.resolve(cache(program)));
         shop.run(List.of("env", "BINNACLE_AOT=on", directory.resolve("train").toString()));
         return caches;
     }
@@ -109,7 +110,10 @@ final class Contents {
 
     /** Everything in one directory. */
     Tree standalone() throws IOException {
-        return runtime().add(legal(List.of())).add("share", share());
+        Tree tree = runtime().add(legal(List.of())).add("share", share());
+        if (!product.isServer()) return tree;
+        return tree.copy("README", shop.root().resolve("packages/runtime/README"))
+                .copy("bin/cluster", shop.root().resolve("bin/cluster"));
     }
 
     /** Everything in its usual place under a prefix. */
@@ -151,7 +155,10 @@ final class Contents {
             for (Map.Entry<String, Tree.Node> named : Tree.of(example).nodes().entrySet()) {
                 if (!(named.getValue() instanceof Tree.File file)) continue;
                 String text = Files.readString(example.resolve(named.getKey()))
-                        .replaceAll("[\\d.]+-binnacle\\.\\S+", stamp.imageTag());
+                        .replaceAll("[\\d.]+-binnacle\\.\\S+", stamp.imageTag())
+                        .replace(
+                                Publisher.LOCAL_REGISTRY,
+                                Publisher.fromEnvironment().registry());
                 tree.text("doc/" + product.name() + "/examples/" + name + "/" + named.getKey(), text, file.mode());
             }
         }

@@ -2,10 +2,14 @@ package io.binnacle.packager;
 
 import io.binnacle.base.Release;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
@@ -17,17 +21,30 @@ record Deb(Workshop shop, Debian debian, Contents contents) {
 
     Path write() throws IOException {
         Product product = contents.product();
+        SystemPackage common = new SystemPackage(shop, contents);
         Tree data = new Tree();
         // Debian's zsh does not look in the usual directory.
-        contents.installed(Path.of("/usr"))
+        common.files()
                 .nodes()
-                .forEach((path, node) ->
-                        data.put("usr/" + path.replace("zsh/site-functions", "zsh/vendor-completions"), node));
+                .forEach((path, node) -> data.put(path.replace("zsh/site-functions", "zsh/vendor-completions"), node));
+        String documents = "usr/share/doc/" + product.name();
         data.text(
-                "usr/share/doc/" + product.name() + "/copyright",
-                source("NOTICE") + "\nThese files are in /usr/" + product.home() + ".\n");
+                        documents + "/copyright",
+                        common.source("NOTICE") + "\nThese files are in /usr/" + product.home()
+                                + ".\nThe Apache License is also in /usr/share/common-licenses/Apache-2.0.\n")
+                .gzip(documents + "/changelog.gz", () -> changelog().getBytes(StandardCharsets.UTF_8))
+                .gzip(
+                        documents + "/NEWS.gz",
+                        () -> Files.readAllBytes(shop.root().resolve("CHANGELOG.md")))
+                .text("usr/share/lintian/overrides/" + product.name(), common.source("packages/deb/lintian-overrides"));
         Tree control = control(data);
-        if (!product.units().isEmpty()) addService(data, control);
+        if (!product.units().isEmpty()) {
+            control.text("conffiles", "/" + common.settings() + "\n");
+            for (String script : List.of("preinst", "postinst", "prerm", "postrm")) {
+                if (script.equals("preinst") && !product.isServer()) continue;
+                control.text(script, common.script("packages/deb/" + script), Tree.EXECUTABLE);
+            }
+        }
 
         Path file = shop.newPath();
         try (ArArchiveOutputStream archive = new ArArchiveOutputStream(Files.newOutputStream(file))) {
@@ -51,30 +68,25 @@ record Deb(Workshop shop, Debian debian, Contents contents) {
         return new Tree().text("md5sums", sums.toString()).text("control", fields(kibibytes));
     }
 
-    private void addService(Tree data, Tree control) throws IOException {
-        Product product = contents.product();
-        String settings = product.main().command + ".env";
-        // The backup's settings may come to hold a store's password.
-        data.text(
-                "etc/etcd/" + settings, source("packages/systemd/" + settings), product.isServer() ? Tree.PLAIN : 0600);
-        control.text("conffiles", "/etc/etcd/" + settings + "\n");
-        if (product.isServer()) control.text("preinst", source("packages/deb/preinst"), Tree.EXECUTABLE);
-        for (String script : List.of("postinst", "prerm", "postrm")) {
-            String text = source("packages/deb/" + script)
-                    .replace("@NAME@", product.name())
-                    .replace("@SERVICE@", product.units().getFirst())
-                    .replace("@UNITS@", String.join(" ", product.units()));
-            control.text(script, text, Tree.EXECUTABLE);
-        }
+    private String changelog() {
+        Stamp stamp = contents.stamp();
+        return "%s (%s) stable; urgency=medium\n\n  * Built from commit %s. NEWS.gz lists the changes.\n\n -- %s  %s\n"
+                .formatted(
+                        contents.product().name(),
+                        stamp.packageVersion(),
+                        stamp.commit(),
+                        Publisher.fromEnvironment().maintainer(),
+                        DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss Z", Locale.US)
+                                .format(stamp.time().atOffset(ZoneOffset.UTC)));
     }
 
     private String fields(long kibibytes) throws IOException {
         Product product = contents.product();
         List<String> fields = new ArrayList<>(List.of(
                 "Package: " + product.name(),
-                "Version: " + contents.stamp().debianVersion(),
+                "Version: " + contents.stamp().packageVersion(),
                 "Architecture: " + contents.stamp().architecture(),
-                "Maintainer: The Binnacle project",
+                "Maintainer: " + Publisher.fromEnvironment().maintainer(),
                 "Section: database",
                 "Priority: optional",
                 "Installed-Size: " + kibibytes,
@@ -85,12 +97,8 @@ record Deb(Workshop shop, Debian debian, Contents contents) {
             fields.add("Provides: etcd-client (= %1$s), etcd-server (= %1$s)".formatted(Release.ETCD));
         }
         fields.add("Description: " + product.main().summary);
-        fields.add(" Compatible with etcd " + Release.ETCD + ". Brings its own Java runtime.");
+        fields.add(" " + SystemPackage.DESCRIPTION);
         return String.join("\n", fields) + "\n";
-    }
-
-    private String source(String path) throws IOException {
-        return Files.readString(shop.root().resolve(path));
     }
 
     private Path packed(Tree tree) throws IOException {

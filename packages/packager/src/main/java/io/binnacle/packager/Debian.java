@@ -32,8 +32,25 @@ record Debian(Path directory, String architecture) {
         return directory.resolve("root");
     }
 
+    /** As the kernel and RPM name it. */
+    String processor() {
+        return architecture.equals("amd64") ? "x86_64" : "aarch64";
+    }
+
     String triplet() {
-        return (architecture.equals("amd64") ? "x86_64" : "aarch64") + "-linux-gnu";
+        return processor() + "-linux-gnu";
+    }
+
+    /** The files by which scanners know the release and these packages, as in distroless images. */
+    Tree inventory(List<Component> packages) throws IOException {
+        Tree tree = new Tree()
+                .copy("etc/os-release", root().resolve("usr/lib/os-release"))
+                .copy("etc/debian_version", root().resolve("etc/debian_version"));
+        for (Component one : packages) {
+            String control = Files.readString(directory.resolve(one.name() + ".control"));
+            tree.text("var/lib/dpkg/status.d/" + one.name(), control + "Status: install ok installed\n");
+        }
+        return tree;
     }
 
     Path jdk() {

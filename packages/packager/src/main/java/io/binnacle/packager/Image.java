@@ -40,7 +40,8 @@ final class Image {
         List<Tarball> layers = new ArrayList<>(common);
         layers.add(layer(system(shell)));
         Stamp stamp = contents.stamp();
-        String name = "localhost/binnacle/" + product.main().command + ":" + stamp.imageTag() + (shell ? "-shell" : "");
+        String name = Publisher.fromEnvironment().registry() + "/" + product.main().command + ":" + stamp.imageTag()
+                + (shell ? "-shell" : "");
         Path file = shop.newPath();
         Tarball.write(OciLayout.of(name, stamp, settings(), layers), stamp.time(), Files.newOutputStream(file));
         return file;
@@ -55,6 +56,7 @@ final class Image {
             for (String command : SHELL_COMMANDS.split(" ", -1)) system.addCommand(command);
         }
         return system.tree()
+                .add(debian.inventory(system.components()))
                 .add(home, contents.legal(system.components()))
                 .text("etc/passwd", "root:x:0:0::/:/bin/sh\nnonroot:x:65532:65532::/:/bin/sh\n")
                 .text("etc/group", "root:x:0:\nnonroot:x:65532:\n")
@@ -73,6 +75,7 @@ final class Image {
                 .put("org.opencontainers.image.version", contents.stamp().version())
                 .put("org.opencontainers.image.revision", contents.stamp().commit());
         if (product.isServer()) {
+            settings.put("WorkingDir", "/var/lib/etcd"); // as in etcd's image
             settings.putObject("Volumes").putObject("/var/lib/etcd");
             ObjectNode ports = settings.putObject("ExposedPorts");
             ports.putObject("2379/tcp");

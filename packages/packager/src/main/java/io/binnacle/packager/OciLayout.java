@@ -1,5 +1,6 @@
 package io.binnacle.packager;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -39,7 +40,20 @@ final class OciLayout {
                 .put("org.opencontainers.image.ref.name", name);
         ObjectNode index = document("index.v1+json");
         index.putArray("manifests").add(image);
-        return layout.tree.text("index.json", index.toString());
+        return layout.tree.text("index.json", index.toString()).text("manifest.json", forDocker(name, manifest));
+    }
+
+    /** What Docker's classic image store reads in place of the index. */
+    private static String forDocker(String name, ObjectNode manifest) {
+        ObjectNode image = JsonNodeFactory.instance.objectNode().put("Config", path(manifest.get("config")));
+        image.putArray("RepoTags").add(name);
+        ArrayNode layers = image.putArray("Layers");
+        for (JsonNode layer : manifest.get("layers")) layers.add(path(layer));
+        return "[" + image + "]";
+    }
+
+    private static String path(JsonNode descriptor) {
+        return "blobs/" + descriptor.get("digest").asText().replace(':', '/');
     }
 
     /** Adds a blob and returns its descriptor. */

@@ -38,8 +38,9 @@ final class Packager {
 
     private static void build(Workshop shop, Request.Build request) throws IOException {
         Set<Request.Format> formats = request.formats();
-        boolean plain = formats.equals(Set.of(Request.Format.TAR))
-                && request.architecture().equals(Stamp.hostArchitecture());
+        boolean forHost = request.architecture().equals(Stamp.hostArchitecture());
+        boolean plain = forHost && formats.equals(Set.of(Request.Format.TAR));
+        if (formats.contains(Request.Format.RPM)) Workshop.require("rpmbuild", "install rpm");
         if (!plain) Workshop.require("readelf", "install binutils, or run packages/build tar");
         Optional<Debian> debian = plain ? Optional.empty() : Optional.of(Debian.download(shop, request.architecture()));
         if (formats.contains(Request.Format.IMAGE)) {
@@ -51,10 +52,14 @@ final class Packager {
         String name = request.product().name();
         String stem = name + "-" + stamp.version() + "-linux-" + stamp.architecture();
         String variant = request.trained() ? "-trained" : "";
-        Optional<Tree> caches = request.trained() ? Optional.of(contents.train()) : Optional.empty();
+        boolean trainsImage = formats.contains(Request.Format.IMAGE)
+                && forHost
+                && request.product().isServer()
+                && !"off".equals(System.getenv("BINNACLE_AOT"));
+        Optional<Tree> caches = request.trained() || trainsImage ? Optional.of(contents.train()) : Optional.empty();
         if (formats.contains(Request.Format.TAR)) {
             Tree tree = new Tree().add(stem, contents.standalone());
-            caches.ifPresent(trained -> tree.add(stem, trained));
+            if (request.trained()) tree.add(stem, caches.orElseThrow());
             publish(Tarball.compressed(tree, stamp.time(), shop.newPath()).file(), out, stem + variant + ".tar.gz");
         }
         if (formats.contains(Request.Format.DEB)) {
@@ -62,6 +67,12 @@ final class Packager {
                     new Deb(shop, debian.orElseThrow(), contents).write(),
                     out,
                     name + "_" + stamp.version() + "_" + stamp.architecture() + ".deb");
+        }
+        if (formats.contains(Request.Format.RPM)) {
+            publish(
+                    new Rpm(shop, debian.orElseThrow(), contents).write(),
+                    out,
+                    name + "-" + stamp.version() + "-1." + debian.orElseThrow().processor() + ".rpm");
         }
         if (formats.contains(Request.Format.IMAGE)) {
             Image image = new Image(shop, debian.orElseThrow(), contents, caches);

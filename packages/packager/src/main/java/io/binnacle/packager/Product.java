@@ -6,7 +6,13 @@ import java.util.List;
 record Product(String name, List<Program> programs, List<String> units) {
     static final Product SERVER = new Product(
             "binnacle",
-            List.of(Program.ETCD, Program.ETCDCTL, Program.ETCDUTL, Program.BINNACLE, Program.CONSOLE),
+            List.of(
+                    Program.ETCD,
+                    Program.ETCDCTL,
+                    Program.ETCDUTL,
+                    Program.BINNACLE,
+                    Program.CONSOLE,
+                    Program.ETCDBRCTL),
             List.of("etcd.service"));
     static final Product BACKUP = new Product(
             "binnacle-etcdbrctl",
@@ -15,9 +21,11 @@ record Product(String name, List<Program> programs, List<String> units) {
 
     static final Product CONSOLE = new Product("binnacle-console", List.of(Program.BINNACLE_CONSOLE), List.of());
 
-    /** The programs that users call by name. */
+    /** The programs on the path. The server's {@code etcdbrctl} leaves that name to the one with the object stores. */
     List<Program> commands() {
-        return programs.stream().filter(program -> program != Program.CONSOLE).toList();
+        return programs.stream()
+                .filter(program -> program == main() || (program != Program.CONSOLE && program != Program.ETCDBRCTL))
+                .toList();
     }
 
     Program main() {

@@ -12,13 +12,15 @@ import java.util.Set;
 /** What a command line asks for. */
 sealed interface Request {
     String USAGE = """
-        usage: packages/build [--etcdbrctl | --console] [--arm64] [--trained] [--out DIR] [tar] [deb] [image]
+        usage: packages/build [--etcdbrctl | --console] [--arm64] [--trained] [--out DIR] [tar] [deb] [rpm] [image]
                packages/install [--etcdbrctl | --console] [--uninstall] --prefix DIR
-          tar, deb, image  what to make (default: all); deb and image need mmdebstrap and binutils, image also gcc
+          tar, deb, image  what to make (default: these); deb and image need mmdebstrap and binutils, image also gcc
+          rpm              needs what deb does, and rpmbuild
           --etcdbrctl      the backup program, instead of etcd and its tools
           --console        the console alone, with the clients of the object stores
           --arm64          for Arm, on an x86-64 host; image then needs gcc-aarch64-linux-gnu
-          --trained        put AOT caches into the archive and the images: quicker starts, but no two builds are equal
+          --trained        put AOT caches into the archive too, and mark the files' names. The server's images for
+                           this processor have them anyway, unless BINNACLE_AOT=off is set
           --out DIR        where the packages go (default: target/packages)
           --prefix DIR     install into DIR/bin, DIR/lib and DIR/share; BINNACLE_AOT=off skips the caches
           --uninstall      remove what was installed there
@@ -27,6 +29,7 @@ sealed interface Request {
     enum Format {
         TAR,
         DEB,
+        RPM,
         IMAGE
     }
 
@@ -59,7 +62,7 @@ sealed interface Request {
         while (!words.isEmpty()) {
             String word = words.pop();
             switch (word) {
-                case "tar", "deb", "image" -> formats.add(Format.valueOf(word.toUpperCase(Locale.ROOT)));
+                case "tar", "deb", "rpm", "image" -> formats.add(Format.valueOf(word.toUpperCase(Locale.ROOT)));
                 case "--arm64" -> architecture = "arm64";
                 case "--trained" -> trained = true;
                 case "--out" -> out = directory(word, words);
@@ -71,7 +74,11 @@ sealed interface Request {
         if (trained && !architecture.equals(Stamp.hostArchitecture()))
             throw new PackagingFailure("only an Arm host can train for Arm: leave out --trained");
         return new Build(
-                product, formats.isEmpty() ? EnumSet.allOf(Format.class) : formats, architecture, trained, out);
+                product,
+                formats.isEmpty() ? EnumSet.of(Format.TAR, Format.DEB, Format.IMAGE) : formats,
+                architecture,
+                trained,
+                out);
     }
 
     private static Request install(Product product, Deque<String> words) throws PackagingFailure {

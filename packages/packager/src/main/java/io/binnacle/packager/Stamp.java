@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,8 +16,9 @@ import java.util.concurrent.TimeUnit;
  *
  * @param time the time of the commit, which every packaged file gets
  * @param architecture the processor, as Debian and OCI name it
+ * @param lastRelease the version of the nearest tag at or before the commit
  */
-record Stamp(String version, String commit, Instant time, String architecture) {
+record Stamp(String version, String commit, Instant time, String architecture, Optional<String> lastRelease) {
     static String hostArchitecture() throws PackagingFailure {
         String processor = System.getProperty("os.arch");
         return switch (processor) {
@@ -29,7 +31,14 @@ record Stamp(String version, String commit, Instant time, String architecture) {
 
     static Stamp of(Workshop shop, String architecture) throws IOException {
         Release release = Release.running();
-        return new Stamp(release.version(), release.commit(), time(shop), architecture);
+        return new Stamp(release.version(), release.commit(), time(shop), architecture, lastRelease(shop));
+    }
+
+    private static Optional<String> lastRelease(Workshop shop) throws IOException {
+        List<String> describe = List.of("git", "describe", "--tags", "--abbrev=0", "--match=v[0-9]*");
+        return Files.exists(shop.root().resolve(".git")) && shop.succeeds(describe)
+                ? Optional.of(shop.run(describe).strip().substring(1))
+                : Optional.empty();
     }
 
     private static Instant time(Workshop shop) throws IOException {
@@ -47,11 +56,14 @@ record Stamp(String version, String commit, Instant time, String architecture) {
                         .strip()));
     }
 
-    /** Snapshots sort by their commits' times, and before their release. */
-    String debianVersion() {
+    /** For apt and dnf. A checkout's builds sort by their commits' times, after the last release and before the next. */
+    String packageVersion() {
         String moment =
                 DateTimeFormatter.ofPattern("yyyyMMddHHmmss", Locale.ROOT).format(time.atOffset(ZoneOffset.UTC));
-        return version.replace("SNAPSHOT", "git" + moment + "." + commit).replace('-', '~');
+        String base = version.endsWith("SNAPSHOT")
+                ? lastRelease.map(last -> last + "+SNAPSHOT").orElse(version)
+                : version;
+        return base.replace("SNAPSHOT", "git" + moment + "." + commit).replace('-', '~');
     }
 
     /** Begins with etcd's version, because kubeadm chooses flags and permits upgrades by the tag. */

@@ -96,6 +96,14 @@ final class SystemFiles {
                 .collect(Collectors.joining(", "));
     }
 
+    /** What an RPM package of the runtime requires. */
+    String requires() {
+        return files.stream()
+                .map(name -> Path.of(name).getFileName() + "()(64bit)")
+                .filter(name -> name.matches("lib(gcc|stdc|z).*"))
+                .collect(Collectors.joining(", ", "glibc >= 2." + glibcMinor + ", ", ""));
+    }
+
     List<Component> components() throws IOException {
         return debian.owners(files);
     }

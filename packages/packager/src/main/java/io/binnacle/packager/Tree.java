@@ -1,5 +1,6 @@
 package io.binnacle.packager;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,6 +9,9 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
 /** The files of a package, by relative path and in a fixed order. It keeps no owner, time or umask of the host. */
 final class Tree {
@@ -70,6 +74,18 @@ final class Tree {
 
     Tree text(String path, String text, int mode) {
         return put(path, new File(mode, () -> text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    Tree gzip(String path, Source plain) {
+        return put(path, new File(PLAIN, () -> {
+            GzipParameters best = new GzipParameters();
+            best.setCompressionLevel(Deflater.BEST_COMPRESSION);
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            try (GzipCompressorOutputStream out = new GzipCompressorOutputStream(bytes, best)) {
+                out.write(plain.read());
+            }
+            return bytes.toByteArray();
+        }));
     }
 
     Tree link(String path, String target) {

@@ -3,11 +3,12 @@ package io.binnacle.packager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ManualTest {
     private static String page(String help) {
-        return Manual.page(Program.ETCD, new Stamp("1.0.0", "0123abc", Instant.EPOCH, "amd64"), help);
+        return Manual.page(Program.ETCD, new Stamp("1.0.0", "0123abc", Instant.EPOCH, "amd64", Optional.empty()), help);
     }
 
     @Test

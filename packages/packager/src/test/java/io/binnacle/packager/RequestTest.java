@@ -26,7 +26,7 @@ final class RequestTest {
     @Test
     void mistakesAreNamed(@TempDir Path temp) throws IOException {
         Path file = Files.createFile(temp.resolve("file"));
-        assertThatThrownBy(() -> parse("build", "rpm")).hasMessageContaining("unknown argument rpm");
+        assertThatThrownBy(() -> parse("build", "msi")).hasMessageContaining("unknown argument msi");
         assertThatThrownBy(() -> parse("build", "--out", "--trained")).hasMessage("--out needs a directory");
         assertThatThrownBy(() -> parse("build", "--out", file + "/x")).hasMessageContaining(file + " is not a dir");
         assertThatThrownBy(() -> parse("build", "--console", "--etcdbrctl")).hasMessageContaining("either");

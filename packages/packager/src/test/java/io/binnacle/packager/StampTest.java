@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,5 +20,14 @@ class StampTest {
         Files.writeString(root.resolve(".git"), "gitdir: " + root.resolve("unreadable"));
 
         assertThat(Stamp.of(new Workshop(root, scratch), "amd64").time()).isEqualTo(time);
+    }
+
+    @Test
+    void aCheckoutsPackageIsNewerThanItsLastRelease(@TempDir Path root, @TempDir Path scratch) throws IOException {
+        Workshop shop = new Workshop(root, scratch);
+        shop.ask(List.of("sh", "-ec", "git init; git -c user.name=a -c user.email= commit --allow-empty -m a"));
+        assertThat(Stamp.of(shop, "amd64").packageVersion()).matches("[0-9.]+~git\\d{14}.+");
+        shop.ask(List.of("git", "tag", "v1.2.0-rc.1"));
+        assertThat(Stamp.of(shop, "amd64").packageVersion()).startsWith("1.2.0~rc.1+git");
     }
 }
