@@ -56,7 +56,7 @@ record Stamp(String version, String commit, Instant time, String architecture, O
                         .strip()));
     }
 
-    /** For apt and dnf. A checkout's builds sort by their commits' times, after the last release and before the next. */
+    /** A checkout's builds sort by their commits' times, after the last release and before the next. */
     String packageVersion() {
         String moment =
                 DateTimeFormatter.ofPattern("yyyyMMddHHmmss", Locale.ROOT).format(time.atOffset(ZoneOffset.UTC));
