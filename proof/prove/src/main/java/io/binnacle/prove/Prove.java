@@ -37,7 +37,7 @@ public final class Prove {
                          [--processors N]
           NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories),
                 fuzz (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
-                packages (2 parts: each package; a fresh clone, equal bytes and trained packages),
+                packages (15 parts: a release, then each package on a clean host and over etcd),
                 leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
                 rolling (4 swaps of all members), partition (10 rounds of cut networks),
                 kubernetes (seeds 1 to 5: stacked, move, external, figures, watch progress),

@@ -8,20 +8,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The manual's named blocks of commands, which open with {@code ```sh NAME}. Immutable. */
-final class Manual {
-    private static final String PAGE = "docs/operations/kubernetes.md";
+public final class Manual {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh (\\S+)\n(.*?)^```$");
 
-    private final Map<String, String> blocks = BLOCK.matcher(
-                    Texts.read(Repository.root().resolve(PAGE)))
-            .results()
-            .collect(Collectors.toUnmodifiableMap(block -> block.group(1), block -> block.group(2)));
+    private final String page;
+    private final Map<String, String> blocks;
+
+    Manual() {
+        this("docs/operations/kubernetes.md");
+    }
+
+    public Manual(String page) {
+        this.page = page;
+        blocks = BLOCK.matcher(Texts.read(Repository.root().resolve(page)))
+                .results()
+                .collect(Collectors.toUnmodifiableMap(block -> block.group(1), block -> block.group(2)));
+    }
 
     Set<String> names() {
         return blocks.keySet();
     }
 
-    String commands(String name) {
-        return Objects.requireNonNull(blocks.get(name), PAGE + " has no block " + name);
+    public String commands(String name) {
+        return Objects.requireNonNull(blocks.get(name), page + " has no block " + name);
     }
 }

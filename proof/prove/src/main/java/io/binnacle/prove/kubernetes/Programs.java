@@ -38,7 +38,7 @@ record Programs(Path kubernetes, String version, RealEtcd etcd, List<Path> image
                         .strip(),
                 RealEtcd.v37().orElseThrow(),
                 List.of(
-                        newest(packages, "binnacle-[0-9].*amd64(-trained)?.oci.tar", "packages/build --trained image"),
+                        newest(packages, "binnacle-[0-9].*amd64(-trained)?.oci.tar", "packages/build image"),
                         newest(packages, "binnacle-etcdbrctl-.*amd64.oci.tar", backup)),
                 List.of(
                         newest(packages, "binnacle_.*amd64.deb", "packages/build deb"),

@@ -46,7 +46,11 @@ record Container(Podman podman, String id) {
     void startMember() {
         long before = timesReady();
         podman.run("start", id);
-        Waiting.until("the member", WAIT_MAX, BETWEEN, () -> timesReady() > before || !isRunning());
+        awaitMember(before);
+    }
+
+    void awaitMember(long earlierStarts) {
+        Waiting.until("the member", WAIT_MAX, BETWEEN, () -> timesReady() > earlierStarts || !isRunning());
         Claim.that(isRunning(), "the member has ended:\n" + log());
     }
 

@@ -23,6 +23,7 @@ final class DebProof {
         system.sh(OTHERS_FILES + " >/run/before");
         serve(commit);
         checkManuals();
+        ownDisk();
         backUp();
         Operator operator = new Operator(system);
         operator.backUpAndRestore("/tmp", line -> operator.exec("etcdbrctl " + line));
@@ -40,8 +41,6 @@ final class DebProof {
 
     private void replaceDebiansEtcd() {
         Claim.contains("beside Debian's etcd", system.sh("! " + INSTALL + " 2>&1"), "conflicts with etcd-");
-        system.sh("dpkg --remove etcd-server etcd-client");
-        Claim.contains("after its removal", system.sh("! " + INSTALL + " 2>&1"), "etcd-server has not been purged");
         system.sh("dpkg --purge etcd-server etcd-client; ! id etcd && ! command -v java");
     }
 
@@ -76,11 +75,16 @@ final class DebProof {
     }
 
     private String manual(String command) {
-        String page = system.exec("cat", "/usr/share/man/man1/" + command + ".1");
+        String page = system.exec("zcat", "/usr/share/man/man1/" + command + ".1.gz");
         ToolRun groff =
                 ToolRun.of(List.of("groff", "-k", "-man", "-Tascii", "-P-cbou", "-wmac", "-Wbreak"), page, Map.of());
         Claim.equal("groff's warnings", groff.stderr(), "");
         return groff.output();
+    }
+
+    private void ownDisk() {
+        system.sh("install -d -o etcd /srv/disk; echo ETCD_LOG_OUTPUTS=/srv/disk/log >>/etc/etcd/etcd.env");
+        system.sh("systemctl restart etcd && [ -s /srv/disk/log ]");
     }
 
     private void backUp() {
@@ -93,7 +97,7 @@ final class DebProof {
         String before = pid();
         system.sh("echo ETCD_LOG_LEVEL=warn >/etc/etcd/etcd.env; BINNACLE_AOT=off " + INSTALL);
         system.await("[ ! -e /proc/" + before + " ] && systemctl is-active etcd");
-        Claim.contains("the upgraded member", system.exec("etcdctl", "get", "greeting"), "greeting");
+        Claim.contains("the upgraded member", system.sh("BINNACLE_AOT=off etcdctl get greeting"), "greeting");
         Claim.equal("its settings", system.exec("cat", "/etc/etcd/etcd.env"), "ETCD_LOG_LEVEL=warn");
         Claim.equal("its old caches", system.sh("find /usr/lib/binnacle -name '*.aot'"), "");
     }

@@ -20,6 +20,7 @@ record ImageProof(Podman podman, Built packages) {
         // As in kubeadm's pods: the image's user, a command without a path, flags for the defaults, and TLS.
         Container member = podman.create(
                 "--cap-drop=all",
+                "--env=JAVA_TOOL_OPTIONS=-XX:+UseZGC",
                 "--entrypoint=etcd",
                 image,
                 "--data-dir=/var/lib/etcd",
@@ -32,7 +33,7 @@ record ImageProof(Podman podman, Built packages) {
                 "--initial-cluster=default=https://127.0.0.1:2380");
         member.doMainJob("image", started);
         Claim.that(member.attempt("sh", "-c", ":").exit() != 0, "the plain image has a shell");
-        Claim.contains("the member's libraries", member.proc("maps"), "netty_tcnative");
+        Claim.contains("the member's libraries", member.proc("maps"), "netty_tcnative", ".aot");
         member.exec("etcdctl", "snapshot", "save", "/tmp/sauvé");
         member.exec("etcdutl", "snapshot", "restore", "/tmp/sauvé", "--data-dir=/tmp/restored");
         new Operator(member).openConsole("binnacle console", "The member is healthy");
@@ -69,6 +70,8 @@ record ImageProof(Podman podman, Built packages) {
                 podman.load(packages.server("-shell.oci.tar")));
         member.doMainJob("image with a shell", started);
         backUp(member);
+        member.sh("export JAVA_TOOL_OPTIONS=x; [ \"$(etcdctl lock a env | grep 'JAVA_T\\|LC_')\" = JAVA_TOOL_OPTIONS=x"
+                + " ]");
         Claim.contains("the JVM's options", member.proc("cmdline"), "\0-Xmx300m\0-Xss1m\0");
         member.sh("ls /var/lib/etcd/member " + HOME + "{LICENSE,NOTICE,jre/legal/java.base/LICENSE}");
         member.sh("ls " + HOME + "licenses/{EPL-2.0.txt,libc6/copyright,netty-tcnative-boringssl-static/NOTICE.txt}");

@@ -18,14 +18,15 @@ import java.util.Optional;
  */
 public final class PackagesProof {
     /** The first part makes the release, which the others use. */
-    public static final int PARTS = 10;
+    public static final int PARTS = 15;
 
     private static final String NEEDS_CACHE = "--env=BINNACLE_JAVA_OPTS=-XX:AOTMode=on";
     /** Makes a minimal system of this machine's release, from this machine's package sources. */
     private static final String BOOTSTRAP = """
         . /etc/os-release
         shopt -s nullglob
-        timeout --kill-after=30 900 unshare --mount mmdebstrap --variant=apt --include=systemd,etcd-server,etcd-client \
+        timeout --kill-after=30 900 unshare --mount mmdebstrap --variant=apt \
+          --include=dnf,etcd-client,etcd-server,sudo,systemd \
           "$VERSION_CODENAME" "$0" /etc/apt/*.list /etc/apt/sources.list.d/*.{list,sources}
         """;
 
@@ -43,7 +44,7 @@ public final class PackagesProof {
 
     /** Returns what is wrong, if anything. */
     public static Optional<String> run(Path directory, long part) throws IOException {
-        if (ToolRun.of("bash", "-c", "[ $UID = 0 ] && hash podman mmdebstrap groff chromium")
+        if (ToolRun.of("bash", "-c", "[ $UID = 0 ] && hash podman mmdebstrap groff chromium lintian rpmbuild")
                         .exit()
                 != 0) {
             return Optional.of("this proof needs root, and what .ci/install --all installs");
@@ -60,24 +61,35 @@ public final class PackagesProof {
     }
 
     private void run(int part) throws IOException {
-        ReleaseProof owner = new ReleaseProof(directory, release);
+        ReleaseProof owner = new ReleaseProof(directory, release, podman.store().resolve("keys"));
         Claim.that(part == 1 || Files.isDirectory(release.directory()), "there is no release yet: run part 1 first");
         unpackDebian();
         switch (part) {
-            case 1 -> owner.buildTwice(Files.createTempDirectory(podman.store(), ""));
+            case 1 -> owner.build();
             case 2 -> new DebProof(podman, debian, release.directory()).run(commit());
             case 3 -> new ImageProof(podman, release).run();
             case 4 -> archives();
-            case 5 -> new UpgradeProof(podman, debian, release).run(commit());
+            case 5 -> new UpgradeProof(podman, debian, release).run(UpgradeProof.earlier(directory), commit());
             case 6 -> new ImageProof(podman, release).onArm(directory);
             case 7 -> owner.useFromJava();
             case 8 -> owner.push();
             case 9 -> freshClone();
-            default -> {
+            case 10 -> {
                 prefix();
                 trainedPackages();
             }
+            case 11 -> new HostTakeoverProof(podman, debian, release, realEtcd()).run();
+            case 12 ->
+                new ImageTakeoverProof(podman, directory, release, realEtcd()).run(UpgradeProof.earlier(directory));
+            case 13 -> new DockerProof(directory, release).run();
+            case 14 -> Shell.run("lintian --allow-root --fail-on error \"$1\"/*_amd64.deb", release.directory());
+            default -> owner.buildAgain();
         }
+    }
+
+    private Path realEtcd() {
+        Shell.run("proof/interop/build \"$PWD/proof/interop/target\" etcd37");
+        return checkout.resolve("proof/interop/target/etcd37");
     }
 
     private String commit() throws IOException {
@@ -86,7 +98,7 @@ public final class PackagesProof {
     }
 
     private void unpackDebian() throws IOException {
-        Path kept = checkout.resolve("proof/prove/target/debian.tar");
+        Path kept = checkout.resolve("proof/prove/target/debian-with-dnf.tar");
         if (!Files.exists(kept)) {
             Path made = directory.resolve("debian.tar");
             host("bash", "-euc", BOOTSTRAP, made.toString());
@@ -115,6 +127,29 @@ public final class PackagesProof {
         operator.openConsole(login + "/media/bin/binnacle-console" + bucket, "127.0.0.1:1: connection refused");
         operator.openConsole("binnacle console --demo", "Voters serving: 3 of 3");
         operator.openConsole("/media/bin/binnacle-console --demo", "Voters serving: 3 of 3");
+        operator.exec("etcdbrctl snapshot --once --store-folder=/srv/own");
+        operator.exec("etcdbrctl restore --store-folder=/srv/own --data-dir=/srv/again");
+        Claim.contains(
+                "a bucket in the server's etcdbrctl",
+                member.sh("! etcdbrctl list 2>&1" + bucket),
+                "binnacle-etcdbrctl");
+        member.stopMember();
+        Shell.run("BIN=$1/bin BINNACLE_AOT=off bin/cases host/", unpacked);
+        trainsItself(unpacked);
+    }
+
+    /** Where it can write, and unless a memory limit would make the training a danger to the member. */
+    private void trainsItself(Path unpacked) {
+        String mount = "--volume=" + unpacked + ":/opt";
+        Container small = podman.create(mount, "--memory=512m", "--rootfs", debian.toString(), "/opt/bin/etcd");
+        small.startMember();
+        small.await("rm /opt/lib/server-*-none.aot");
+        small.stopMember();
+        Container member = podman.create(mount, "--rootfs", debian.toString(), "/opt/bin/etcd");
+        member.startMember();
+        member.exec("/opt/bin/etcdctl", "put", "greeting", "hello");
+        for (String program : List.of("server", "ctl")) member.await("[ -e /opt/lib/" + program + "-*.aot ]");
+        member.sh("export BINNACLE_JAVA_OPTS=-XX:AOTMode=on; /opt/bin/etcd --version; /opt/bin/etcdctl get greeting");
         member.stopMember();
     }
 

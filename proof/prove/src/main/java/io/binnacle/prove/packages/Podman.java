@@ -12,6 +12,14 @@ record Podman(Path store) implements AutoCloseable {
     /** For any step, however busy the machine. */
     static final Duration STEP_MAX = Duration.ofMinutes(30);
 
+    /** Of every container. podman's default limits are above what some hosts grant. */
+    static final List<String> OPTIONS = List.of(
+            "--pull=never",
+            "--log-driver=k8s-file",
+            "--stop-timeout=120",
+            "--ulimit=nofile=4096",
+            "--ulimit=nproc=4096");
+
     ToolRun attempt(List<String> words) {
         return ToolRun.of(line(words), "", Map.of(), STEP_MAX);
     }
@@ -32,14 +40,8 @@ record Podman(Path store) implements AutoCloseable {
 
     /** Takes options, an image or a root directory, and a command. */
     Container create(String... words) {
-        // podman's default limits are above what some hosts grant.
-        List<String> line = new ArrayList<>(List.of(
-                "create",
-                "--pull=never",
-                "--log-driver=k8s-file",
-                "--stop-timeout=120",
-                "--ulimit=nofile=4096",
-                "--ulimit=nproc=4096"));
+        List<String> line = new ArrayList<>(OPTIONS);
+        line.addFirst("create");
         if (!words[0].startsWith("--network=container:")) line.add("--network=none");
         line.addAll(List.of(words));
         return new Container(this, attempt(line).output().strip());

@@ -7,15 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Makes a release as its owner would, with a throwaway key, and takes its artifacts as their users would. */
-record ReleaseProof(Path directory, Built release) {
+record ReleaseProof(Path directory, Built release, Path keys) {
     private static final String VERSION = "1.0.0";
 
-    /** The second run has another clone, time zone, locale and umask. */
-    void buildTwice(Path keys) {
+    private static final String GROUP = "io.github.some-owner";
+
+    /** Keeps the clone and the key beside the release. */
+    void build() {
         Claim.equal("the list of uncommitted changes", Shell.run("git status --porcelain -- ':!*.md'"), "");
-        Shell.run("git clone --quiet --no-tags \"file://$PWD\" \"$1/clone\"", directory);
-        asOwner(keys, """
-            gpg --batch --pinentry-mode loopback --passphrase throwaway --quick-generate-key throwaway ed25519
+        Shell.run(
+                "rm -rf \"$1\".clone && git clone --quiet --no-tags \"file://$PWD\" \"$1.clone\"", release.directory());
+        asOwner("""
+            gpg --batch --pinentry-mode loopback --passphrase throwaway \
+              --quick-generate-key 'A throwaway key <throwaway@example.org>' ed25519
             packages/inputs --pin
             if ! git diff --quiet; then
               echo "the committed inputs.lock is stale: pin it before a tag"
@@ -24,24 +28,35 @@ record ReleaseProof(Path directory, Built release) {
             git rev-parse HEAD >"$2.commit"
             rm -rf "$2"
             """);
-        asOwner(keys, "packages/release \"$3\" \"$2\" | grep ' MB$'; echo \"the release took $SECONDS s\"");
-        asOwner(keys, """
+        asOwner("packages/release \"$3\" \"$2\" | grep ' MB$'; echo \"the release took $SECONDS s\"");
+    }
+
+    /** With another time zone, locale and umask. Only the layer of the caches differs, and what holds its hash. */
+    void buildAgain() {
+        asOwner("""
             (umask 077 && TZ=Asia/Tokyo LC_ALL=POSIX packages/release "$3" "$1/again" >&2)
-            diff --recursive "$2" "$1/again"
-            echo "a second run gave the same $(ls "$2" | wc -l) files"
+            diff --recursive -x 'SHA256SUMS*' -x "binnacle-$3*.oci.json" -x "binnacle-$3-*amd64*.oci.tar" "$2" "$1/again"
+            layers() { tar -xOf "$1" manifest.json | jq -e '.[0].Layers | del(.[1])'; }
+            for image in binnacle-"$3"-linux-amd64{,-shell}.oci.tar; do
+              first=$(layers "$2/$image")
+              [ "$first" = "$(layers "$1/again/$image")" ]
+            done
+            echo "a second run gave the same $(ls "$2" | wc -l) files, but for the caches"
             sed -i '$s/$/0/' packages/inputs.lock
             { ! packages/inputs --check 2>&1; } | grep -c 'not what is pinned' >&2
+            git checkout --quiet packages/inputs.lock
             """);
     }
 
-    private void asOwner(Path keys, String script) {
+    private void asOwner(String script) {
         String setting = """
-            cd "$1/clone"
+            cd "$2.clone"
+            mkdir -p -m 700 .keys && ln -sfT "$PWD/.keys" "$4" # gpg's socket needs a short path
             export GNUPGHOME=$4 RELEASE_KEY=throwaway RELEASE_PASSPHRASE=throwaway
-            export RELEASE_URL=https://localhost/binnacle RELEASE_REGISTRY=localhost/released
+            export RELEASE_URL=https://localhost/binnacle RELEASE_REGISTRY=localhost/released RELEASE_GROUP=$5
             trap 'gpgconf --kill gpg-agent' EXIT
             """;
-        System.out.print(Shell.run(setting + script, directory, release.directory(), VERSION, keys));
+        System.out.print(Shell.run(setting + script, directory, release.directory(), VERSION, keys, GROUP));
     }
 
     /** The sample with jetcd, built by Maven and by Gradle from empty caches. */
@@ -51,18 +66,19 @@ record ReleaseProof(Path directory, Built release) {
             plugins { id 'java' }
             repositories { maven { url = uri('staged') }; mavenCentral() }
             dependencies {
-                testImplementation platform('io.binnacle:binnacle-bom:%s'), 'io.binnacle:binnacle-junit'
+                testImplementation platform('%1$s:binnacle-bom:%2$s'), '%1$s:binnacle-junit'
                 testImplementation 'io.etcd:jetcd-core:0.8.7', 'org.junit.jupiter:junit-jupiter:5.14.5'
                 testRuntimeOnly 'org.junit.platform:junit-platform-launcher'
             }
             test { useJUnitPlatform(); testLogging.events 'passed' }
-            """.formatted(VERSION));
+            """.formatted(GROUP, VERSION));
         String staged = "<repositories><repository><id>staged</id><url>"
                 + directory.resolve("staged").toUri() + "</url></repository></repositories>";
         Files.writeString(
                 directory.resolve("pom.xml"),
                 Files.readString(Repository.root().resolve("samples/jetcd/pom.xml"))
                         .replace(Release.running().version(), VERSION)
+                        .replace(">io.binnacle<", ">" + GROUP + "<")
                         .replace("<build>", staged + "<build>"));
         String said = Shell.run("""
             cp -R samples/jetcd/src "$1" && cd "$1" && touch settings.gradle
@@ -79,7 +95,10 @@ record ReleaseProof(Path directory, Built release) {
             cd "$2" && gpgv --keyring "$1/key.gpg" SHA256SUMS.asc SHA256SUMS
             sha256sum $(ls | grep -v ^SHA256SUMS) | sort | diff - <(sort SHA256SUMS)
             "$JAVA_HOME/bin/jar" --extract --file binnacle-*-maven.zip --dir "$1/staged"
-            cd "$1/staged/io/binnacle"
+            for source in bash coreutils gcc-14 glibc openjdk-25; do
+              tar -tf binnacle-*-debian-sources.tar --wildcards "sources/${source}_*.orig.tar.*"
+            done
+            cd "$1/staged/${4//.//}"
             for pom in */*/*.pom; do
               for field in '^  <name>.' '^  <description>.' '^  <url>https://' '<license>' '<developer>' git:https
               do grep -q "$field" "$pom"; done
@@ -94,8 +113,8 @@ record ReleaseProof(Path directory, Built release) {
             for public in embedded junit server; do
               "$JAVA_HOME/bin/jar" --list --file binnacle-$public/*/*-javadoc.jar | grep -x index.html
             done
-            ! grep -E 'SNAPSHOT|revision}|release.url|binnacle-(proof|prove|sim|bench|tally)' */*/*.pom
-            """, directory, release.directory(), VERSION);
+            ! grep -E 'SNAPSHOT|>io.binnacle<|revision}|release.url|binnacle-(proof|prove|sim|bench|tally)' */*/*.pom
+            """, directory, release.directory(), VERSION, GROUP);
     }
 
     /** Into a registry within a network of its own. */

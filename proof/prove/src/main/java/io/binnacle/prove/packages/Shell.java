@@ -25,7 +25,7 @@ final class Shell {
             PATH=$PATH:$3/bin
             hash "$1" || micromamba create -y -q --no-deps -p "$3" -c conda-forge "$2" >&2
             command -v "$1"
-            """, program, conda, Repository.root().resolve("target/" + conda))
+            """, program, conda, Repository.root().resolve("target/" + program))
                 .strip();
     }
 

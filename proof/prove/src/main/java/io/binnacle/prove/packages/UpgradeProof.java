@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /** Three hosts under systemd go from the Debian package of an earlier build to the release's, one by one, and back. */
 record UpgradeProof(Podman podman, Path debian, Built release) {
-    private static final String EARLIER = "11d6bea";
+    private static final String EARLIER = "8bd07f9";
     private static final String ENDPOINTS = "127.0.0.1:2379,127.0.0.2:2379,127.0.0.3:2379";
     /** Runs etcd's own client, which starts quickly. */
     private static final String WRITER = """
@@ -18,15 +18,20 @@ record UpgradeProof(Podman podman, Path debian, Built release) {
         touch /run/stopped
         """;
 
-    void run(String commit) {
+    /** The Debian package and the images of the last release, which are built once. */
+    static Built earlier(Path scratch) {
         Path earlier = Repository.root().resolve("proof/prove/target/" + EARLIER);
         Shell.run("""
-            ! compgen -G "$2/*.deb" || exit 0
-            git clone --quiet . "$1" && git -C "$1" checkout --quiet "$3" && "$1/packages/build" --out "$2" deb
-            """, debian.resolveSibling(EARLIER), earlier, EARLIER);
+            ! compgen -G "$2/*-shell.oci.tar" || exit 0
+            git clone --quiet . "$1" && git -C "$1" checkout --quiet "$3" && "$1/packages/build" --out "$2" deb image
+            """, scratch.resolve(EARLIER), earlier, EARLIER);
+        return new Built(earlier);
+    }
+
+    void run(Built earlier, String commit) {
         Container client = podman.boot(debian, "--env=ETCDCTL_ENDPOINTS=" + ENDPOINTS);
         List<Container> hosts = IntStream.rangeClosed(1, 3)
-                .mapToObj(number -> host(number, client, earlier))
+                .mapToObj(number -> host(number, client, earlier.directory()))
                 .toList();
         for (Container host : hosts) host.await("systemctl is-active etcd");
         client.sh("touch /run/acknowledged /run/failed");
