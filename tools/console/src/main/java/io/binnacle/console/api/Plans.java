@@ -1,5 +1,7 @@
 package io.binnacle.console.api;
 
+import java.util.Set;
+import java.util.EnumSet;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
@@ -233,16 +235,17 @@ public final class Plans implements Closeable {
         }
     }
 
-    /** Lists the first keys, and notes the leases of all. */
+    /** Lists the first keys, with at least one for each reason to omit, and notes the leases of all. */
     private static Rows rows(Plan plan, UndoFilter filter, RevisionView past) throws IOException {
         Rows rows = new Rows(new ArrayList<>(), new ArrayList<>());
+        Set<Omission> reasons = EnumSet.noneOf(Omission.class);
         plan.writes.each((difference, omission) -> {
             filter.see(difference.key());
             KeyValue old = difference.to();
             if (omission == null && old != null && old.lease() != 0) noteLease(old.lease(), past, plan.ttls);
             List<PlanContract.PlannedKey> list = omission == null ? rows.written : rows.omitted;
             long at = Math.max(past.revision(), old == null ? 0 : old.modRevision());
-            if (list.size() < KEYS_MAX)
+            if ((omission != null && reasons.add(omission)) || list.size() < KEYS_MAX)
                 list.add(new PlanContract.PlannedKey(difference.key().compact(), difference.kind(), at, omission));
         });
         return rows;

@@ -48,11 +48,6 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
         return WAYS.stream().anyMatch(flags::given);
     }
 
-    /** Before any prefix is learned. */
-    public static KeySelection read(FlagValues flags) throws CommandFailure {
-        return read(flags, kubernetes(flags));
-    }
-
     public static KeySelection read(FlagValues flags, KubernetesPrefixes prefixes) throws CommandFailure {
         List<String> given = WAYS.stream().filter(flags::given).toList();
         if (given.size() > 1) throw Options.invalid("give only one of --etcd-key, --prefix and --namespace");
