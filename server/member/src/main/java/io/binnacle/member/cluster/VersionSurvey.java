@@ -32,7 +32,7 @@ final class VersionSurvey {
     void ask(Consumer<Map<Long, @Nullable SemVer>> then) {
         List<Member> members = member.membership().members();
         Map<Long, @Nullable SemVer> servers = Collections.synchronizedMap(new TreeMap<>(Long::compareUnsigned));
-        Gathering gathering = new Gathering(members.size(), () -> then.accept(servers));
+        Countdown gathering = new Countdown(members.size(), () -> then.accept(servers));
         for (Member each : members) {
             if (each.id() == member.id()) {
                 servers.put(each.id(), SemVer.SERVER);

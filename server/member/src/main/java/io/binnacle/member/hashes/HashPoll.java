@@ -6,7 +6,7 @@ import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.cluster.Gathering;
+import io.binnacle.member.cluster.Countdown;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.cluster.Reply;
@@ -58,7 +58,7 @@ public final class HashPoll {
                 .filter(each -> each.id() != self && !each.peerUrls().isEmpty())
                 .toList();
         Map<Long, PeerHash> answers = new ConcurrentSkipListMap<>(Long::compareUnsigned);
-        Gathering gathering = new Gathering(peers.size(), () -> then.accept(List.copyOf(answers.values())));
+        Countdown gathering = new Countdown(peers.size(), () -> then.accept(List.copyOf(answers.values())));
         Bytes body = new JsonObject().put("revision", revision).toBytes();
         for (Member peer : peers) {
             calls.call(peer.peerUrls(), "GET", HashHttp.PATH, headers, body, timeoutNanos, answer -> {

@@ -12,7 +12,7 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.autopilot.membership.PodReport.Holds;
-import io.binnacle.member.cluster.Gathering;
+import io.binnacle.member.cluster.Countdown;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.Pod;
@@ -61,7 +61,7 @@ final class PodPlacement implements Placement {
     private final OldData oldData;
     private final RejoinFile file;
     private final RestoreIds restoreIds;
-    private final Obstacle obstacle;
+    private final WaitReason waiting;
     private final PodReport own;
 
     /** The pods that were seen with data. They must answer before a founding, even if they are scaled away. */
@@ -94,7 +94,7 @@ final class PodPlacement implements Placement {
         this.oldData = new OldData(setup, disk, clock);
         this.file = new RejoinFile(disk, setup);
         this.restoreIds = new RestoreIds(disk, setup.storage().dataDir());
-        this.obstacle = new Obstacle(clock, "for its place in the cluster");
+        this.waiting = new WaitReason(clock, "for its place in the cluster");
         List<String> restores = loss.memberId() == 0 ? List.of() : restoreIds.read();
         Holds holds = loss.memberId() == 0 ? Holds.NOTHING : Holds.OLD_DATA;
         if (restoreIds.isPending() && pod.accepts(restores)) holds = Holds.RESTORED_DATA;
@@ -123,7 +123,7 @@ final class PodPlacement implements Placement {
                 .toList();
         Map<String, PodReport> reports = new ConcurrentSkipListMap<>();
         Map<String, String> silent = new ConcurrentSkipListMap<>();
-        Gathering all = new Gathering(others.size(), () -> then.accept(() -> decide(scale, reports, silent)));
+        Countdown all = new Countdown(others.size(), () -> then.accept(() -> decide(scale, reports, silent)));
         for (int other : others) {
             PodReport.ask(
                     calls,
@@ -142,9 +142,9 @@ final class PodPlacement implements Placement {
     private long decide(Scale scale, Map<String, PodReport> reports, Map<String, String> silent)
             throws StartError, IOException {
         if (!scale.failure().isEmpty())
-            return obstacle.pause("it cannot read the StatefulSet " + pod.statefulSet() + ": " + scale.failure());
+            return waiting.pause("it cannot read the StatefulSet " + pod.statefulSet() + ": " + scale.failure());
         if (!scale.includes(pod.ordinal()))
-            return obstacle.pause("replicas is " + scale.replicas() + ", which leaves this pod out");
+            return waiting.pause("replicas is " + scale.replicas() + ", which leaves this pod out");
         for (PodReport each : reports.values()) {
             boolean counts = each.holds() != Holds.NOTHING && pod.accepts(each.restores());
             if (counts && holders.add(each.peerUrl()) && own.holds() == Holds.NOTHING) note();
@@ -172,7 +172,7 @@ final class PodPlacement implements Placement {
                         .orElse(0);
         if (needed > scale.replicas() && silent.containsKey(pod.name(needed - 1)))
             objections.add(pod.name(needed - 1) + " had data. Scale up to " + needed);
-        return objections.isEmpty() ? beginCluster(reports.values()) : obstacle.pause(String.join("; ", objections));
+        return objections.isEmpty() ? beginCluster(reports.values()) : waiting.pause(String.join("; ", objections));
     }
 
     /**
@@ -218,15 +218,15 @@ final class PodPlacement implements Placement {
                     others.stream().flatMap(each -> each.restores().stream()).toList());
             LOG.atInfo().addKeyValue("restore-ids", own.restores()).log("all pods wait; starting on the restored data");
         } else if (!pod.accepts(own.restores())) {
-            return obstacle.pause(
+            return waiting.pause(
                     "no pod has the data of the restore " + pod.restoreId() + ": see the init containers' logs."
                             + " If there are none, set its moment again, or remove the id");
         } else if (own.holds() != Holds.NOTHING) {
-            return obstacle.pause(loss.evidence() + ", and no other pod has data: restore from a backup");
+            return waiting.pause(loss.evidence() + ", and no other pod has data: restore from a backup");
         } else if (pod.ordinal() != 0) {
-            return obstacle.pause("all pods are empty, and " + pod.name(0) + " has not founded the cluster yet");
+            return waiting.pause("all pods are empty, and " + pod.name(0) + " has not founded the cluster yet");
         } else if (disk.exists(setup.storage().dataDir().resolve(DataLayout.RESTORE_WORK))) {
-            return obstacle.pause("a restore is unfinished here: set it again. To begin empty instead, run: "
+            return waiting.pause("a restore is unfinished here: set it again. To begin empty instead, run: "
                     + DataPart.RESTORE_WORK.command(setup.storage().dataDir()));
         } else {
             found();
@@ -273,7 +273,7 @@ final class PodPlacement implements Placement {
         }
         guide = null;
         if (decision.kind() != Kind.GRANTED)
-            return obstacle.pause("the leader does not admit it: " + decision.reason());
+            return waiting.pause("the leader does not admit it: " + decision.reason());
         note();
         oldData.putAside();
         restoreIds.adopt(serving.restores());
@@ -299,7 +299,7 @@ final class PodPlacement implements Placement {
 
     @Override
     public String waitsFor() {
-        return obstacle.text();
+        return waiting.text();
     }
 
     @Override

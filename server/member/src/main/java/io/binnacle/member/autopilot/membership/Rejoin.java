@@ -54,7 +54,7 @@ final class Rejoin implements Placement {
 
     private final MemberSetup setup;
     private final Loss loss;
-    private final Obstacle obstacle;
+    private final WaitReason waiting;
     private final PeerCalls calls;
     private final AddressProof proof;
     private final RejoinFile file;
@@ -82,7 +82,7 @@ final class Rejoin implements Placement {
             throws IOException {
         this.setup = setup;
         this.loss = loss;
-        this.obstacle = new Obstacle(clock, "to rejoin the cluster");
+        this.waiting = new WaitReason(clock, "to rejoin the cluster");
         this.calls = calls;
         this.proof = proof;
         this.file = new RejoinFile(disk, setup);
@@ -147,7 +147,7 @@ final class Rejoin implements Placement {
             case ELSEWHERE -> skipVoter(voter, decision.reason(), MembershipResponse.isUnsupported(response));
             case WAIT -> {
                 unsupportedRounds = 0;
-                yield obstacle.pause(decision.reason());
+                yield waiting.pause(decision.reason());
             }
             case READY -> {
                 replaces = decision.id();
@@ -172,11 +172,11 @@ final class Rejoin implements Placement {
                 response instanceof PeerAnswer.Answered answered ? HttpRemoteCluster.foundIn(url, answered) : null;
         if (found == null) {
             // One silent address, such as this member's former one, must not hide what the others have said.
-            return --silentLookupsLeft > 0 ? obstacle.pause() : obstacle.pause("no member answers at " + url);
+            return --silentLookupsLeft > 0 ? waiting.pause() : waiting.pause("no member answers at " + url);
         }
         silentLookupsLeft = urls.size();
-        if (clusterId != 0 && found.clusterId() != clusterId) return obstacle.pause(url + " is of another cluster");
-        if (found.members().stream().noneMatch(this::mayLead)) return obstacle.pause(url + " knows no other voter");
+        if (clusterId != 0 && found.clusterId() != clusterId) return waiting.pause(url + " is of another cluster");
+        if (found.members().stream().noneMatch(this::mayLead)) return waiting.pause(url + " knows no other voter");
         clusterId = found.clusterId();
         for (Member member : found.members()) {
             learn(member.peerUrls());
@@ -205,12 +205,12 @@ final class Rejoin implements Placement {
         String reason = "no leader in mode full takes the request " + errors;
         unsupportedRounds = unsupported ? unsupportedRounds + 1 : 0;
         if (unsupportedRounds == UNSUPPORTED_ROUNDS_MAX) throw refusal(reason);
-        return obstacle.pause(reason);
+        return waiting.pause(reason);
     }
 
     @Override
     public String waitsFor() {
-        return obstacle.text();
+        return waiting.text();
     }
 
     private void note() throws StartError, IOException {

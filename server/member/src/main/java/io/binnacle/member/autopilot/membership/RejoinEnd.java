@@ -14,7 +14,7 @@ public final class RejoinEnd implements Agent {
     private final RejoinFile file;
     private boolean done;
 
-    /** Takes a file that exists. */
+    /** {@code rejoin.json} must exist: a rejoin is under way. */
     public RejoinEnd(LocalMember member, RejoinFile file) {
         this.member = member;
         this.file = file;

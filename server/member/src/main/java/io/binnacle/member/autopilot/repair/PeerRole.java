@@ -2,7 +2,7 @@ package io.binnacle.member.autopilot.repair;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.cluster.Gathering;
+import io.binnacle.member.cluster.Countdown;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.consensus.LocalMember;
@@ -31,7 +31,7 @@ enum PeerRole {
                 .filter(each -> each.id() != member.id() && !each.peerUrls().isEmpty())
                 .toList();
         Map<Long, PeerRole> roles = new ConcurrentHashMap<>();
-        Gathering gathering = new Gathering(peers.size(), () -> then.accept(roles));
+        Countdown gathering = new Countdown(peers.size(), () -> then.accept(roles));
         Metadata headers = PeerGuard.headers(member.clusterId());
         long timeoutNanos = member.setup().timing().requestTimeoutNanos();
         for (Member peer : peers) {

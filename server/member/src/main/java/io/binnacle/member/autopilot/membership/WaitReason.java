@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a {@link Placement} waits for, which it logs now and then. Any thread may read it. */
-final class Obstacle {
-    private static final Logger LOG = LoggerFactory.getLogger(Obstacle.class);
+final class WaitReason {
+    private static final Logger LOG = LoggerFactory.getLogger(WaitReason.class);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -17,7 +17,7 @@ final class Obstacle {
     private volatile String reason = "it has only begun to ask";
 
     /** {@code aim} follows the word "waiting". */
-    Obstacle(Clock clock, String aim) {
+    WaitReason(Clock clock, String aim) {
         this.clock = clock;
         this.aim = aim;
         this.remindNanos = clock.nanoTime();
