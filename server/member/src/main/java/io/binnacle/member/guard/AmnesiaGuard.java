@@ -1,11 +1,17 @@
 package io.binnacle.member.guard;
 
+import io.binnacle.base.Check;
 import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.guard.GuardPhase.AwaitingCallers;
+import io.binnacle.member.guard.GuardPhase.CatchingUp;
+import io.binnacle.member.guard.GuardPhase.CaughtUp;
+import io.binnacle.member.guard.GuardPhase.Forced;
+import io.binnacle.member.guard.GuardPhase.Replaying;
 import io.binnacle.member.health.LogEnd;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.Remedy;
@@ -54,14 +60,10 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     private final FormerPeers formerPeers;
     private final Quarantine quarantine;
     private final WaitNotice notice;
-    /** The membership is not to be relied on until this entry is applied again. */
-    private final long replayIndex;
 
-    private final boolean forced;
-    private boolean listens;
-    private boolean started;
-    private boolean caughtUp;
-    private long startedNanos;
+    private GuardPhase phase;
+    /** When the phase was entered; not set while it is the first. */
+    private long enteredNanos;
 
     private long saveNanos;
     private volatile boolean saving;
@@ -81,7 +83,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         this.offload = world.offload();
         this.listening = listening;
         this.dataLoss = new DataLoss(member, file);
-        if (admission.isBlank() && !admission.isEmpty() && file.restore() == 0) {
+        if (admission.isBlank() && !admission.isEmpty() && !file.isRestored()) {
             file.restored(member.clock().wallMillis(), member.published().kv().revision());
         }
         dataLoss.check();
@@ -91,12 +93,13 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         this.peers = new PeerCheck(member, file, queries);
         this.formerPeers = new FormerPeers(member, file, queries);
         this.quarantine = new Quarantine(member, file, queries, peers);
-        this.replayIndex = member.raft().committed();
-        this.forced = member.setup().cluster().forceNewCluster() && !admission.isEmpty();
+        boolean forced = member.setup().cluster().forceNewCluster() && !admission.isEmpty();
         // After a crash in its first moments, a founder knows its voters only once it has replayed its log.
         boolean founds = admission.isEmpty() && admission.peers().isEmpty();
         boolean alone = (admission.isSoleVoter() || founds) && !forced;
-        this.listens = alone && listening.nanos() > 0 && (admission.isBlank() || file.isStale());
+        boolean listens = alone && listening.nanos() > 0 && (admission.isBlank() || file.isStale());
+        GuardPhase usual = listens ? new AwaitingCallers() : new CatchingUp();
+        this.phase = new Replaying(member.raft().committed(), forced ? new Forced() : usual);
         if (alone && admission.isEmpty()) file.foundedAlone(true);
         member.health().listens(listens);
         this.saveNanos = member.clock().nanoTime();
@@ -105,13 +108,25 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
 
     @Override
     public boolean admits(long sender) {
-        if (caughtUp) return admitsProposals(sender);
-        return !forced && peers.isVerified(sender) && !listens && quarantine.admitsMessages();
+        return admits(phase, sender);
+    }
+
+    private boolean admits(GuardPhase in, long sender) {
+        return switch (in) {
+            case Replaying replaying -> admits(replaying.next(), sender);
+            case AwaitingCallers unused -> {
+                peers.isVerified(sender); // asks the sender, whose answer may show a loss
+                yield false;
+            }
+            case Forced unused -> false;
+            case CatchingUp unused -> peers.isVerified(sender) && quarantine.admitsMessages();
+            case CaughtUp unused -> admitsProposals(sender);
+        };
     }
 
     @Override
     public boolean admitsProposals(long sender) {
-        return file.restore() == 0 || peers.isVerified(sender);
+        return !file.isRestored() || peers.isVerified(sender);
     }
 
     /**
@@ -136,12 +151,11 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     @Override
     protected void turn() {
         if (!isNeeded()) return;
-        if (!started) startedNanos = member.clock().nanoTime();
-        started = true;
+        if (phase instanceof Replaying replaying) enter(replaying.next());
         for (DiallingPeer caller = admission.nextCaller(); caller != null; caller = admission.nextCaller())
             called(caller);
-        if (!caughtUp && member.health().isReady()) {
-            caughtUp = true;
+        if (!(phase instanceof CaughtUp) && member.health().isReady()) {
+            enter(new CaughtUp());
             saveNanos = member.clock().nanoTime();
             admission.reconsider();
         }
@@ -151,25 +165,33 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         }
     }
 
+    private void enter(GuardPhase next) {
+        Check.that(phase.leadsTo(next), "the guard cannot go from %s to %s", phase, next);
+        phase = next;
+        enteredNanos = member.clock().nanoTime();
+    }
+
     @Override
     protected void round() throws IOException {
         long now = member.clock().nanoTime();
-        if (caughtUp) repeatIn(SAVE_NANOS);
+        if (phase instanceof CaughtUp) repeatIn(SAVE_NANOS);
         log = admission.logEnd();
-        if (caughtUp || !forced) peers.askAll();
+        if (!(phase instanceof Forced)) peers.askAll();
         if (now - saveNanos >= 0) save(now);
-        if (!caughtUp) holdBack(now);
+        if (!(phase instanceof CaughtUp)) holdBack(now);
     }
 
     private void holdBack(long now) throws IOException {
         quarantine.tick(notice.isReleased());
-        if (listens) listen(now);
+        if (phase instanceof AwaitingCallers) listen(now);
         if (admission.disownsLeader()) {
             notice.show("the others have gone on from an earlier state, and this member may have the only copy of some"
                     + " writes. Keep its data. "
                     + Remedy.replace(member.id(), member.setup()));
-        } else if (listens || peers.conflict().isEmpty()) {
-            notice.showWithRelease(listens ? formerPeers.waitsFor() : quarantine.waitsFor());
+        } else if (phase instanceof AwaitingCallers) {
+            notice.showWithRelease(formerPeers.waitsFor());
+        } else if (peers.conflict().isEmpty()) {
+            notice.showWithRelease(quarantine.waitsFor());
         } else {
             notice.show(peers.conflict());
         }
@@ -203,25 +225,37 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
 
     @Override
     protected boolean isNeeded() {
-        return started || member.published().appliedIndex() >= replayIndex;
+        return !(phase instanceof Replaying replaying) || member.published().appliedIndex() >= replaying.untilIndex();
     }
 
     private void called(DiallingPeer caller) {
-        if (caughtUp || listens) formerPeers.called(caller);
-        if (caughtUp ? file.restore() != 0 && !admission.isSoleVoter() : !forced) peers.called(caller);
+        switch (phase) {
+            case Replaying unused -> throw new Check.BrokenInvariant("a caller is judged by an outdated membership");
+            case AwaitingCallers unused -> {
+                formerPeers.called(caller);
+                peers.called(caller);
+            }
+            case Forced unused -> {}
+            case CatchingUp unused -> peers.called(caller);
+            case CaughtUp unused -> {
+                formerPeers.called(caller);
+                if (file.isRestored() && !admission.isSoleVoter()) peers.called(caller);
+            }
+        }
     }
 
     private void listen(long now) {
+        Check.that(!member.raft().leadership().local(), "it leads before former peers could call");
         boolean busy = saving || listening.connected().getAsBoolean();
-        long leftNanos = startedNanos + listening.nanos() - now;
+        long leftNanos = enteredNanos + listening.nanos() - now;
         if (leftNanos > 0) {
             repeatIn(leftNanos);
         } else if (!formerPeers.waitsFor().isEmpty() && !notice.isReleased()) {
             formerPeers.askAll();
         } else if (!busy
-                || now - startedNanos >= LISTEN_NANOS_MAX
+                || now - enteredNanos >= LISTEN_NANOS_MAX
                 || !admission.peers().isEmpty()) {
-            listens = false;
+            enter(new CatchingUp());
             member.health().listens(false);
             admission.reconsider();
         }

@@ -113,7 +113,7 @@ final class FormerPeers {
             } else if (hasNewToken(caller, members)) {
                 warnOnce(caller);
                 end(caller, true);
-            } else if (file.restore() == 0) {
+            } else if (!file.isRestored()) {
                 throw lost(caller);
             } else {
                 askAboutRestore(caller);

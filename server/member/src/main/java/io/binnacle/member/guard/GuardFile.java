@@ -123,6 +123,7 @@ public final class GuardFile {
     }
 
     void amnesia(String reason, @Nullable Loss found) {
+        Check.that(found == null || !reason.isEmpty(), "a loss is stored without a verdict");
         amnesia = reason;
         loss = found;
         save();
@@ -143,6 +144,11 @@ public final class GuardFile {
 
     void foundedAlone(boolean now) {
         foundedAlone = now;
+    }
+
+    /** Whether the data came from a restored snapshot. */
+    boolean isRestored() {
+        return restore != 0;
     }
 
     /**
@@ -214,7 +220,7 @@ public final class GuardFile {
 
     private String fields() {
         JsonObject json = progress.addTo(new JsonObject().put("owner", owner));
-        if (restore != 0) json.put("restore", restore).put("restoredRevision", restoredRevision);
+        if (isRestored()) json.put("restore", restore).put("restoredRevision", restoredRevision);
         if (stale) json.put("copy", true);
         if (agreed) json.put("agreed", true);
         if (foundedAlone) json.put("foundedAlone", true);

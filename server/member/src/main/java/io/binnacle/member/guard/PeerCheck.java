@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -205,16 +206,16 @@ final class PeerCheck {
         peer.asking = false;
         peer.answers = report != null;
         if (report == null) return;
-        long formerId = admission.isBlank() ? formerId(members) : 0;
-        if (formerId != 0 && admission.isEmpty()) {
+        OptionalLong formerId = admission.isBlank() ? formerId(members) : OptionalLong.empty();
+        if (formerId.isPresent() && admission.isEmpty()) {
             throw dataLoss.of(
-                    formerId,
+                    formerId.getAsLong(),
                     urls(id, peer),
                     report,
                     "member " + Member.hex(id)
                             + " knows that it has already been bootstrapped, but its log holds nothing from that time");
         }
-        Lineage lineage = formerId != 0 ? Lineage.OLDER : lineage(id, peer, report);
+        Lineage lineage = formerId.isPresent() ? Lineage.OLDER : lineage(id, peer, report);
         boolean shared = lineage == Lineage.SHARED;
         if (!shared && peer.lineage == Lineage.SHARED) {
             LOG.atWarn().addKeyValue("reason", conflict(id, lineage)).log("ignoring a member that has another history");
@@ -261,7 +262,7 @@ final class PeerCheck {
                 && !listed.learner()
                 && !listed.name().isEmpty();
         return awaited
-                && file.restore() != 0
+                && file.isRestored()
                 && report.log().term() > 1
                 && report.restoredRevision() != file.restoredRevision();
     }
@@ -291,12 +292,12 @@ final class PeerCheck {
         return true;
     }
 
-    /** The id under which a peer knows this member to have run, or 0. etcd members can tell this much, too. */
-    private long formerId(List<Member> members) {
-        for (Member each : members) {
-            if (each.hasRun() && (each.id() == member.id() || hasSucceededIt(each))) return each.id();
-        }
-        return 0;
+    /** The id under which a peer knows this member to have run. etcd members can tell this much, too. */
+    private OptionalLong formerId(List<Member> members) {
+        return members.stream()
+                .filter(each -> each.hasRun() && (each.id() == member.id() || hasSucceededIt(each)))
+                .mapToLong(Member::id)
+                .findFirst();
     }
 
     /**

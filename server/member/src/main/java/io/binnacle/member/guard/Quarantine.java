@@ -1,5 +1,6 @@
 package io.binnacle.member.guard;
 
+import io.binnacle.base.Check;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
@@ -127,6 +128,7 @@ final class Quarantine {
     }
 
     private void electAmong(List<Long> voters, String why) {
+        Check.that(file.isStale(), "a member on current data is in quarantine");
         awaited = newest(voters);
         member.health().onCopy(awaited);
         if (elects) return;
