@@ -115,7 +115,8 @@ final class StatefulSet {
     }
 
     private void readScale(Consumer<Scale> then) {
-        Scale read = now() < apiDownUntil ? Scale.failed("connection refused") : new Scale(replicas, pods.size(), "");
+        Scale read =
+                now() < apiDownUntil ? new Scale.Unknown("connection refused") : new Scale.Known(replicas, pods.size());
         script.world.after(random.nextLong(random.nextInt(8) == 0 ? 3 * SECOND : SECOND / 50), () -> then.accept(read));
     }
 

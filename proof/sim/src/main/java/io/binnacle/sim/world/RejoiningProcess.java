@@ -75,7 +75,7 @@ final class RejoiningProcess implements PeerPort {
         if (ended) return;
         long pauseNanos;
         try {
-            pauseNanos = step.run();
+            pauseNanos = step.run().toNanos();
             if (host.disk().isOff()) throw new PowerLost("a machine");
         } catch (StartError | IOException why) {
             failed.accept(why);

@@ -92,14 +92,14 @@ public final class StatefulSetReader implements Scale.Source {
                         TIMEOUT_NANOS,
                         response -> then.accept(scaleIn(response)));
             } catch (IOException unreadable) {
-                then.accept(Scale.failed(String.valueOf(unreadable.getMessage())));
+                then.accept(new Scale.Unknown(String.valueOf(unreadable.getMessage())));
             }
         });
     }
 
     private Scale scaleIn(PeerAnswer response) {
         return switch (response) {
-            case PeerAnswer.Failed(String why) -> Scale.failed(url + ": " + why);
+            case PeerAnswer.Failed(String why) -> new Scale.Unknown(url + ": " + why);
             case PeerAnswer.Answered answered -> scaleIn(answered.status(), answered.body());
         };
     }
@@ -109,18 +109,18 @@ public final class StatefulSetReader implements Scale.Source {
         try {
             json = Json.parse(body);
         } catch (BadJson malformed) {
-            return Scale.failed("the API server answers " + status + ", and not in JSON");
+            return new Scale.Unknown("the API server answers " + status + ", and not in JSON");
         }
         if (status != 200)
-            return Scale.failed("the API server answers " + status + ": "
+            return new Scale.Unknown("the API server answers " + status + ": "
                     + json.get("message").text());
         Json spec = json.get("spec");
         Long replicas = spec.get("replicas").whole();
         if (replicas == null || replicas < 0 || replicas > Pod.REPLICAS_MAX)
-            return Scale.failed("spec.replicas must be from 0 to " + Pod.REPLICAS_MAX);
-        if (spec.get("ordinals").wholeOrZero("start") != 0) return Scale.failed("spec.ordinals.start must be 0");
-        if (!json.get("metadata").get("deletionTimestamp").text().isEmpty()) return new Scale(0, 0, "");
-        return new Scale(
-                replicas.intValue(), Math.clamp(json.get("status").wholeOrZero("replicas"), 0, Pod.REPLICAS_MAX), "");
+            return new Scale.Unknown("spec.replicas must be from 0 to " + Pod.REPLICAS_MAX);
+        if (spec.get("ordinals").wholeOrZero("start") != 0) return new Scale.Unknown("spec.ordinals.start must be 0");
+        if (!json.get("metadata").get("deletionTimestamp").text().isEmpty()) return new Scale.Known(0, 0);
+        return new Scale.Known(
+                replicas.intValue(), Math.clamp(json.get("status").wholeOrZero("replicas"), 0, Pod.REPLICAS_MAX));
     }
 }

@@ -15,19 +15,19 @@ class StatefulSetReaderTest {
     @Test
     void podsThatAreStillStoppingAreCounted() {
         assertThat(read(200, "{'spec': {'replicas': 1}, 'status': {'replicas': 3}}"))
-                .isEqualTo(new Scale(1, 3, ""));
+                .isEqualTo(new Scale.Known(1, 3));
     }
 
     @Test
     void oneThatIsBeingDeletedWantsNoPods() {
         assertThat(read(200, "{'metadata': {'deletionTimestamp': '2026-01-01T00:00:00Z'}, 'spec': {'replicas': 1}}"))
-                .isEqualTo(new Scale(0, 0, ""));
+                .isEqualTo(new Scale.Known(0, 0));
     }
 
     @Test
     void anythingElseIsUnknownAndSaysWhy() {
         assertThat(read(403, "{'message': 'forbidden'}"))
-                .isEqualTo(Scale.failed("the API server answers 403: forbidden"));
+                .isEqualTo(new Scale.Unknown("the API server answers 403: forbidden"));
         assertThat(read(200, "<html>").failure()).endsWith("not in JSON");
         assertThat(read(200, "{}").failure()).startsWith("spec.replicas");
         assertThat(read(200, "{'spec': {'replicas': 4294967297}}").failure()).startsWith("spec.replicas");

@@ -6,6 +6,7 @@ import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * A cluster member, as stored in log entries and the bucket {@code members}.
@@ -35,6 +36,12 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
         } catch (NumberFormatException none) {
             throw new IOException("invalid member id " + id, none);
         }
+    }
+
+    /** Parses an id that may be absent, which files and requests write as 0. */
+    public static OptionalLong ofOptionalHex(String id) throws IOException {
+        long parsed = ofHex(id);
+        return parsed == 0 ? OptionalLong.empty() : OptionalLong.of(parsed);
     }
 
     public Member withAttributes(String newName, List<String> newClientUrls) {

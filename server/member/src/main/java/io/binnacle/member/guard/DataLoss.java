@@ -1,7 +1,6 @@
 package io.binnacle.member.guard;
 
 import io.binnacle.io.DataPart;
-import io.binnacle.member.apply.Member;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
@@ -59,12 +58,12 @@ record DataLoss(LocalMember member, GuardFile file) {
     }
 
     private RuntimeException store(Loss found, PeerReport witness) {
-        String text = "member " + Member.hex(found.memberId())
+        String text = "member " + found.owner().hex()
                 + " has lost data that it may have acknowledged, and must not use its id again: " + found.evidence()
                 + ". ";
         boolean keeps = mayHoldOwnData(witness);
         if (keeps) text += "Its data may still be the right one, so compare it with the cluster's first. ";
-        return end(text + Remedy.replace(found.memberId(), member.setup()), keeps ? null : found);
+        return end(text + Remedy.replace(found.owner(), member.setup(), true), keeps ? null : found);
     }
 
     private RuntimeException end(String verdict, @Nullable Loss loss) {

@@ -6,6 +6,7 @@ import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.health.LogEnd;
 import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.start.DataOwner;
 import io.binnacle.member.start.Losses;
 import io.binnacle.member.start.Remedy;
 import io.binnacle.member.transport.DiallingPeer;
@@ -152,7 +153,7 @@ final class PeerCheck {
         return lineage == Lineage.OLDER
                 ? "this member was restored from a snapshot, and member " + Member.hex(id)
                         + " still has the data from before. Restore that member too. To keep the old data instead, stop"
-                        + " this one and run '" + Remedy.command(member.id(), member.setup()) + "'"
+                        + " this one and run '" + Remedy.command(new DataOwner.Known(member.id()), member.setup()) + "'"
                 : "member " + Member.hex(id)
                         + " was restored from a snapshot, and this member still has the data from before. Restore all"
                         + " members from that snapshot, or stop the unwanted one and replace it";

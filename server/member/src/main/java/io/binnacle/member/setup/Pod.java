@@ -1,6 +1,8 @@
 package io.binnacle.member.setup;
 
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * A member's place in a Kubernetes StatefulSet.
@@ -21,12 +23,11 @@ public record Pod(String statefulSet, int ordinal, String peerUrl, String restor
         return peerUrl.replace("//" + name(ordinal), "//" + name(other));
     }
 
-    /** The ordinal of the pod at these URLs; -1 if they are not of this StatefulSet. */
-    public int ordinalAt(List<String> urls) {
-        for (int other = 0; other < REPLICAS_MAX; other++) {
-            if (urls.contains(peerUrl(other))) return other;
-        }
-        return -1;
+    /** The ordinal of the pod at these URLs, if they are of this StatefulSet. */
+    public OptionalInt ordinalAt(List<String> urls) {
+        return IntStream.range(0, REPLICAS_MAX)
+                .filter(other -> urls.contains(peerUrl(other)))
+                .findFirst();
     }
 
     /** Whether data that has been through these restores may be served. */

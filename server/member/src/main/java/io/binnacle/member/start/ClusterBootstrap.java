@@ -92,7 +92,7 @@ final class ClusterBootstrap {
         throw new StartError("member " + Member.hex(self.id()) + " has already been bootstrapped, but "
                 + setup.storage().dataDir() + " holds no data. If that is the wrong directory or is not mounted,"
                 + " correct it. Otherwise the member has lost its data and must not use its id again. "
-                + Remedy.replace(self.id(), setup, hasFiles));
+                + Remedy.replace(new DataOwner.Known(self.id()), setup, hasFiles));
     }
 
     /**
@@ -223,7 +223,7 @@ final class ClusterBootstrap {
                 .findFirst()
                 .map(self -> ". Member " + Member.hex(self.id())
                         + " has already run with this name or address. If that is this member, it has lost its data. "
-                        + Remedy.replace(self.id(), setup, hasFiles))
+                        + Remedy.replace(new DataOwner.Known(self.id()), setup, hasFiles))
                 .orElse("");
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -34,13 +35,13 @@ public record Losses(MemberSetup setup) {
         setup.cluster().initialCluster().values().forEach(urls::addAll);
         setup.cluster().advertisePeerUrls().forEach(urls::remove);
         if (urls.isEmpty() && setup.cluster().pod() == null) return;
-        throw new StartError(new Loss(loss.clusterId(), loss.memberId(), List.copyOf(urls), loss.evidence()));
+        throw new StartError(loss.withPeerUrls(urls));
     }
 
     /** For a member without data. A pod takes no identity from its flags. */
     void raiseEmptyPod() throws StartError {
         if (setup.cluster().pod() != null)
-            raise(new Loss(0, 0, List.of(), setup.storage().dataDir() + " holds no data"));
+            raise(new Loss(DataOwner.NONE, setup.storage().dataDir() + " holds no data"));
     }
 
     /** For a member with data. A pod does not start on it if it was just restored, or is yet to be. */
@@ -49,8 +50,8 @@ public record Losses(MemberSetup setup) {
         if (pod == null) return;
         RestoreIds ids = new RestoreIds(disk, setup.storage().dataDir());
         if (!pod.accepts(ids.read()))
-            raise(new Loss(0, Loss.UNKNOWN, List.of(), "its data is from before the restore " + pod.restoreId()));
-        if (ids.isPending()) raise(new Loss(0, Loss.UNKNOWN, List.of(), "its data has just been restored"));
+            raise(new Loss(DataOwner.UNKNOWN, "its data is from before the restore " + pod.restoreId()));
+        if (ids.isPending()) raise(new Loss(DataOwner.UNKNOWN, "its data has just been restored"));
     }
 
     /** For a member without data, of which a running cluster knows. */
@@ -58,14 +59,15 @@ public record Losses(MemberSetup setup) {
         if (members.stream().noneMatch(this::isListedAs)) return;
         String evidence = "the cluster lists " + setup.attributes().name() + ", but "
                 + setup.storage().dataDir() + " holds no data";
-        raise(new Loss(clusterId, 0, urlsOf(members), evidence));
+        raise(new Loss(OptionalLong.of(clusterId), DataOwner.NONE, urlsOf(members), evidence));
     }
 
     /** For a member whose log is unusable. Its database tells who it was, and that it was not alone. */
     void raiseDamaged(String evidence, List<Member> stored) throws StartError {
         if (stored.size() == 1) return;
         List<Member> own = stored.stream().filter(this::isListedAs).toList();
-        raise(new Loss(0, own.size() == 1 ? own.getFirst().id() : Loss.UNKNOWN, urlsOf(stored), evidence));
+        DataOwner owner = own.size() == 1 ? new DataOwner.Known(own.getFirst().id()) : DataOwner.UNKNOWN;
+        raise(new Loss(OptionalLong.empty(), owner, urlsOf(stored), evidence));
     }
 
     private static List<String> urlsOf(List<Member> members) {

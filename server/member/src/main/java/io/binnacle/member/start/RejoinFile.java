@@ -10,6 +10,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.setup.MemberSetup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +24,9 @@ public final class RejoinFile {
     /**
      * What the file says.
      *
-     * @param replaces the id whose removal this member may have asked for; 0 for none
+     * @param replaces the id whose removal this member may have asked for
      */
-    public record Note(Loss loss, long replaces) {}
+    public record Note(Loss loss, OptionalLong replaces) {}
 
     private final Disk disk;
     private final DataDirectory directory;
@@ -52,7 +53,8 @@ public final class RejoinFile {
         try {
             Json json = Json.parse(content);
             return new Note(
-                    Loss.of(json.get("loss")), Member.ofHex(json.get("replaces").text()));
+                    Loss.of(json.get("loss")),
+                    Member.ofOptionalHex(json.get("replaces").text()));
         } catch (IOException malformed) {
             throw new IOException(
                     "cannot parse " + path + " (" + malformed.getMessage() + "). Before the next start, run: "
@@ -64,8 +66,9 @@ public final class RejoinFile {
     /** Replaces the file durably. */
     public void write(Note note) throws StartError, IOException {
         directory.prepareRoot();
-        JsonObject json =
-                new JsonObject().put("loss", note.loss().toJson()).put("replaces", Member.hex(note.replaces()));
+        JsonObject json = new JsonObject()
+                .put("loss", note.loss().toJson())
+                .put("replaces", Member.hex(note.replaces().orElse(0)));
         Path draft = root.resolve("rejoin.json.tmp");
         disk.write(draft, Bytes.utf8(json + "\n"));
         disk.rename(draft, path);

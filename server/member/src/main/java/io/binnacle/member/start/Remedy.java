@@ -2,7 +2,6 @@ package io.binnacle.member.start;
 
 import io.binnacle.base.text.ReportText;
 import io.binnacle.io.DataPart;
-import io.binnacle.member.apply.Member;
 import io.binnacle.member.setup.MemberSetup;
 
 /** The commands that bring a member back, as its errors name them. */
@@ -10,16 +9,16 @@ public final class Remedy {
 
     private Remedy() {}
 
-    /** Replaces the member with this id, if that is known, by a new one in the same place. */
+    /** Replaces the member with this id by a new one in the same place. */
     public static String replace(long id, MemberSetup setup) {
-        return replace(id, setup, true);
+        return replace(new DataOwner.Known(id), setup, true);
     }
 
-    /** The same for a member that may have no files to set aside. */
-    public static String replace(long id, MemberSetup setup, boolean hasFiles) {
+    /** The same for a member that may not know its id, or have no files to set aside. */
+    public static String replace(DataOwner owner, MemberSetup setup, boolean hasFiles) {
         return "To bring it back, run "
                 + (hasFiles ? "'" + setAside(setup) + "' on its host while it is stopped, and " : "") + "'"
-                + command(id, setup) + "' against a healthy member. If there is none, run 'binnacle doctor'";
+                + command(owner, setup) + "' against a healthy member. If there is none, run 'binnacle doctor'";
     }
 
     /** The command that leaves the member without data. */
@@ -28,10 +27,10 @@ public final class Remedy {
     }
 
     /** The command alone. It prefers the id, since a learner that is given by name counts as its own successor. */
-    public static String command(long id, MemberSetup setup) {
+    public static String command(DataOwner owner, MemberSetup setup) {
         return "binnacle member replace "
-                + (id == 0 || id == Loss.UNKNOWN
-                        ? ReportText.forShell(setup.attributes().name())
-                        : Member.hex(id));
+                + (owner instanceof DataOwner.Known
+                        ? owner.hex()
+                        : ReportText.forShell(setup.attributes().name()));
     }
 }

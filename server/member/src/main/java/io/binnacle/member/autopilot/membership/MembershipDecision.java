@@ -42,6 +42,10 @@ sealed interface MembershipDecision {
      */
     record Response(Kind kind, long id, String reason) implements MembershipDecision {
 
+        static Response elsewhere(String reason) {
+            return new Response(Kind.ELSEWHERE, 0, reason);
+        }
+
         static Response waits(String reason) {
             return new Response(Kind.WAIT, 0, reason);
         }

@@ -1,7 +1,9 @@
 package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Change;
@@ -43,7 +45,7 @@ public final class MembershipDuty extends Duty {
     public MembershipDuty(LocalMember member, @Nullable ScaleWatch watch) {
         super("membership", member, member.setup().timing().electionNanos() / SAMPLES_PER_ELECTION);
         this.electionNanos = member.setup().timing().electionNanos();
-        this.scale = watch == null ? () -> Scale.UNKNOWN : watch::scale;
+        this.scale = watch == null ? () -> Scale.Unknown.UNREAD : watch::scale;
         this.periodNanos = electionNanos / SAMPLES_PER_ELECTION;
     }
 
@@ -54,7 +56,6 @@ public final class MembershipDuty extends Duty {
 
     /** Each sample counts as one period, so that a pause of this process is not taken for the others' silence. */
     private void sample(@Nullable Status status) {
-
         if (status == null) return;
         boolean continues = status.hardState().term() == observedTerm;
         Map<Long, MemberActivity> now = new HashMap<>();
@@ -81,7 +82,8 @@ public final class MembershipDuty extends Duty {
         Leadership now = member.raft().leadership();
         return new MembershipRules(
                 member.membership(),
-                now.local() && now.term() == observedTerm ? activities : Map.of(),
+                now.local() && now.term() == observedTerm,
+                activities,
                 electionNanos,
                 member.setup().cluster().learnersMax(),
                 member.setup().autopilot().patienceNanos(),
@@ -146,11 +148,27 @@ public final class MembershipDuty extends Duty {
         }
     }
 
+    /** What no rule may ever ask for. */
+    private void check(Change change) {
+        Member subject = change.member();
+        Membership.State cluster = member.membership();
+        switch (change.type()) {
+            case REMOVE_NODE -> Check.that(subject.id() != member.id(), "the leader removes itself: %s", change);
+            case ADD_LEARNER_NODE -> {
+                Check.that(subject.learner(), "a member is added as a voter: %s", change);
+                Check.that(!cluster.removed().contains(subject.id()), "a removed id returns: %s", change);
+            }
+            case ADD_NODE -> Check.that(subject.hasRun(), "a learner that never ran is promoted: %s", change);
+            case UPDATE_NODE -> Check.that(cluster.member(subject.id()) != null, "a stranger is moved: %s", change);
+        }
+    }
+
     /**
      * Proposes a change, unless one is in flight or the action is cooling down. Additions, removals and promotions rest
      * on what this leader has observed, so they are dropped if its term ends first.
      */
     private boolean begin(Change change, Consumer<Outcome> then) {
+        check(change);
         if (changing || member.health().state().isDamaged()) return false;
         if (!member.autopilot().take(change.action(), change.reason())) return false;
         changing = true;

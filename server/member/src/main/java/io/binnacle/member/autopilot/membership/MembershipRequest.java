@@ -9,8 +9,10 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.start.DataOwner;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** What a member asks of another about its own place in the cluster. */
@@ -27,13 +29,19 @@ sealed interface MembershipRequest {
     /**
      * Asks the leader for the place of the member with this name.
      *
-     * @param lost the id that the asker's old data belongs to, as in its {@code Loss}
-     * @param replaces the id to remove, once the asker has noted that on its disk; 0 only asks whether it could be
+     * @param lost whose old data the asker has
+     * @param replaces the id to remove, once the asker has noted that on its disk; without it, nothing is removed
      * @param resumes whether an earlier request may have removed that id
      * @param nonce of its {@link AddressProof}; empty from an earlier release, which has none
      */
     record Replace(
-            String name, List<String> peerUrls, SemVer version, long lost, long replaces, boolean resumes, String nonce)
+            String name,
+            List<String> peerUrls,
+            SemVer version,
+            DataOwner lost,
+            OptionalLong replaces,
+            boolean resumes,
+            String nonce)
             implements MembershipRequest {
 
         Replace resumed() {
@@ -47,8 +55,8 @@ sealed interface MembershipRequest {
                     .put("name", name)
                     .list("peerURLs", peerUrls)
                     .put("version", version.toString())
-                    .put("lost", Member.hex(lost))
-                    .put("replaces", Member.hex(replaces))
+                    .put("lost", lost.hex())
+                    .put("replaces", Member.hex(replaces.orElse(0)))
                     .put("resumes", resumes)
                     .put("nonce", nonce)
                     .toBytes();
@@ -105,8 +113,8 @@ sealed interface MembershipRequest {
                 name,
                 urls,
                 version,
-                Member.ofHex(json.get("lost").text()),
-                Member.ofHex(json.get("replaces").text()),
+                DataOwner.ofHex(json.get("lost").text()),
+                Member.ofOptionalHex(json.get("replaces").text()),
                 json.get("resumes").isTrue(),
                 json.get("nonce").text());
     }

@@ -51,7 +51,7 @@ record MembershipResponse(Response decision, boolean acted, List<Member> members
     }
 
     private static MembershipResponse none(String why) {
-        return new MembershipResponse(new Response(Kind.ELSEWHERE, 0, why), true, List.of());
+        return new MembershipResponse(Response.elsewhere(why), true, List.of());
     }
 
     private static MembershipResponse parse(Bytes body) {

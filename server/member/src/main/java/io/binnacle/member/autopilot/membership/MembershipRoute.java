@@ -1,7 +1,6 @@
 package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerHttp;
@@ -75,7 +74,7 @@ public final class MembershipRoute implements HttpHandler {
 
     private MembershipResponse elsewhere(String why) {
         return new MembershipResponse(
-                new Response(Kind.ELSEWHERE, 0, why), false, member.membership().members());
+                Response.elsewhere(why), false, member.membership().members());
     }
 
     /** Runs the step after a linearizable read, so that it sees every membership change that was acknowledged. */

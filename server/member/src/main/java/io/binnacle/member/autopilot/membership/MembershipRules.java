@@ -13,11 +13,13 @@ import io.binnacle.member.autopilot.membership.MembershipRequest.Move;
 import io.binnacle.member.autopilot.membership.MembershipRequest.Replace;
 import io.binnacle.member.setup.MemberSetup.Timing;
 import io.binnacle.member.setup.Pod;
-import io.binnacle.member.start.Loss;
+import io.binnacle.member.start.DataOwner;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -27,11 +29,13 @@ import org.jspecify.annotations.Nullable;
  * What one member observes, and the pure decisions that follow from it. A member is removed only if a successor asks
  * for its place, or its StatefulSet has shrunk. No rule adds a voter.
  *
- * @param activities by id; empty unless the observer leads
+ * @param leads whether the observer leads, and has sampled the members in this term
+ * @param activities by id; they count only if it leads
  * @param pod the observer's; null outside a StatefulSet
  */
 record MembershipRules(
         Membership.State cluster,
+        boolean leads,
         Map<Long, MemberActivity> activities,
         long electionNanos,
         int learnersMax,
@@ -46,7 +50,7 @@ record MembershipRules(
 
     /** The next step that gives the asker the place of the member with its name. */
     MembershipDecision on(Replace asker) {
-        if (activities.isEmpty()) return new Response(Kind.ELSEWHERE, 0, "it does not lead");
+        if (!leads) return Response.elsewhere("it does not lead");
         SemVer version = cluster.clusterVersion();
         if (version != null && asker.version().isBelow(version)) {
             return Response.refuses("the cluster's version " + version.majorMinor() + " is above this member's");
@@ -55,7 +59,7 @@ record MembershipRules(
                 .filter(each -> !Collections.disjoint(each.peerUrls(), asker.peerUrls()))
                 .toList();
         List<Member> found = there.isEmpty() ? named(asker.name()) : there;
-        if (found.isEmpty()) return ordinalAt(asker.peerUrls()) < 0 ? onUnlisted(asker) : onNewPod(asker);
+        if (found.isEmpty()) return isPod(asker.peerUrls()) ? onNewPod(asker) : onUnlisted(asker);
         Member old = found.getFirst();
         if (found.size() > 1) return Response.refuses("several members have its name or its addresses");
         if (!old.name().isEmpty() && !old.name().equals(asker.name())) {
@@ -63,9 +67,9 @@ record MembershipRules(
         }
         if (isFree(old, asker)) return new Response(Kind.GRANTED, old.id(), "");
         boolean inPlace = !there.isEmpty();
-        boolean older = inPlace && cluster.removed().contains(asker.lost());
-        if (asker.lost() != 0 && asker.lost() != Loss.UNKNOWN && asker.lost() != old.id() && !older) {
-            return Response.refuses("its data is of member " + Member.hex(asker.lost()) + ", not of " + text(old));
+        boolean ofPredecessor = inPlace && asker.lost().isAmong(cluster.removed());
+        if (asker.lost() instanceof DataOwner.Known(long owner) && owner != old.id() && !ofPredecessor) {
+            return Response.refuses("its data is of member " + Member.hex(owner) + ", not of " + text(old));
         }
         return onListed(asker, old, inPlace);
     }
@@ -77,7 +81,9 @@ record MembershipRules(
     private static boolean isFree(Member listed, Replace asker) {
         return !listed.hasRun()
                 && isSame(listed.peerUrls(), asker.peerUrls())
-                && (listed.learner() ? listed.id() != asker.lost() : asker.lost() == 0);
+                && (listed.learner()
+                        ? !asker.lost().is(listed.id())
+                        : !asker.lost().hasData());
     }
 
     private List<Member> named(String name) {
@@ -93,9 +99,9 @@ record MembershipRules(
         if (activity(old).silentNanos() < neededNanos) {
             return Response.waits(text(old) + " has not been silent for " + needed);
         }
-        Response busy = waitForLearner(old.id());
+        Response busy = waitForLearner(Set.of(old));
         if (busy != null) return busy;
-        if (asker.replaces() != old.id()) return new Response(Kind.READY, old.id(), "");
+        if (!asker.replaces().equals(OptionalLong.of(old.id()))) return new Response(Kind.READY, old.id(), "");
         String why = inPlace ? "has lost its data" : "was silent for " + needed + ", and a successor asks";
         return new Change(Action.REMOVE_MEMBER, old, text(old) + " " + why);
     }
@@ -105,28 +111,34 @@ record MembershipRules(
      * predecessor, and never again once an operator has removed it.
      */
     private MembershipDecision onUnlisted(Replace asker) {
-        long id = MemberIds.successor(asker.replaces());
-        boolean isOwed = asker.resumes()
-                && cluster.removed().contains(asker.replaces())
-                && !cluster.removed().contains(id)
-                && cluster.member(id) == null;
-        if (!isOwed) return Response.refuses("the cluster has no member named " + asker.name() + ", or has removed it");
-        Response busy = waitForLearner(0);
+        if (!asker.resumes() || asker.replaces().stream().noneMatch(this::lacksSuccessor))
+            return Response.refuses("the cluster has no member named " + asker.name() + ", or has removed it");
+        Response busy = waitForLearner(Set.of());
         if (busy != null) return busy;
-        Member successor = new Member(id, asker.peerUrls(), true, asker.name(), List.of());
-        return new Change(Action.ADD_LEARNER, successor, text(successor) + " succeeds " + Member.hex(asker.replaces()));
+        long replaced = asker.replaces().orElseThrow();
+        Member successor = new Member(MemberIds.successor(replaced), asker.peerUrls(), true, asker.name(), List.of());
+        return new Change(Action.ADD_LEARNER, successor, text(successor) + " succeeds " + Member.hex(replaced));
+    }
+
+    /** Whether a member was removed, and its successor has never been added. */
+    private boolean lacksSuccessor(long id) {
+        long successor = MemberIds.successor(id);
+        return cluster.removed().contains(id)
+                && !cluster.removed().contains(successor)
+                && cluster.member(successor) == null;
     }
 
     /** An unlisted pod is added whenever {@code replicas} includes it. Each removal in between gives it another id. */
     private MembershipDecision onNewPod(Replace asker) {
-        if (!scale.includes(ordinalAt(asker.peerUrls())))
+        if (!(scale instanceof Scale.Known known)
+                || !known.includes(ordinalAt(asker.peerUrls()).orElseThrow()))
             return Response.waits("it has not seen replicas include this pod");
-        Response busy = waitForLearner(0);
+        Response busy = waitForLearner(Set.of());
         if (busy != null) return busy;
         long id = MemberIds.member(
                 asker.peerUrls(), asker.nonce() + "/" + cluster.removed().size());
         Member added = new Member(id, asker.peerUrls(), true, asker.name(), List.of());
-        return new Change(Action.ADD_LEARNER, added, text(added) + " joins, as replicas is " + scale.replicas());
+        return new Change(Action.ADD_LEARNER, added, text(added) + " joins, as replicas is " + known.replicas());
     }
 
     /**
@@ -137,32 +149,42 @@ record MembershipRules(
      */
     @Nullable
     Change departure(LongPredicate connected) {
-        if (pod == null || activities.isEmpty() || !scale.includes(pod.ordinal())) return null;
+        if (pod == null || !leads || !(scale instanceof Scale.Known known) || !known.includes(pod.ordinal()))
+            return null;
         Predicate<Member> votes =
                 each -> !each.learner() && activity(each).steadyNanos() > 0 && connected.test(each.id());
         Member next = cluster.members().stream()
-                .filter(each -> scale.excludes(ordinalAt(each.peerUrls())))
-                .min(Comparator.comparing(votes::test).thenComparingInt(each -> -ordinalAt(each.peerUrls())))
+                .filter(this::isExcluded)
+                .min(Comparator.comparing(votes::test)
+                        .thenComparingInt(each -> -ordinalAt(each.peerUrls()).orElseThrow()))
                 .orElse(null);
         if (next == null) return null;
         List<Member> rest = cluster.members().stream()
                 .filter(each -> !each.learner() && each.id() != next.id())
                 .toList();
         if (2 * rest.stream().filter(votes).count() <= rest.size()) return null;
-        return new Change(Action.SCALE_DOWN, next, text(next) + " leaves, as replicas is " + scale.replicas());
+        return new Change(Action.SCALE_DOWN, next, text(next) + " leaves, as replicas is " + known.replicas());
     }
 
-    private int ordinalAt(List<String> urls) {
-        return pod == null ? -1 : pod.ordinalAt(urls);
+    private OptionalInt ordinalAt(List<String> urls) {
+        return pod == null ? OptionalInt.empty() : pod.ordinalAt(urls);
+    }
+
+    private boolean isPod(List<String> urls) {
+        return ordinalAt(urls).isPresent();
+    }
+
+    private boolean isExcluded(Member member) {
+        return ordinalAt(member.peerUrls()).stream().anyMatch(scale::excludes);
     }
 
     /**
      * Why a replacement must wait for a learner; null if it need not. Only one successor may be catching up at a time.
      * There must also be room for another learner, or the removal would shrink the cluster for good.
      */
-    private @Nullable Response waitForLearner(long except) {
+    private @Nullable Response waitForLearner(Set<Member> replaced) {
         List<Member> learners = cluster.members().stream()
-                .filter(each -> each.learner() && each.id() != except)
+                .filter(each -> each.learner() && !replaced.contains(each))
                 .toList();
         if (learners.size() < learnersMax && learners.stream().noneMatch(cluster::isSuccessor)) return null;
         return learners.isEmpty()
@@ -192,13 +214,13 @@ record MembershipRules(
     /** The learner to promote, if any. One that an operator has added is left to them for {@code patienceNanos}. */
     @Nullable
     Change promotion() {
+        if (!leads) return null;
         for (Member member : cluster.members()) {
             MemberActivity seen = activity(member);
             if (!member.learner() || !member.hasRun()) continue;
             if (seen.steadyNanos() < Timing.waitNanos(STEADY_ELECTIONS, electionNanos)) continue;
-            int ordinal = ordinalAt(member.peerUrls());
-            if (scale.excludes(ordinal)) continue;
-            if (ordinal >= 0 || cluster.isSuccessor(member))
+            if (isExcluded(member)) continue;
+            if (isPod(member.peerUrls()) || cluster.isSuccessor(member))
                 return new Change(Action.PROMOTE, member, text(member) + " has caught up");
             if (seen.waitedNanos() < patienceNanos) continue;
             String why = " caught up " + GoDuration.format(patienceNanos) + " ago, and nobody has promoted it";

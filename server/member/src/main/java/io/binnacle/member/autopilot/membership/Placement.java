@@ -9,6 +9,7 @@ import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.HttpHandler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ public interface Placement {
          *
          * @throws StartError if only an operator can help
          */
-        long run() throws StartError, IOException;
+        Duration run() throws StartError, IOException;
     }
 
     /**
@@ -72,7 +73,7 @@ public interface Placement {
         BlockingQueue<Step> steps = new ArrayBlockingQueue<>(1);
         while (!isDone()) {
             ask(steps::add);
-            TimeUnit.NANOSECONDS.sleep(steps.take().run());
+            TimeUnit.NANOSECONDS.sleep(steps.take().run().toNanos());
         }
     }
 }

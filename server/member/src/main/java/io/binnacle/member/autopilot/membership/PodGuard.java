@@ -15,6 +15,7 @@ import io.binnacle.raft.NodeId;
 import io.binnacle.rpc.HttpRoutes;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,7 +85,7 @@ public final class PodGuard extends Duty {
     }
 
     private void judge(PodReport report) {
-        boolean same = report.clusterId() == member.clusterId();
+        boolean same = report.clusterId().equals(OptionalLong.of(member.clusterId()));
         if (same && report.removed().contains(member.id())) throw removal();
         if (report.serves() && follows(report.restores(), restores)) {
             throw guard.superseded(
@@ -93,7 +94,7 @@ public final class PodGuard extends Duty {
         boolean was = foreign;
         // If both are starting, ordinal 0 comes first. Otherwise the faster pod would choose the cluster.
         boolean precedes = witness == 0 && !member.health().isReady() && !follows(restores, report.restores());
-        foreign = report.clusterId() != 0 && !same && (was || report.serves() || precedes);
+        foreign = report.clusterId().isPresent() && !same && (was || report.serves() || precedes);
         confirmed |= same && report.serves();
         if (foreign && !was) LOG.atWarn().addKeyValue("reason", conflict()).log("the pods hold two clusters");
     }
@@ -122,6 +123,11 @@ public final class PodGuard extends Duty {
         Member leader = cluster.member(member.raft().leadership().leader());
         List<String> leads = leader != null && member.health().isReady() ? leader.peerUrls() : List.of();
         return new PodReport(
-                pod.peerUrl(), PodReport.Holds.MEMBER, restores, member.clusterId(), cluster.removed(), leads);
+                pod.peerUrl(),
+                PodReport.Holds.MEMBER,
+                restores,
+                OptionalLong.of(member.clusterId()),
+                cluster.removed(),
+                leads);
     }
 }

@@ -11,6 +11,7 @@ import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -21,12 +22,17 @@ import java.util.stream.Stream;
  *
  * @param peerUrl the pod's own, since a stale name may lead to another pod
  * @param restores the ids that its data has been through
- * @param clusterId 0 unless a member runs
+ * @param clusterId present while a member runs
  * @param removed the ids of that cluster's former members
  * @param leader the leader's peer URLs; empty unless the member is ready and knows one
  */
 record PodReport(
-        String peerUrl, Holds holds, List<String> restores, long clusterId, Set<Long> removed, List<String> leader) {
+        String peerUrl,
+        Holds holds,
+        List<String> restores,
+        OptionalLong clusterId,
+        Set<Long> removed,
+        List<String> leader) {
 
     static final String PATH = "/binnacle/pod";
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -72,13 +78,13 @@ record PodReport(
                 url,
                 holds,
                 json.get("restores").texts(),
-                Member.ofHex(json.get("cluster").text()),
+                Member.ofOptionalHex(json.get("cluster").text()),
                 removed,
                 json.get("leader").texts());
     }
 
     boolean serves() {
-        return !leader.isEmpty();
+        return clusterId.isPresent() && !leader.isEmpty();
     }
 
     void send(HttpExchange exchange) {
@@ -86,7 +92,7 @@ record PodReport(
                 .put("peerURL", peerUrl)
                 .put("holds", holds.name())
                 .list("restores", restores)
-                .put("cluster", Member.hex(clusterId))
+                .put("cluster", Member.hex(clusterId.orElse(0)))
                 .list("removed", removed.stream().sorted().map(Member::hex).toList())
                 .list("leader", leader);
         exchange.respond(200, Metadata.of("Content-Type", "application/json"), json.toBytes());

@@ -19,11 +19,13 @@ import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -65,8 +67,8 @@ final class Rejoin implements Placement {
     /** Why each voter that was asked in this round could not help, by name. */
     private final Map<String, String> errors = new TreeMap<>();
 
-    private long clusterId;
-    private long replaces;
+    private OptionalLong clusterId;
+    private OptionalLong replaces;
     private boolean resumes;
     private int lookups;
     /** How many more lookups may go unanswered before that becomes the reason to wait. */
@@ -88,8 +90,8 @@ final class Rejoin implements Placement {
         this.file = new RejoinFile(disk, setup);
         this.oldData = new OldData(setup, disk, clock);
         RejoinFile.Note note = file.read();
-        this.replaces = note == null ? 0 : note.replaces();
-        this.resumes = replaces != 0;
+        this.replaces = note == null ? OptionalLong.empty() : note.replaces();
+        this.resumes = replaces.isPresent();
         this.clusterId = loss.clusterId();
         learn(loss.peerUrls());
         LOG.atWarn()
@@ -121,8 +123,13 @@ final class Rejoin implements Placement {
             return;
         }
         MembershipRequest request = new MembershipRequest.Replace(
-                setup.attributes().name(), ownUrls(), SemVer.SERVER, loss.memberId(), replaces, resumes, proof.nonce());
-        request.send(calls, voter.peerUrls(), clusterId, 2 * setup.timing().requestTimeoutNanos(), then);
+                setup.attributes().name(), ownUrls(), SemVer.SERVER, loss.owner(), replaces, resumes, proof.nonce());
+        request.send(
+                calls,
+                voter.peerUrls(),
+                clusterId.orElseThrow(),
+                2 * setup.timing().requestTimeoutNanos(),
+                then);
     }
 
     private String lookupUrl() {
@@ -133,14 +140,14 @@ final class Rejoin implements Placement {
         return setup.cluster().advertisePeerUrls();
     }
 
-    private long onResponse(PeerAnswer response) throws StartError, IOException {
+    private Duration onResponse(PeerAnswer response) throws StartError, IOException {
         Member voter = voters.peek();
         if (voter == null) return onMembers(response);
         MembershipResponse answer = MembershipResponse.in(response);
-        if (replaces != 0 && answer.acted()) resumes = true;
-        if (replaces != 0 && !resumes) { // nothing was done, so a later removal is an operator's
+        if (replaces.isPresent() && answer.acted()) resumes = true;
+        if (replaces.isPresent() && !resumes) { // nothing was done, so a later removal is an operator's
             file.delete();
-            replaces = 0;
+            replaces = OptionalLong.empty();
         }
         Response decision = answer.decision();
         return switch (decision.kind()) {
@@ -150,22 +157,22 @@ final class Rejoin implements Placement {
                 yield waiting.pause(decision.reason());
             }
             case READY -> {
-                replaces = decision.id();
+                replaces = OptionalLong.of(decision.id());
                 resumes = false;
                 note();
-                yield 0;
+                yield Duration.ZERO;
             }
             case GRANTED -> {
                 note();
                 oldData.putAside();
-                identity = new NewIdentity(decision.id(), clusterId, List.of(), answer.members());
-                yield 0;
+                identity = new NewIdentity(decision.id(), clusterId.orElseThrow(), List.of(), answer.members());
+                yield Duration.ZERO;
             }
             case REFUSED -> throw refusal(decision.reason());
         };
     }
 
-    private long onMembers(PeerAnswer response) {
+    private Duration onMembers(PeerAnswer response) {
         String url = lookupUrl();
         lookups++;
         RemoteCluster.Found found =
@@ -175,16 +182,17 @@ final class Rejoin implements Placement {
             return --silentLookupsLeft > 0 ? waiting.pause() : waiting.pause("no member answers at " + url);
         }
         silentLookupsLeft = urls.size();
-        if (clusterId != 0 && found.clusterId() != clusterId) return waiting.pause(url + " is of another cluster");
+        if (clusterId.isPresent() && found.clusterId() != clusterId.getAsLong())
+            return waiting.pause(url + " is of another cluster");
         if (found.members().stream().noneMatch(this::mayLead)) return waiting.pause(url + " knows no other voter");
-        clusterId = found.clusterId();
+        clusterId = OptionalLong.of(found.clusterId());
         for (Member member : found.members()) {
             learn(member.peerUrls());
             if (mayLead(member)) voters.add(member);
         }
         errors.clear();
         unsupported = false;
-        return 0;
+        return Duration.ZERO;
     }
 
     private boolean mayLead(Member member) {
@@ -197,11 +205,11 @@ final class Rejoin implements Placement {
         }
     }
 
-    private long skipVoter(Member voter, String why, boolean takesNoRequests) throws StartError {
+    private Duration skipVoter(Member voter, String why, boolean takesNoRequests) throws StartError {
         voters.remove();
         errors.put(voter.name().isEmpty() ? Member.hex(voter.id()) : voter.name(), why);
         unsupported |= takesNoRequests;
-        if (!voters.isEmpty()) return 0;
+        if (!voters.isEmpty()) return Duration.ZERO;
         String reason = "no leader in mode full takes the request " + errors;
         unsupportedRounds = unsupported ? unsupportedRounds + 1 : 0;
         if (unsupportedRounds == UNSUPPORTED_ROUNDS_MAX) throw refusal(reason);
@@ -214,11 +222,11 @@ final class Rejoin implements Placement {
     }
 
     private void note() throws StartError, IOException {
-        file.write(new RejoinFile.Note(new Loss(clusterId, loss.memberId(), urls, loss.evidence()), replaces));
+        file.write(new RejoinFile.Note(new Loss(clusterId, loss.owner(), urls, loss.evidence()), replaces));
     }
 
     private StartError refusal(String why) {
         return new StartError(loss.evidence() + ". The autopilot cannot bring this member back: " + why + ". "
-                + Remedy.replace(loss.memberId(), setup, oldData.exists()));
+                + Remedy.replace(loss.owner(), setup, oldData.exists()));
     }
 }

@@ -30,7 +30,7 @@ public final class RejoinEnd implements Agent {
         if (done || !member.health().isDurablyReady()) return 0;
         done = true;
         RejoinFile.Note note = member.autopilot().allows(Action.REJOIN) ? file.read() : null;
-        if (note != null && note.loss().memberId() != member.id()) {
+        if (note != null && !note.loss().owner().is(member.id())) {
             String reason = "now member " + Member.hex(member.id()) + ", since "
                     + note.loss().evidence();
             var unused = member.autopilot().take(Action.REJOIN, reason);

@@ -38,7 +38,7 @@ public final class ScaleWatch extends Duty {
     private final Pod pod;
     private final Scale.Source source;
     private final CompletableFuture<Void> mayStop = new CompletableFuture<>();
-    private Scale scale = Scale.UNKNOWN;
+    private Scale scale = Scale.Unknown.UNREAD;
     private long askedNanos;
     private boolean failing;
     private boolean advises;
@@ -54,7 +54,7 @@ public final class ScaleWatch extends Duty {
 
     /** The latest reading, unless it is stale. Core thread only. */
     Scale scale() {
-        return member.clock().nanoTime() - askedNanos < FRESH_NANOS ? scale : Scale.UNKNOWN;
+        return member.clock().nanoTime() - askedNanos < FRESH_NANOS ? scale : Scale.Unknown.UNREAD;
     }
 
     /**
@@ -103,15 +103,13 @@ public final class ScaleWatch extends Duty {
     }
 
     private void take(Scale read, long sinceNanos) {
-        if (!read.failure().isEmpty() && !failing) {
-            LOG.atWarn()
-                    .addKeyValue("error", read.failure())
-                    .log("failed to read the StatefulSet; the cluster keeps its size");
+        if (read instanceof Scale.Unknown(String why) && !failing) {
+            LOG.atWarn().addKeyValue("error", why).log("failed to read the StatefulSet; the cluster keeps its size");
         }
-        failing = !read.failure().isEmpty();
-        if (failing) return;
-        if (read.replicas() != scale.replicas())
-            LOG.atInfo().addKeyValue("replicas", read.replicas()).log("read the StatefulSet");
+        failing = read instanceof Scale.Unknown;
+        if (!(read instanceof Scale.Known known)) return;
+        if (!(scale instanceof Scale.Known before) || known.replicas() != before.replicas())
+            LOG.atInfo().addKeyValue("replicas", known.replicas()).log("read the StatefulSet");
         scale = read;
         askedNanos = sinceNanos;
         report(member.raft().leadership().leader() == NodeId.NONE ? shortfall() : "");
@@ -130,7 +128,7 @@ public final class ScaleWatch extends Duty {
     private String shortfall() {
         List<Integer> gone = member.membership().members().stream()
                 .filter(each -> !each.learner())
-                .map(each -> pod.ordinalAt(each.peerUrls()))
+                .flatMap(each -> pod.ordinalAt(each.peerUrls()).stream().boxed())
                 .filter(scale::excludes)
                 .toList();
         if (gone.isEmpty()) return "";
@@ -140,6 +138,6 @@ public final class ScaleWatch extends Duty {
 
     private boolean stays(long id) {
         Member other = member.membership().member(id);
-        return other != null && scale.includes(pod.ordinalAt(other.peerUrls()));
+        return other != null && pod.ordinalAt(other.peerUrls()).stream().anyMatch(scale::includes);
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.io.Clock;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -8,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /** What a {@link Placement} waits for, which it logs now and then. Any thread may read it. */
 final class WaitReason {
     private static final Logger LOG = LoggerFactory.getLogger(WaitReason.class);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration PAUSE = Duration.ofMillis(500);
     private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Clock clock;
@@ -24,18 +25,18 @@ final class WaitReason {
     }
 
     /** Takes the latest reason, and returns how long to pause. */
-    long pause(String why) {
+    Duration pause(String why) {
         reason = why;
         return pause();
     }
 
     /** Keeps the last reason, and returns how long to pause. */
-    long pause() {
+    Duration pause() {
         if (clock.nanoTime() - remindNanos >= 0) {
             remindNanos = clock.nanoTime() + REMINDER_NANOS;
             LOG.atWarn().addKeyValue("reason", reason).log("waiting " + aim);
         }
-        return PAUSE_NANOS;
+        return PAUSE;
     }
 
     String text() {

@@ -26,6 +26,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -144,19 +145,19 @@ public final class SpacePilot extends Duty {
     /** A member clears the alarm that it has raised, and the leader those of removed members. */
     private SpaceRules.Alarm alarm(long now) {
         Leadership leadership = member.raft().leadership();
-        long clearable = 0;
+        OptionalLong clearable = OptionalLong.empty();
         for (AlarmMember alarm : member.published().alarms().raised()) {
             long of = alarm.getMemberID();
             boolean own = of == member.id() && member.database().hasLackedSpace();
             boolean orphan = leadership.local() && member.membership().removed().contains(of);
-            if (alarm.getAlarm() == AlarmType.NOSPACE && (own || orphan)) clearable = of;
+            if (alarm.getAlarm() == AlarmType.NOSPACE && (own || orphan)) clearable = OptionalLong.of(of);
         }
         boolean room = member.database().quota().admits(SpaceRules.roomBytes(marks, guard.refused()));
         return new SpaceRules.Alarm(
                 leadership.local(),
                 raised.nanos(member.published().alarms().noSpace(), now),
                 clearable,
-                roomy.nanos(clearable != 0 && leadership.leader() != 0 && room, now));
+                roomy.nanos(clearable.isPresent() && leadership.leader() != 0 && room, now));
     }
 
     private void act(Step step) {

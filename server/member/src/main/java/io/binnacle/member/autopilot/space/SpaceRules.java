@@ -7,6 +7,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -76,10 +77,10 @@ final class SpaceRules {
      *
      * @param leads whether this member leads
      * @param raisedNanos for how long there has been any
-     * @param clearable the member of one that is this member's to clear; 0 for none
+     * @param clearable the member of one that is this member's to clear
      * @param roomyNanos for how long there has been such an alarm, a leader and room
      */
-    record Alarm(boolean leads, long raisedNanos, long clearable, long roomyNanos) {}
+    record Alarm(boolean leads, long raisedNanos, OptionalLong clearable, long roomyNanos) {}
 
     /** An action to take. Its reason says what was observed, in a few words for the operator. */
     sealed interface Step {
@@ -188,7 +189,7 @@ final class SpaceRules {
 
     private static @Nullable Step disarm(Observation seen) {
         if (seen.alarm().roomyNanos() < SETTLED_NANOS) return null;
-        long member = seen.alarm().clearable();
+        long member = seen.alarm().clearable().orElseThrow();
         return new Disarm(member, "NOSPACE of " + Member.hex(member) + " is over: " + use(seen));
     }
 

@@ -1,0 +1,38 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.member.cluster.Countdown;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.setup.Pod;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * What some pods have answered, by ordinal.
+ *
+ * @param silent why each of the others has not
+ */
+record PodSurvey(Map<Integer, PodReport> reports, Map<Integer, String> silent) {
+
+    /** Asks those pods, except the asker itself. Calls back once, on any thread. */
+    static void take(PeerCalls calls, Pod asker, IntStream ordinals, Consumer<PodSurvey> then) {
+        int[] others =
+                ordinals.filter(each -> each != asker.ordinal()).distinct().toArray();
+        PodSurvey survey = new PodSurvey(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+        Countdown all = new Countdown(others.length, () -> then.accept(survey));
+        for (int other : others) {
+            PodReport.ask(
+                    calls,
+                    asker.peerUrl(other),
+                    report -> {
+                        survey.reports.put(other, report);
+                        all.arrived();
+                    },
+                    why -> {
+                        survey.silent.put(other, why);
+                        all.arrived();
+                    });
+        }
+    }
+}
