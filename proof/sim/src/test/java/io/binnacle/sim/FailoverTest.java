@@ -30,7 +30,7 @@ class FailoverTest {
     }
 
     @Test
-    void norDoTheFourThatAreLeftOfFive() throws Exception {
+    void theFourThatAreLeftOfFiveNeverSplitTheirVotes() throws Exception {
         kill(5);
     }
 

@@ -364,7 +364,7 @@ class SlowDiskTest {
     }
 
     @Test
-    void soDoesOneWhoseDatabaseStalls() {
+    void aLeaderWhoseDatabaseStallsLeavesOfficeShedsItsClientsAndComesBack() {
         stallAndRecover(DATABASE);
     }
 

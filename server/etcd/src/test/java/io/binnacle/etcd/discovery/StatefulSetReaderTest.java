@@ -28,11 +28,14 @@ class StatefulSetReaderTest {
     void anythingElseIsUnknownAndSaysWhy() {
         assertThat(read(403, "{'message': 'forbidden'}"))
                 .isEqualTo(new Scale.Unknown("the API server answers 403: forbidden"));
-        assertThat(read(200, "<html>").failure()).endsWith("not in JSON");
-        assertThat(read(200, "{}").failure()).startsWith("spec.replicas");
-        assertThat(read(200, "{'spec': {'replicas': 4294967297}}").failure()).startsWith("spec.replicas");
-        assertThat(read(200, "{'spec': {'replicas': 3, 'ordinals': {'start': 2}}}")
-                        .failure())
+        assertThat(whyUnknown("<html>")).endsWith("not in JSON");
+        assertThat(whyUnknown("{}")).startsWith("spec.replicas");
+        assertThat(whyUnknown("{'spec': {'replicas': 4294967297}}")).startsWith("spec.replicas");
+        assertThat(whyUnknown("{'spec': {'replicas': 3, 'ordinals': {'start': 2}}}"))
                 .startsWith("spec.ordinals");
+    }
+
+    private static String whyUnknown(String json) {
+        return ((Scale.Unknown) read(200, json)).why();
     }
 }

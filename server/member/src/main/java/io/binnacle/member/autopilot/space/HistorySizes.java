@@ -21,7 +21,7 @@ final class HistorySizes {
 
     private final long records;
 
-    private HistorySizes(long compacted, long newest, long[] spans, long records) {
+    HistorySizes(long compacted, long newest, long[] spans, long records) {
         this.compacted = compacted;
         this.newest = newest;
         this.spans = spans;
