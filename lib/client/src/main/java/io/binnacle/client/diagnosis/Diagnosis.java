@@ -20,6 +20,9 @@ final class Diagnosis {
     /** As in the alert {@code EtcdMemoryLow}. */
     private static final int INDEX_PERCENT_FULL = 80;
 
+    /** A volume is nearly full if less than a tenth is free, and less than this, which is the default quota. */
+    private static final long VOLUME_BYTES_LOW = 2L << 30;
+
     private static final String DISARM = "etcdctl alarm disarm";
 
     private final ClusterStatus status;
@@ -39,6 +42,8 @@ final class Diagnosis {
         status.members().forEach(diagnosis::state);
         status.members().forEach(diagnosis::lagAndQuota);
         status.members().forEach(diagnosis::index);
+        status.members().forEach(diagnosis::volume);
+        diagnosis.joins();
         diagnosis.refusedPrefixes();
         status.certificates().forEach(diagnosis::certificate);
         return diagnosis.findings.stream().sorted(HealthFinding.WORST_FIRST).toList();
@@ -165,6 +170,30 @@ final class Diagnosis {
                 "index",
                 member.label() + problem + ". Compact, delete keys, revoke leases, or raise the members' memory limit",
                 Cures.reclaim(status).getFirst()));
+    }
+
+    private void volume(MemberStatus member) {
+        MemberMetrics.Volume volume = member.volume();
+        if (volume == null || volume.freeBytes() >= Math.min(volume.sizeBytes() / 10, VOLUME_BYTES_LOW)) return;
+        add(
+                ClusterHealth.DEGRADED,
+                "volume",
+                member.label() + " has " + HumanBytes.format(volume.freeBytes()) + " left on a volume of "
+                        + HumanBytes.format(volume.sizeBytes())
+                        + ", and exits when that is full. Enlarge the volume, or look for old data on it",
+                "binnacle leftovers --data-dir=DIRECTORY");
+    }
+
+    /** A cluster of one has no peer that could admit a pod after a lost volume, so it lacks nothing. */
+    private void joins() {
+        boolean needRoot = status.members().stream()
+                .anyMatch(each -> each.vitals() != null && each.vitals().joinsNeedRoot());
+        if (!needRoot || status.members().size() == 1) return;
+        add(
+                ClusterHealth.DEGRADED,
+                "joins",
+                "clients must authenticate and peers do not, so a pod that loses its volume stays out until root adds"
+                        + " it. Turn on TLS for peers together with a scale to 1, and then scale up");
     }
 
     /** Reports the prefixes under which a member refuses new keys. No alarm shows these refusals. */

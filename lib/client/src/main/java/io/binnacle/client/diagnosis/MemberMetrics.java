@@ -3,6 +3,7 @@ package io.binnacle.client.diagnosis;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The facts about a member that come from its metrics, since the status call lacks them.
@@ -16,6 +17,8 @@ import java.util.Set;
  * @param indexPercent how much of the memory for its keys and leases is in use; 0 for etcd, which has no limit
  * @param connectedPeers the ids of the members that it is connected to
  * @param staleAuthorities the CA files that it cannot read any more
+ * @param volume that of its data directory; null if it does not say, as etcd
+ * @param joinsNeedRoot whether it is a pod that would refuse another pod's request to join
  */
 public record MemberMetrics(
         Instant time,
@@ -27,7 +30,12 @@ public record MemberMetrics(
         long descriptorsPercent,
         long indexPercent,
         Set<Long> connectedPeers,
-        List<String> staleAuthorities) {
+        List<String> staleAuthorities,
+        @Nullable Volume volume,
+        boolean joinsNeedRoot) {
+
+    /** The room on a file system. */
+    public record Volume(long freeBytes, long sizeBytes) {}
 
     /** Whether the member currently turns gRPC clients away. */
     public boolean shedsClients() {

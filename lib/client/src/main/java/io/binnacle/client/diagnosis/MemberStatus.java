@@ -59,4 +59,9 @@ public record MemberStatus(
     MemberStatus hidden() {
         return new MemberStatus(id, name, learner, peerUrls, endpoint, State.HIDDEN, error, sample, vitals);
     }
+
+    /** The volume of its data directory; null if that is not known. */
+    public MemberMetrics.@Nullable Volume volume() {
+        return vitals == null ? null : vitals.volume();
+    }
 }

@@ -103,7 +103,14 @@ public final class Scrape {
                         .filter(ID.asMatchPredicate())
                         .map(id -> Long.parseUnsignedLong(id, 16))
                         .collect(Collectors.toSet()),
-                raised("binnacle_ca_file_stale", "file").toList());
+                raised("binnacle_ca_file_stale", "file").toList(),
+                volume(),
+                gauge("binnacle_joins_need_root") == 1);
+    }
+
+    private MemberMetrics.@Nullable Volume volume() {
+        long size = gauge("binnacle_disk_size_bytes");
+        return size <= 0 ? null : new MemberMetrics.Volume(gauge("binnacle_disk_free_bytes"), size);
     }
 
     /** Earlier releases have only the limit, which leaves out what a large lease needs to expire. */

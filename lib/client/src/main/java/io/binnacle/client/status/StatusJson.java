@@ -8,6 +8,7 @@ import io.binnacle.client.diagnosis.Checkup;
 import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.HealthFinding;
+import io.binnacle.client.diagnosis.MemberMetrics;
 import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.diagnosis.QuotaTrend;
@@ -131,6 +132,8 @@ public final class StatusJson {
                     .field("inUseBytes", sample.inUseBytes())
                     .field("chargedBytes", sample.chargedBytes())
                     .field("quotaBytes", sample.quotaBytes() == 0 ? null : sample.quotaBytes());
+            MemberMetrics.Volume volume = member.volume();
+            if (volume != null) json.field("diskFreeBytes", volume.freeBytes()).field("diskBytes", volume.sizeBytes());
             if (sample.autopilot() != null) sample.autopilot().write(json.name("autopilot"));
         }
     }

@@ -35,6 +35,8 @@ class CheckupTest {
         long keptBytes;
         long indexPercent;
         boolean memoryFull;
+        boolean joinsNeedRoot;
+        MemberMetrics.@Nullable Volume volume;
         Set<Long> peers = Set.of();
 
         @Nullable
@@ -59,8 +61,19 @@ class CheckupTest {
                     70 + id,
                     memoryFull,
                     space == null ? null : new AutopilotStatus("self", Duration.ZERO, List.of(), space));
-            MemberMetrics vitals =
-                    new MemberMetrics(time, keptBytes, syncs, stalled, false, false, 1, indexPercent, peers, List.of());
+            MemberMetrics vitals = new MemberMetrics(
+                    time,
+                    keptBytes,
+                    syncs,
+                    stalled,
+                    false,
+                    false,
+                    1,
+                    indexPercent,
+                    peers,
+                    List.of(),
+                    volume,
+                    joinsNeedRoot);
             return new MemberStatus(
                     id,
                     "m" + id,
@@ -91,6 +104,23 @@ class CheckupTest {
                 .findings().stream()
                         .map(each -> each.verdict() + " " + each.check() + " " + each.cure())
                         .toList();
+    }
+
+    @Test
+    void aVolumeThatIsNearlyFullDegradesTheClusterUnlessMuchIsLeft() {
+        m1.volume = new MemberMetrics.Volume(800 * MB, 8000 * MB);
+        m2.volume = new MemberMetrics.Volume(799 * MB, 8000 * MB);
+        m3.volume = new MemberMetrics.Volume(3000 * MB, 1_000_000 * MB);
+
+        assertThat(findings()).containsExactly("DEGRADED volume [binnacle leftovers --data-dir=DIRECTORY]");
+    }
+
+    @Test
+    void podsThatCannotBeReplacedByThemselvesAreReportedOnce() {
+        m1.joinsNeedRoot = true;
+        m2.joinsNeedRoot = true;
+
+        assertThat(findings()).containsExactly("DEGRADED joins []");
     }
 
     @Test

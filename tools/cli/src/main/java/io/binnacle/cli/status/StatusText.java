@@ -9,6 +9,7 @@ import io.binnacle.base.text.ReportText;
 import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.HealthFinding;
+import io.binnacle.client.diagnosis.MemberMetrics;
 import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.command.TextTable;
@@ -52,9 +53,10 @@ final class StatusText {
     }
 
     private static String members(ClusterStatus status) {
-        TextTable table = new TextTable("member", "endpoint", "role", "state", "server", "lag", "space");
+        TextTable table = new TextTable("member", "endpoint", "role", "state", "server", "lag", "space", "disk free");
         for (MemberStatus member : status.members()) {
             MemberReport sample = member.sample();
+            MemberMetrics.Volume volume = member.volume();
             table.row(
                     printable(member.label()),
                     printable(member.endpoint()),
@@ -62,7 +64,8 @@ final class StatusText {
                     ReportText.of(member.state()),
                     sample == null ? "" : printable(sample.release()),
                     sample == null ? "" : Long.toString(status.lag(member).orElseThrow()),
-                    sample == null ? "" : space(sample));
+                    sample == null ? "" : space(sample),
+                    volume == null ? "" : HumanBytes.format(volume.freeBytes()));
         }
         return table.text();
     }

@@ -51,7 +51,18 @@ class MemberReplacementTest {
                     1,
                     0);
             MemberMetrics vitals = new MemberMetrics(
-                    Instant.EPOCH, 0, new MemberMetrics.Timing(0, 0), false, false, false, 0, 0, connected, List.of());
+                    Instant.EPOCH,
+                    0,
+                    new MemberMetrics.Timing(0, 0),
+                    false,
+                    false,
+                    false,
+                    0,
+                    0,
+                    connected,
+                    List.of(),
+                    null,
+                    false);
             members.add(new MemberStatus(
                     id,
                     parts[0],

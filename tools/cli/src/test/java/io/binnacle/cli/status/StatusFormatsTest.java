@@ -39,12 +39,12 @@ class StatusFormatsTest {
     void theTableShowsEverythingAndQuotesControlCharacters() {
         assertThat(StatusText.of(STATUS)).isEqualTo("""
             The cluster is degraded. Voters serving: 1 of 1, and none may fail.
-            ┌─────────┬──────────┬─────────┬─────────────┬────────────────┬─────┬───────────────────────┐
-            │ MEMBER  │ ENDPOINT │  ROLE   │    STATE    │     SERVER     │ LAG │         SPACE         │
-            ├─────────┼──────────┼─────────┼─────────────┼────────────────┼─────┼───────────────────────┤
-            │       a │      a:1 │  leader │     healthy │ Binnacle 3.7.4 │   2 │ 250 B of 1.0 kB (25%) │
-            │ "b\\x1b" │      b:1 │ learner │ unreachable │                │     │                       │
-            └─────────┴──────────┴─────────┴─────────────┴────────────────┴─────┴───────────────────────┘
+            ┌─────────┬──────────┬─────────┬─────────────┬────────────────┬─────┬───────────────────────┬───────────┐
+            │ MEMBER  │ ENDPOINT │  ROLE   │    STATE    │     SERVER     │ LAG │         SPACE         │ DISK FREE │
+            ├─────────┼──────────┼─────────┼─────────────┼────────────────┼─────┼───────────────────────┼───────────┤
+            │       a │      a:1 │  leader │     healthy │ Binnacle 3.7.4 │   2 │ 250 B of 1.0 kB (25%) │           │
+            │ "b\\x1b" │      b:1 │ learner │ unreachable │                │     │                       │           │
+            └─────────┴──────────┴─────────┴─────────────┴────────────────┴─────┴───────────────────────┴───────────┘
             ┌─────────────┬─────────┬──────────────────────┬───────────┐
             │ CERTIFICATE │ HELD BY │       EXPIRES        │ DAYS LEFT │
             ├─────────────┼─────────┼──────────────────────┼───────────┤
