@@ -82,7 +82,7 @@ final class Script implements LifeWatcher {
     /** The timeouts of the members that start from now on. */
     MemberSetup.Timing timing = new MemberSetup.Timing(100 * MILLI, true, 10, true, 7 * SECOND);
 
-    private final Links links;
+    private Links links;
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
     private final StateCheck states = new StateCheck();
@@ -328,6 +328,11 @@ final class Script implements LifeWatcher {
             net.cut(host, other, cut);
             net.cut(other, host, cut);
         }
+    }
+
+    /** Gives the clients a user's certificate. Call it before the first request. */
+    void actAs(User user) {
+        links = new Links(world, user);
     }
 
     ClientLink link(int client, Host host) {

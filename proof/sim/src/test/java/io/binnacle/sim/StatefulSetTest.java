@@ -9,6 +9,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.health.MemberState;
+import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,8 @@ class StatefulSetTest {
             scale(replicas);
             set.script.lead(set.pod(replicas - 1));
         }
+        for (Host host : set.script.hosts)
+            assertThat(set.leftovers(host)).as("old data").isEmpty();
     }
 
     @Test
@@ -264,5 +267,6 @@ class StatefulSetTest {
         set.kill(set.pod(1));
         set.kill(set.pod(2));
         set.expectWhole();
+        assertThat(set.leftovers(set.pod(1))).as("the data from before").hasSize(1);
     }
 }

@@ -202,6 +202,8 @@ class OwnFlagsTest {
     void aPodDerivesItsPeersAndRefusesWhatWouldDecideInItsPlace() throws Exception {
         assertThat(pod().autopilot().mode()).isEqualTo(Mode.FULL);
         assertThat(Check.present(pod().cluster().pod()).peerUrl(10)).isEqualTo("https://db-10.db-1-peers:2380");
+        assertThat(Check.present(pod("--forbid-founding").cluster().pod()).mayFound())
+                .isFalse();
         Map.of(
                         "--name=other-1",
                         "must be the pod's name",

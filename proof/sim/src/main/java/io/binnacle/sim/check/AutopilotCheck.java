@@ -59,8 +59,15 @@ public final class AutopilotCheck {
     private static Set<FaultKind> causes(Action action) {
         return switch (action) {
             case FENCE, FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE -> EnumSet.of(FaultKind.ROT);
-            case REFUSE_PREFIX, ADMIT_PREFIX, LIMIT_PREFIX, DISARM, DEFRAGMENT, COMPACT, HOLD_WRITES, SCALE_DOWN ->
-                Set.of();
+            case REFUSE_PREFIX,
+                    ADMIT_PREFIX,
+                    LIMIT_PREFIX,
+                    DISARM,
+                    DEFRAGMENT,
+                    COMPACT,
+                    HOLD_WRITES,
+                    SCALE_DOWN,
+                    DELETE_OLD_DATA -> Set.of();
             case HAND_OVER, HAND_OVER_SLOW, SHED_CLIENTS ->
                 EnumSet.of(
                         FaultKind.SLOW_DISK,

@@ -25,7 +25,9 @@ final class PodFlags {
     /** Null outside a StatefulSet. */
     static @Nullable Pod pod(Flags flags, String name, List<String> peerUrls) throws ConfigError {
         String restoreId = flags.text("restore-id", "");
+        boolean mayFound = !flags.bool("forbid-founding", false);
         if (!given(flags)) {
+            if (!mayFound) throw new ConfigError("--forbid-founding needs --statefulset");
             if (restoreId.isEmpty()) return null;
             throw new ConfigError("--restore-id needs --statefulset");
         }
@@ -43,7 +45,7 @@ final class PodFlags {
                     "with --statefulset, --initial-advertise-peer-urls must be one URL whose host begins with " + name
                             + ", since the other pods' URLs follow from it");
         }
-        return new Pod(set, Integer.parseInt(ordinal.group(2)), peerUrls.getFirst(), restoreId);
+        return new Pod(set, Integer.parseInt(ordinal.group(2)), peerUrls.getFirst(), restoreId, mayFound);
     }
 
     private static void checkOthers(Flags flags) throws ConfigError {

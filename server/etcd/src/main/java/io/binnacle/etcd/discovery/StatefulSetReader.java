@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -121,6 +122,20 @@ public final class StatefulSetReader implements Scale.Source {
         if (spec.get("ordinals").wholeOrZero("start") != 0) return new Scale.Unknown("spec.ordinals.start must be 0");
         if (!json.get("metadata").get("deletionTimestamp").text().isEmpty()) return new Scale.Known(0, 0);
         return new Scale.Known(
-                replicas.intValue(), Math.clamp(json.get("status").wholeOrZero("replicas"), 0, Pod.REPLICAS_MAX));
+                replicas.intValue(), count(json, "replicas"), count(json, "readyReplicas"), nextPeerUrl(spec));
+    }
+
+    private static int count(Json set, String field) {
+        return Math.clamp(set.get("status").wholeOrZero(field), 0, Pod.REPLICAS_MAX);
+    }
+
+    private static Optional<String> nextPeerUrl(Json spec) {
+        if (spec.get("updateStrategy").get("type").text().equals("OnDelete")) return Optional.empty();
+        return spec.get("template").get("spec").get("containers").elements().stream()
+                .flatMap(container -> container.get("env").elements().stream())
+                .filter(variable -> variable.get("name").text().equals("ETCD_INITIAL_ADVERTISE_PEER_URLS"))
+                .map(variable -> variable.get("value").text())
+                .filter(url -> url.matches("https?://.*"))
+                .findFirst();
     }
 }

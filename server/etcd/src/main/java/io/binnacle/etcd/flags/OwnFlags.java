@@ -63,6 +63,11 @@ public final class OwnFlags {
                     "",
                     "In a StatefulSet, the restore that the data must have been through."),
             new Setting(
+                    "forbid-founding",
+                    FlagValue.BOOL,
+                    "false",
+                    "In a StatefulSet, wait for a restore if all pods are empty, and found no cluster."),
+            new Setting(
                     "root-password-file",
                     FlagValue.TEXT,
                     "",

@@ -2,6 +2,7 @@ package io.binnacle.etcd.metrics;
 
 import io.binnacle.api.status.Space.Prefix;
 import io.binnacle.base.metrics.Series;
+import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;
@@ -44,6 +45,15 @@ public final class AutopilotSeries {
                 "binnacle_memory_full",
                 "Whether the member refuses puts and leases for lack of memory. 1 if it does, 0 otherwise.",
                 () -> MemoryUse.of(wired.member().published()).isFull() ? 1 : 0);
+    }
+
+    static void joins(Series series, WiredMember wired, ServerConfig config) {
+        boolean certified = config.peerTls().clientCertAuth()
+                || !config.peerTls().authorities().isEmpty();
+        series.gauge(
+                "binnacle_joins_need_root",
+                "1 if no pod can join by itself, because clients must authenticate and peers do not. 0 otherwise.",
+                () -> config.cluster().pod() != null && !certified && wired.peersNeedCertificates() ? 1 : 0);
     }
 
     /** Writes what holds a member back, unless that is empty. */

@@ -10,6 +10,7 @@ import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.RpcObserver;
+import java.io.File;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,6 +68,8 @@ public final class Metrics {
                 "Number of WAL syncs required by entries, terms or votes.",
                 member.agents()::logSyncs);
         disk(member);
+        volume(member, config.directories().dataDir().toFile());
+        AutopilotSeries.joins(series, wired, config);
         AutopilotSeries.health(series, wired);
         AutopilotSeries.add(series, member.autopilot(), member.counts());
         series.gauge(
@@ -166,6 +169,18 @@ public final class Metrics {
                 "binnacle_disk_leader_transfers_total",
                 "Transfers of leadership that this member began because of its disk.",
                 member.counts().slowDiskTransfers::sum);
+    }
+
+    /** A stalled disk is not asked, since the scrape that reports the stall would hang too. */
+    private void volume(LocalMember member, File data) {
+        series.gauge(
+                "binnacle_disk_free_bytes",
+                "What can still be written to the volume of the data directory. NaN while the disk has stalled.",
+                () -> member.health().isDiskStalled() ? Double.NaN : (double) data.getUsableSpace());
+        series.gauge(
+                "binnacle_disk_size_bytes",
+                "The size of that volume. NaN while the disk has stalled.",
+                () -> member.health().isDiskStalled() ? Double.NaN : (double) data.getTotalSpace());
     }
 
     private void promotions(Reconfiguration changes) {

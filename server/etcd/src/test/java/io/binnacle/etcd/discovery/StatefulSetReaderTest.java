@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.autopilot.membership.Scale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The calls themselves are proven on a real node. */
@@ -16,6 +17,19 @@ class StatefulSetReaderTest {
     void podsThatAreStillStoppingAreCounted() {
         assertThat(read(200, "{'spec': {'replicas': 1}, 'status': {'replicas': 3}}"))
                 .isEqualTo(new Scale.Known(1, 3));
+    }
+
+    @Test
+    void theTemplatesPeerUrlCountsOnlyIfThePodsAreRolled() {
+        String set = """
+            {'status': {'replicas': 2, 'readyReplicas': 1},
+             'spec': {'replicas': 2, 'updateStrategy': {'type': 'RollingUpdate'}, 'template': {'spec': {'containers': [
+               {}, {'env': [{'name': 'ETCD_INITIAL_ADVERTISE_PEER_URLS', 'value': 'https://$(NAME):2380'}]}]}}}}
+            """;
+
+        assertThat(read(200, set)).isEqualTo(new Scale.Known(2, 2, 1, Optional.of("https://$(NAME):2380")));
+        assertThat(read(200, set.replace("RollingUpdate", "OnDelete")))
+                .isEqualTo(new Scale.Known(2, 2, 1, Optional.empty()));
     }
 
     @Test

@@ -35,7 +35,7 @@ public enum Action {
     UNFENCE(Mode.SELF, 1),
     /** A member whose disk has stalled sends its clients away. */
     SHED_CLIENTS(Mode.FULL, 1),
-    /** The leader removes a silent member whose successor has asked for its place. */
+    /** The leader removes a silent member whose successor has asked for its place, or a pod's silent learner. */
     REMOVE_MEMBER(Mode.FULL, 10),
     /** The leader adds that successor, or a new pod. */
     ADD_LEARNER(Mode.FULL, 1),
@@ -46,7 +46,9 @@ public enum Action {
     /** A voter lists a member at its new address. */
     UPDATE_ADDRESS(Mode.FULL, 5),
     /** The leader removes a pod that its StatefulSet has no room for. */
-    SCALE_DOWN(Mode.FULL, 1);
+    SCALE_DOWN(Mode.FULL, 0),
+    /** A pod that votes again deletes the data of its former member, which the same cluster has removed. */
+    DELETE_OLD_DATA(Mode.FULL, 0);
 
     private final Mode mode;
     private final long cooldownNanos;

@@ -45,7 +45,8 @@ public final class PeerGuard {
         });
     }
 
-    private boolean needsCertificate() {
+    /** Whether clients must identify themselves, and so peers must too. */
+    public boolean needsCertificate() {
         return clientsNeedCertificates || member.published().auth().enabled();
     }
 }

@@ -9,8 +9,9 @@ import java.util.stream.IntStream;
  *
  * @param peerUrl its own, whose host begins with the pod's name
  * @param restoreId the restore that its data must have been through; empty for none
+ * @param mayFound whether empty pods may begin an empty cluster
  */
-public record Pod(String statefulSet, int ordinal, String peerUrl, String restoreId) {
+public record Pod(String statefulSet, int ordinal, String peerUrl, String restoreId, boolean mayFound) {
 
     /** More replicas are surely a mistake. */
     public static final int REPLICAS_MAX = 32;
@@ -23,11 +24,27 @@ public record Pod(String statefulSet, int ordinal, String peerUrl, String restor
         return peerUrl.replace("//" + name(ordinal), "//" + name(other));
     }
 
-    /** The ordinal of the pod at these URLs, if they are of this StatefulSet. */
+    /** The ordinal of the pod whose host these URLs name, in full or in short, if it is of this StatefulSet. */
     public OptionalInt ordinalAt(List<String> urls) {
         return IntStream.range(0, REPLICAS_MAX)
-                .filter(other -> urls.contains(peerUrl(other)))
+                .filter(other -> urls.stream().anyMatch(url -> namesHost(url, peerUrl(other))))
                 .findFirst();
+    }
+
+    /** Whether a URL has the host of another, or a short form that only the pod's own search domains complete. */
+    public static boolean namesHost(String url, String full) {
+        return (host(full) + ".").startsWith(host(url) + ".");
+    }
+
+    private static String host(String url) {
+        String address = url.substring(url.lastIndexOf('/') + 1);
+        int port = address.lastIndexOf(':');
+        return port < 0 ? address : address.substring(0, port);
+    }
+
+    /** Whether a URL agrees with this pod's own on TLS. */
+    public boolean sharesScheme(String url) {
+        return url.startsWith(peerUrl.substring(0, peerUrl.indexOf(':') + 1));
     }
 
     /** Whether data that has been through these restores may be served. */

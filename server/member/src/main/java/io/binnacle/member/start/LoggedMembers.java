@@ -2,9 +2,11 @@ package io.binnacle.member.start;
 
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.backend.Backend;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.wal.MembershipDocument;
 import io.binnacle.wal.SnapFiles;
@@ -34,6 +36,16 @@ final class LoggedMembers {
         List<Entry> entries = WalReading.readOnly(disk, directory.wal(), at, WalReading::outline)
                 .entries();
         for (ConfChange change : ForcedCluster.changesIn(entries)) apply(change, members);
+        return List.copyOf(members.values());
+    }
+
+    /** The members in a database, with the changes that only the log holds so far. */
+    static List<Member> of(Backend backend, List<Entry> log) throws IOException {
+        Map<Long, Member> members = new TreeMap<>(Long::compareUnsigned);
+        for (Member each : Membership.restore(backend).state().members()) members.put(each.id(), each);
+        long applied = backend.consistentIndex();
+        List<Entry> later = log.stream().filter(each -> each.index() > applied).toList();
+        for (ConfChange change : ForcedCluster.changesIn(later)) apply(change, members);
         return List.copyOf(members.values());
     }
 

@@ -14,11 +14,17 @@ import java.util.OptionalLong;
  * @param clusterId its cluster, if that is known
  * @param peerUrls where other members may be found
  * @param evidence what was found, for the operator
+ * @param displaced whether the data is sound, and only its addresses do not fit the pod. Each start finds that anew, so
+ *     it is not stored
  */
-public record Loss(OptionalLong clusterId, DataOwner owner, List<String> peerUrls, String evidence) {
+public record Loss(OptionalLong clusterId, DataOwner owner, List<String> peerUrls, String evidence, boolean displaced) {
 
     public Loss {
         peerUrls = List.copyOf(peerUrls);
+    }
+
+    public Loss(OptionalLong clusterId, DataOwner owner, List<String> peerUrls, String evidence) {
+        this(clusterId, owner, peerUrls, evidence, false);
     }
 
     /** For data that tells neither its cluster nor its peers. */
@@ -32,7 +38,7 @@ public record Loss(OptionalLong clusterId, DataOwner owner, List<String> peerUrl
     }
 
     public Loss withPeerUrls(Collection<String> urls) {
-        return new Loss(clusterId, owner, List.copyOf(urls), evidence);
+        return new Loss(clusterId, owner, List.copyOf(urls), evidence, displaced);
     }
 
     /** Parses what {@link #toJson} wrote. */

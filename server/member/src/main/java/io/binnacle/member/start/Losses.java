@@ -54,6 +54,34 @@ public record Losses(MemberSetup setup) {
         if (ids.isPending()) raise(new Loss(DataOwner.UNKNOWN, "its data has just been restored"));
     }
 
+    /**
+     * For a member whose data lists these members, before it dials any. A pod does not start on a copy from elsewhere,
+     * which would join the original cluster. Nor does it start under another scheme than the listed one: it could pass
+     * for ready by way of the old pods, and so let a rollout replace the last of them.
+     */
+    void raiseDisplaced(long clusterId, long id, List<Member> members) throws StartError {
+        Pod pod = setup.cluster().pod();
+        List<Member> others = members.stream().filter(each -> each.id() != id).toList();
+        if (pod == null || others.isEmpty()) return;
+        List<String> listed =
+                urlsOf(members.stream().filter(each -> each.id() == id).toList());
+        boolean ofOtherSet = pod.ordinalAt(urlsOf(members)).isEmpty();
+        boolean ofOtherPod = pod.ordinalAt(listed).orElse(pod.ordinal()) != pod.ordinal();
+        boolean otherScheme = !listed.isEmpty() && listed.stream().noneMatch(pod::sharesScheme);
+        String evidence;
+        if (ofOtherSet || ofOtherPod) {
+            evidence = "its volume is a copy from " + String.join(",", listed.isEmpty() ? urlsOf(others) : listed)
+                    + ", so it dials no member. To make the copies a cluster of their own, scale to 0 and restore from"
+                    + " one of them (restore.fromMember in the chart)";
+        } else if (otherScheme && others.stream().anyMatch(each -> !each.learner())) {
+            evidence = "it is set to " + pod.peerUrl() + ", but listed at " + listed.getFirst() + ". "
+                    + Remedy.CHANGE_PEER_TLS;
+        } else {
+            return;
+        }
+        throw new StartError(new Loss(OptionalLong.of(clusterId), new DataOwner.Known(id), List.of(), evidence, true));
+    }
+
     /** For a member without data, of which a running cluster knows. */
     void raiseEmpty(long clusterId, List<Member> members) throws StartError {
         if (members.stream().noneMatch(this::isListedAs)) return;

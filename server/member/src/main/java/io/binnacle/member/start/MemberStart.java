@@ -117,6 +117,11 @@ public final class MemberStart {
             bringUpTo(at, backend);
             checkStorageVersion(backend, hadDatabase);
             OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
+            if (hasLog && setup.cluster().pod() != null) {
+                List<Member> members =
+                        LoggedMembers.of(backend, log.wal().contents().entries());
+                losses.raiseDisplaced(log.clusterId(), log.memberId(), members);
+            }
             LocalMember member = assemble(backend, log);
             done = true;
             return member;
@@ -179,6 +184,7 @@ public final class MemberStart {
         boolean done = false;
         try {
             OpenLog log = openLog(WalReading.newestSnapshot(disk, directory.wal()), backend);
+            losses.raiseDisplaced(log.clusterId(), log.memberId(), members);
             directory.clean();
             MemberCounts counts = new MemberCounts();
             Replica replica = restoreReplica(backend, log, counts);

@@ -7,6 +7,11 @@ import io.binnacle.member.setup.MemberSetup;
 /** The commands that bring a member back, as its errors name them. */
 public final class Remedy {
 
+    /** How pods turn TLS for peers on or off. A sole voter has no peer to lose touch with. */
+    public static final String CHANGE_PEER_TLS = "TLS for peers changes only in a cluster of one. Roll the change"
+            + " back. With persistent volumes, then repeat it together with a scale to 1, and scale up once that pod is"
+            + " ready";
+
     private Remedy() {}
 
     /** Replaces the member with this id by a new one in the same place. */

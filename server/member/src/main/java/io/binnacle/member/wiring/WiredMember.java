@@ -12,6 +12,7 @@ import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.autopilot.membership.AddressUpdate;
 import io.binnacle.member.autopilot.membership.MembershipDuty;
 import io.binnacle.member.autopilot.membership.MembershipRoute;
+import io.binnacle.member.autopilot.membership.OldDataPurge;
 import io.binnacle.member.autopilot.membership.Placement;
 import io.binnacle.member.autopilot.membership.PodGuard;
 import io.binnacle.member.autopilot.membership.RejoinEnd;
@@ -150,7 +151,7 @@ public final class WiredMember {
             this.peerGuard = new PeerGuard(member, settings.auth().certificatesNeeded());
             Pod pod = settings.setup().cluster().pod();
             this.podGuard = pod == null ? null : new PodGuard(member, pod, world.disk(), host.peerCalls(), guard);
-            this.scale = pod == null ? null : new ScaleWatch(member, pod, host.scale());
+            this.scale = pod == null ? null : new ScaleWatch(member, pod, host.scale(), host.peerCalls());
             this.membership = new MembershipDuty(member, scale);
             this.leaseHandover = new LeaseHandover(member, host.peerCalls());
             this.duties = listDuties();
@@ -199,6 +200,7 @@ public final class WiredMember {
         AutoCompactor.duty(member, wanted.compaction()).ifPresent(all::add);
         RejoinFile rejoin = new RejoinFile(host.world().disk(), member.setup());
         if (rejoin.exists()) all.add(new RejoinEnd(member, rejoin));
+        if (podGuard != null) all.add(new OldDataPurge(member, host.world()));
         if (changesMembers()) all.add(membership);
         if (member.autopilot().allows(Action.UPDATE_ADDRESS)) all.add(new AddressUpdate(member, host.peerCalls()));
         return all;
@@ -234,13 +236,18 @@ public final class WiredMember {
         if (member.autopilot().settings().mode() != Mode.OFF)
             own.exact(LeaseHandover.PATH, peerGuard.guard("POST", leaseHandover));
         repair.addRoutes(own, peerGuard);
-        if (podGuard != null) podGuard.addTo(own);
+        if (podGuard != null && scale != null) podGuard.addTo(own, scale);
         if (changesMembers()) {
             own.exact(
                     MembershipRoute.PATH,
                     peerGuard.guard("POST", new MembershipRoute(member, membership, host.peerCalls())));
         }
         return new PeerHttp(member, changes, services::mayAdminister).routes(own.build());
+    }
+
+    /** Whether a peer must show a certificate to ask for a place. */
+    public boolean peersNeedCertificates() {
+        return peerGuard.needsCertificate();
     }
 
     /** Creates the page that tells root who loads this member. */

@@ -5,6 +5,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.setup.Pod;
 import io.binnacle.member.start.OfflineApply;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Database;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +112,7 @@ final class Recovery {
         String members = peerUrls.stream().map(url -> name + "=" + url).collect(Collectors.joining(","));
         String ids = Member.hex(survivor.clusterId()) + "/"
                 + Member.hex(survivor.self().id());
+        if (isCopy(survivor, peerUrls)) ids = UUID.randomUUID().toString();
         try (Database applied = Database.open(copy)) {
             long revision = applied.facts().revision();
             Rewrite.Goal goal = new Rewrite.Goal(revision, revision, bump, LEASES, false);
@@ -127,7 +130,13 @@ final class Recovery {
         DISK.syncDirectory(dataDir);
     }
 
-    /** Builds the new cluster. {@code ids} is {@code CLUSTER/MEMBER}, or a token in an earlier release's marker. */
+    /** Whether a pod holds another pod's volume. The original cluster goes on, so the copy must not share its ids. */
+    private boolean isCopy(Survivor survivor, List<String> peerUrls) {
+        return once.isNamed()
+                && survivor.self().peerUrls().stream().noneMatch(url -> Pod.namesHost(url, peerUrls.getFirst()));
+    }
+
+    /** Builds the new cluster. {@code ids} is {@code CLUSTER/MEMBER}, or a token from which new ids follow. */
     private static InitialCluster cluster(String ids, String members, Database database)
             throws IOException, CommandFailure {
         InitialCluster derived = InitialCluster.of(members, ids);

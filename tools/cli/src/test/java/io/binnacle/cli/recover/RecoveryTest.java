@@ -148,6 +148,22 @@ class RecoveryTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"https://p:2, true", "http://p.shop:1, true", "http://drill-p:1, false"})
+    void aPodKeepsTheIdsUnlessItsVolumeIsACopyFromAnotherHost(String url, boolean keeps) throws Exception {
+        Path data = temp.resolve("data");
+        Path wal = data.resolve(DataLayout.WAL);
+        makeSurvivor(data, wal);
+        Survivor old = Survivor.read(data, wal);
+
+        recover(0, data, wal, "--once=a", "--name=p", "--only-on=p", "--peer-urls=" + url);
+
+        Survivor now = Survivor.read(data, wal);
+        assertThat(now.self().peerUrls()).containsExactly(url);
+        assertThat(now.clusterId() == old.clusterId()).isEqualTo(keeps);
+        assertThat(now.self().id() == old.self().id()).isEqualTo(keeps);
+    }
+
     @Test
     void inAStatefulSetEachIdRecoversOnePodOnce() throws Exception {
         Path data = temp.resolve("data");

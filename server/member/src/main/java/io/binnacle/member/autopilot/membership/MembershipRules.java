@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one member observes, and the pure decisions that follow from it. A member is removed only if a successor asks
- * for its place, or its StatefulSet has shrunk. No rule adds a voter.
+ * for its place, its StatefulSet has shrunk, or it is a pod's silent learner in another pod's way. No rule adds a
+ * voter.
  *
  * @param leads whether the observer leads, and has sampled the members in this term
  * @param activities by id; they count only if it leads
@@ -47,6 +48,8 @@ record MembershipRules(
     static final int SILENT_ELECTIONS = 5;
     /** A learner must have kept up for this many election timeouts. */
     private static final int STEADY_ELECTIONS = 3;
+    /** A pod's learner gives way to another pod after this many election timeouts of silence: enough for a restart. */
+    private static final int GIVE_WAY_ELECTIONS = 30;
 
     /** The next step that gives the asker the place of the member with its name. */
     MembershipDecision on(Replace asker) {
@@ -56,7 +59,8 @@ record MembershipRules(
             return Response.refuses("the cluster's version " + version.majorMinor() + " is above this member's");
         }
         List<Member> there = cluster.members().stream()
-                .filter(each -> !Collections.disjoint(each.peerUrls(), asker.peerUrls()))
+                .filter(each ->
+                        !Collections.disjoint(each.peerUrls(), asker.peerUrls()) || isSamePod(each, asker.peerUrls()))
                 .toList();
         List<Member> found = there.isEmpty() ? named(asker.name()) : there;
         if (found.isEmpty()) return isPod(asker.peerUrls()) ? onNewPod(asker) : onUnlisted(asker);
@@ -65,6 +69,7 @@ record MembershipRules(
         if (!old.name().isEmpty() && !old.name().equals(asker.name())) {
             return Response.refuses("its address belongs to " + text(old));
         }
+        if (isImpostor(old, asker.peerUrls())) return refuseImpostor(old);
         if (isFree(old, asker)) return new Response(Kind.GRANTED, old.id(), "");
         boolean inPlace = !there.isEmpty();
         boolean ofPredecessor = inPlace && asker.lost().isAmong(cluster.removed());
@@ -86,6 +91,21 @@ record MembershipRules(
                         : !asker.lost().hasData());
     }
 
+    /**
+     * What an asker may do whose request the leader has refused to hear: take a place that an operator has added, as
+     * any joining etcd member can.
+     */
+    static Response byHand(Replace asker, List<Member> members, String refusal) {
+        String removal = "";
+        for (Member each : members) {
+            if (isFree(each, asker)) return new Response(Kind.GRANTED, each.id(), "");
+            if (each.name().equals(asker.name()) || isSame(each.peerUrls(), asker.peerUrls()))
+                removal = "'etcdctl member remove " + Member.hex(each.id()) + "' and ";
+        }
+        return Response.refuses(refusal + ". To admit it by hand, run as root " + removal + "'etcdctl member add "
+                + asker.name() + " --learner --peer-urls=" + String.join(",", asker.peerUrls()) + "'");
+    }
+
     private List<Member> named(String name) {
         return cluster.members().stream()
                 .filter(each -> each.name().equals(name))
@@ -99,7 +119,7 @@ record MembershipRules(
         if (activity(old).silentNanos() < neededNanos) {
             return Response.waits(text(old) + " has not been silent for " + needed);
         }
-        Response busy = waitForLearner(Set.of(old));
+        MembershipDecision busy = waitForLearner(asker, Set.of(old));
         if (busy != null) return busy;
         if (!asker.replaces().equals(OptionalLong.of(old.id()))) return new Response(Kind.READY, old.id(), "");
         String why = inPlace ? "has lost its data" : "was silent for " + needed + ", and a successor asks";
@@ -113,7 +133,7 @@ record MembershipRules(
     private MembershipDecision onUnlisted(Replace asker) {
         if (!asker.resumes() || asker.replaces().stream().noneMatch(this::lacksSuccessor))
             return Response.refuses("the cluster has no member named " + asker.name() + ", or has removed it");
-        Response busy = waitForLearner(Set.of());
+        MembershipDecision busy = waitForLearner(asker, Set.of());
         if (busy != null) return busy;
         long replaced = asker.replaces().orElseThrow();
         Member successor = new Member(MemberIds.successor(replaced), asker.peerUrls(), true, asker.name(), List.of());
@@ -133,7 +153,7 @@ record MembershipRules(
         if (!(scale instanceof Scale.Known known)
                 || !known.includes(ordinalAt(asker.peerUrls()).orElseThrow()))
             return Response.waits("it has not seen replicas include this pod");
-        Response busy = waitForLearner(Set.of());
+        MembershipDecision busy = waitForLearner(asker, Set.of());
         if (busy != null) return busy;
         long id = MemberIds.member(
                 asker.peerUrls(), asker.nonce() + "/" + cluster.removed().size());
@@ -174,19 +194,42 @@ record MembershipRules(
         return ordinalAt(urls).isPresent();
     }
 
+    private boolean isSamePod(Member member, List<String> urls) {
+        return isPod(urls) && ordinalAt(urls).equals(ordinalAt(member.peerUrls()));
+    }
+
+    /** Whether a pod's place is claimed from another address, as by a copy of its volume. */
+    private boolean isImpostor(Member listed, List<String> urls) {
+        if (pod == null || !isPod(listed.peerUrls())) return false;
+        return !isSamePod(listed, urls) || !urls.stream().allMatch(pod::sharesScheme);
+    }
+
+    private static Response refuseImpostor(Member listed) {
+        return Response.refuses(text(listed) + " is a pod of a StatefulSet, and stays at that address");
+    }
+
     private boolean isExcluded(Member member) {
         return ordinalAt(member.peerUrls()).stream().anyMatch(scale::excludes);
     }
 
     /**
      * Why a replacement must wait for a learner; null if it need not. Only one successor may be catching up at a time.
-     * There must also be room for another learner, or the removal would shrink the cluster for good.
+     * There must also be room for another learner, or the removal would shrink the cluster for good. A pod's silent
+     * learner is removed for another pod, since it gets a new place whenever it returns.
      */
-    private @Nullable Response waitForLearner(Set<Member> replaced) {
+    private @Nullable MembershipDecision waitForLearner(Replace asker, Set<Member> replaced) {
         List<Member> learners = cluster.members().stream()
                 .filter(each -> each.learner() && !replaced.contains(each))
                 .toList();
         if (learners.size() < learnersMax && learners.stream().noneMatch(cluster::isSuccessor)) return null;
+        for (Member each : learners) {
+            boolean gone = activity(each).silentNanos() >= Timing.waitNanos(GIVE_WAY_ELECTIONS, electionNanos);
+            if (gone && isPod(each.peerUrls()) && isPod(asker.peerUrls()))
+                return new Change(
+                        Action.REMOVE_MEMBER,
+                        each,
+                        text(each) + " is a silent learner, and " + asker.name() + " asks to join");
+        }
         return learners.isEmpty()
                 ? Response.refuses("--max-learners is 0")
                 : Response.waits(text(learners.getFirst()) + " is a learner, and must first be promoted or removed");
@@ -198,6 +241,7 @@ record MembershipRules(
         if (listed == null || !isSame(listed.peerUrls(), asker.from())) {
             return Response.refuses("an operator has changed the member meanwhile");
         }
+        if (isImpostor(listed, asker.peerUrls())) return refuseImpostor(listed);
         if (oldAnswers) return Response.waits("its old address still answers");
         if (!newAnswers) return Response.waits("it does not answer at its new address");
         for (Member other : cluster.members()) {

@@ -4,6 +4,7 @@ import io.binnacle.io.DataPart;
 import io.binnacle.member.autopilot.membership.PodReport.Holds;
 import io.binnacle.member.setup.Pod;
 import io.binnacle.member.start.Loss;
+import io.binnacle.member.start.Remedy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +17,8 @@ import java.util.Set;
  *
  * <ol>
  *   <li>If another pod serves, it joins that cluster.
- *   <li>Otherwise an empty ordinal 0 founds a cluster, if every other pod has answered that it is empty too.
+ *   <li>Otherwise an empty ordinal 0 founds a cluster, if every other pod has answered that it is empty too, none was
+ *       ever seen with data, and founding is not forbidden.
  *   <li>A pod with restored data starts on it, if every other pod has answered that it waits for that restore.
  *   <li>In all other cases it waits, and says for what.
  * </ol>
@@ -57,13 +59,30 @@ record PlacementRules(Pod pod, PodReport own, Loss loss, Set<Integer> holders, R
         };
     }
 
+    /** Whether another pod's cluster surely has all that this volume holds, since it has itself removed that member. */
+    boolean isRedundantBeside(PodReport serving) {
+        if (own.holds() == Holds.NOTHING) return true;
+        return serving.clusterId().equals(loss.clusterId())
+                && serving.restores().equals(own.restores()) // a restore from a member keeps the cluster's id
+                && loss.owner().isAmong(serving.removed());
+    }
+
     private Decision asReplica(Scale.Known scale, PodSurvey survey) {
         List<PodReport> serving = survey.reports().values().stream()
-                .filter(each -> each.serves() && pod.accepts(each.restores()))
+                .filter(each -> each.serves() && mayJoin(each))
                 .toList();
         if (!serving.isEmpty()) return new Join(serving);
+        if (loss.displaced()) return new Wait(loss.evidence());
         List<String> objections = objections(scale, survey);
         return objections.isEmpty() ? unopposed() : new Wait(String.join("; ", objections));
+    }
+
+    /** Sound data gives way only to its own cluster, or to a later restore. */
+    private boolean mayJoin(PodReport other) {
+        if (!pod.accepts(other.restores())) return false;
+        return !loss.displaced()
+                || other.clusterId().equals(loss.clusterId())
+                || PodReport.follows(other.restores(), own.restores());
     }
 
     /** Why this pod must not begin a cluster, although no other serves. */
@@ -80,6 +99,12 @@ record PlacementRules(Pod pod, PodReport own, Loss loss, Set<Integer> holders, R
                 .max(Comparator.naturalOrder())
                 .filter(last -> scale.excludes(last) && survey.silent().containsKey(last))
                 .ifPresent(last -> all.add(pod.name(last) + " had data. Scale up to " + (last + 1)));
+        if (survey.silent().isEmpty()) return all;
+        if (scale.ready() > 0) {
+            all.add("if the ready pods differ from this one in TLS: " + Remedy.CHANGE_PEER_TLS);
+        } else if (own.holds() == Holds.RESTORED_DATA) {
+            all.add("if a pod's volume is out of reach for good, delete its claim and the pod");
+        }
         return all;
     }
 
@@ -118,6 +143,15 @@ record PlacementRules(Pod pod, PodReport own, Loss loss, Set<Integer> holders, R
         if (restore == Restore.UNFINISHED) {
             return new Wait("a restore is unfinished here: set it again. To begin empty instead, run: "
                     + DataPart.RESTORE_WORK.command(dataDir));
+        }
+        if (!pod.mayFound()) {
+            return new Wait("all pods are empty, and founding is forbidden: scale up to the volumes that have data, or"
+                    + " restore from a backup. To begin empty instead, turn off --forbid-founding");
+        }
+        if (!holders.isEmpty()) {
+            return new Wait(
+                    "all pods are empty, but the cluster had data: restore from a backup. To begin empty instead,"
+                            + " delete this pod and its volume");
         }
         return new Found();
     }

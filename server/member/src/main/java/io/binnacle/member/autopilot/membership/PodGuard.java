@@ -87,20 +87,17 @@ public final class PodGuard extends Duty {
     private void judge(PodReport report) {
         boolean same = report.clusterId().equals(OptionalLong.of(member.clusterId()));
         if (same && report.removed().contains(member.id())) throw removal();
-        if (report.serves() && follows(report.restores(), restores)) {
+        if (report.serves() && PodReport.follows(report.restores(), restores)) {
             throw guard.superseded(
                     "its data is from before the restore " + report.restores().getLast());
         }
         boolean was = foreign;
         // If both are starting, ordinal 0 comes first. Otherwise the faster pod would choose the cluster.
-        boolean precedes = witness == 0 && !member.health().isReady() && !follows(restores, report.restores());
+        boolean precedes =
+                witness == 0 && !member.health().isReady() && !PodReport.follows(restores, report.restores());
         foreign = report.clusterId().isPresent() && !same && (was || report.serves() || precedes);
         confirmed |= same && report.serves();
         if (foreign && !was) LOG.atWarn().addKeyValue("reason", conflict()).log("the pods hold two clusters");
-    }
-
-    private static boolean follows(List<String> later, List<String> earlier) {
-        return later.size() > earlier.size() && later.containsAll(earlier);
     }
 
     private String conflict() {
@@ -114,11 +111,14 @@ public final class PodGuard extends Duty {
     }
 
     /** Adds the route on which the other pods ask this one. */
-    public void addTo(HttpRoutes.Builder routes) {
-        routes.exact(PodReport.PATH, PeerHttp.allow("GET", exchange -> report().send(exchange)));
+    public void addTo(HttpRoutes.Builder routes, ScaleWatch scale) {
+        routes.exact(PodReport.PATH, PeerHttp.allow("GET", exchange -> {
+            scale.prompt();
+            report(scale.isStopping()).send(exchange);
+        }));
     }
 
-    private PodReport report() {
+    private PodReport report(boolean stopping) {
         Membership.State cluster = member.membership();
         Member leader = cluster.member(member.raft().leadership().leader());
         List<String> leads = leader != null && member.health().isReady() ? leader.peerUrls() : List.of();
@@ -128,6 +128,7 @@ public final class PodGuard extends Duty {
                 restores,
                 OptionalLong.of(member.clusterId()),
                 cluster.removed(),
-                leads);
+                leads,
+                stopping);
     }
 }

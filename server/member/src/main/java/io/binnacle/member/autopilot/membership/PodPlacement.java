@@ -1,5 +1,6 @@
 package io.binnacle.member.autopilot.membership;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.MemberIds;
 import io.binnacle.io.Clock;
@@ -12,7 +13,9 @@ import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.autopilot.membership.PlacementRules.Restore;
 import io.binnacle.member.autopilot.membership.PodReport.Holds;
+import io.binnacle.member.cluster.HttpRemoteCluster;
 import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.Pod;
 import io.binnacle.member.start.DataOwner;
@@ -20,8 +23,10 @@ import io.binnacle.member.start.Loss;
 import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.RejoinFile;
 import io.binnacle.member.start.StartError;
+import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
+import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -88,13 +93,14 @@ final class PodPlacement implements Placement {
         this.source = source;
         this.proof = proof;
         this.oldData = new OldData(setup, disk, clock);
+        oldData.checkMovable();
         this.file = new RejoinFile(disk, setup);
         this.restoreIds = new RestoreIds(disk, setup.storage().dataDir());
         this.waiting = new WaitReason(clock, "for its place in the cluster");
         List<String> restores = loss.owner().hasData() ? restoreIds.read() : List.of();
         Holds holds = loss.owner().hasData() ? Holds.OLD_DATA : Holds.NOTHING;
         if (restoreIds.isPending() && pod.accepts(restores)) holds = Holds.RESTORED_DATA;
-        this.own = new PodReport(pod.peerUrl(), holds, restores, OptionalLong.empty(), Set.of(), List.of());
+        this.own = new PodReport(pod.peerUrl(), holds, restores, OptionalLong.empty(), Set.of(), List.of(), false);
         if (holds == Holds.NOTHING)
             loss.peerUrls().forEach(url -> pod.ordinalAt(List.of(url)).ifPresent(holders::add));
         LOG.atInfo().addKeyValue("reason", loss.evidence()).log("asking the other pods for this one's place");
@@ -120,9 +126,7 @@ final class PodPlacement implements Placement {
 
     private Duration onSurvey(Scale scale, PodSurvey survey) throws StartError, IOException {
         if (scale.includes(pod.ordinal())) remember(survey);
-        var rules = new PlacementRules(
-                pod, own, loss, holders, restore(), setup.storage().dataDir());
-        switch (rules.decide(scale, survey)) {
+        switch (rules().decide(scale, survey)) {
             case PlacementRules.Wait(String reason) -> {
                 return waiting.pause(reason);
             }
@@ -152,6 +156,11 @@ final class PodPlacement implements Placement {
     private boolean isAhead(PodReport other) {
         return other.serves()
                 || (other.holds() != Holds.RESTORED_DATA && other.restores().contains(pod.restoreId()));
+    }
+
+    private PlacementRules rules() throws IOException {
+        return new PlacementRules(
+                pod, own, loss, holders, restore(), setup.storage().dataDir());
     }
 
     private Restore restore() throws IOException {
@@ -189,20 +198,36 @@ final class PodPlacement implements Placement {
     private void askLeader(PodReport serving, Consumer<Placement.Step> then) {
         boolean foreign = loss.clusterId().isPresent() && !loss.clusterId().equals(serving.clusterId());
         DataOwner lost = foreign ? DataOwner.UNKNOWN : loss.owner();
-        new MembershipRequest.Replace(
-                        pod.name(pod.ordinal()),
-                        List.of(pod.peerUrl()),
-                        SemVer.SERVER,
-                        lost,
-                        replaces,
-                        false,
-                        proof.nonce())
-                .send(
-                        calls,
+        var request = new MembershipRequest.Replace(
+                pod.name(pod.ordinal()), List.of(pod.peerUrl()), SemVer.SERVER, lost, replaces, false, proof.nonce());
+        long timeoutNanos = 2 * setup.timing().requestTimeoutNanos();
+        request.send(calls, serving.leader(), serving.clusterId().orElseThrow(), timeoutNanos, response -> {
+            MembershipResponse answer = MembershipResponse.in(response);
+            if (MembershipResponse.isUnsupported(response)) {
+                calls.call(
                         serving.leader(),
-                        serving.clusterId().orElseThrow(),
-                        2 * setup.timing().requestTimeoutNanos(),
-                        response -> then.accept(() -> onResponse(serving, MembershipResponse.in(response))));
+                        "GET",
+                        "/members",
+                        Metadata.EMPTY,
+                        Bytes.EMPTY,
+                        timeoutNanos,
+                        list -> then.accept(() -> onResponse(serving, byHand(serving, request, answer, list))));
+            } else {
+                then.accept(() -> onResponse(serving, answer));
+            }
+        });
+    }
+
+    /** Looks in the members of a leader that takes no requests for a place that an operator has added. */
+    private static MembershipResponse byHand(
+            PodReport serving, MembershipRequest.Replace asker, MembershipResponse refusal, PeerAnswer list) {
+        RemoteCluster.Found found = list instanceof PeerAnswer.Answered answered
+                ? HttpRemoteCluster.foundIn(serving.leader().getFirst(), answered)
+                : null;
+        if (found == null || found.clusterId() != serving.clusterId().orElseThrow()) return refusal;
+        Response decision = MembershipRules.byHand(
+                asker, found.members(), refusal.decision().reason());
+        return new MembershipResponse(decision, false, found.members());
     }
 
     private Duration onResponse(PodReport serving, MembershipResponse answer) throws StartError, IOException {
@@ -214,7 +239,11 @@ final class PodPlacement implements Placement {
         guide = null;
         if (decision.kind() != Kind.GRANTED) return waiting.pause("the leader does not admit it: " + decision.reason());
         note();
-        oldData.putAside();
+        if (rules().isRedundantBeside(serving)) {
+            oldData.putAsideAsRedundant();
+        } else {
+            oldData.putAside();
+        }
         restoreIds.adopt(serving.restores());
         identity = new NewIdentity(decision.id(), serving.clusterId().orElseThrow(), List.of(), answer.members());
         done = true;

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param clusterId present while a member runs
  * @param removed the ids of that cluster's former members
  * @param leader the leader's peer URLs; empty unless the member is ready and knows one
+ * @param stopping whether its member has had the signal to stop
  */
 record PodReport(
         String peerUrl,
@@ -32,7 +33,8 @@ record PodReport(
         List<String> restores,
         OptionalLong clusterId,
         Set<Long> removed,
-        List<String> leader) {
+        List<String> leader,
+        boolean stopping) {
 
     static final String PATH = "/binnacle/pod";
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -80,11 +82,17 @@ record PodReport(
                 json.get("restores").texts(),
                 Member.ofOptionalHex(json.get("cluster").text()),
                 removed,
-                json.get("leader").texts());
+                json.get("leader").texts(),
+                json.get("stopping").isTrue());
     }
 
     boolean serves() {
         return clusterId.isPresent() && !leader.isEmpty();
+    }
+
+    /** Whether data with the first ids has been through all restores of the second, and a further one. */
+    static boolean follows(List<String> later, List<String> earlier) {
+        return later.size() > earlier.size() && later.containsAll(earlier);
     }
 
     void send(HttpExchange exchange) {
@@ -94,7 +102,8 @@ record PodReport(
                 .list("restores", restores)
                 .put("cluster", Member.hex(clusterId.orElse(0)))
                 .list("removed", removed.stream().sorted().map(Member::hex).toList())
-                .list("leader", leader);
+                .list("leader", leader)
+                .put("stopping", stopping);
         exchange.respond(200, Metadata.of("Content-Type", "application/json"), json.toBytes());
     }
 }

@@ -89,6 +89,7 @@ final class Rejoin implements Placement {
         this.proof = proof;
         this.file = new RejoinFile(disk, setup);
         this.oldData = new OldData(setup, disk, clock);
+        oldData.checkMovable();
         RejoinFile.Note note = file.read();
         this.replaces = note == null ? OptionalLong.empty() : note.replaces();
         this.resumes = replaces.isPresent();

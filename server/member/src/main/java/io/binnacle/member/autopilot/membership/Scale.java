@@ -1,5 +1,7 @@
 package io.binnacle.member.autopilot.membership;
 
+import io.binnacle.member.setup.Pod;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What the API server has said about the StatefulSet. */
@@ -10,8 +12,25 @@ public sealed interface Scale {
      *
      * @param replicas how many pods there should be
      * @param pods how many exist, including those that are stopping
+     * @param ready how many of those pass their readiness probe
+     * @param nextPeerUrl the peer URL in the template to which the pods are rolled, if it shows one
      */
-    record Known(int replicas, int pods) implements Scale {}
+    record Known(int replicas, int pods, int ready, Optional<String> nextPeerUrl) implements Scale {
+
+        /** Without ready pods or a template. */
+        public Known(int replicas, int pods) {
+            this(replicas, pods, 0, Optional.empty());
+        }
+
+        /**
+         * The size that a pod's cluster should have. A rollout that turns TLS for peers on or off ends at its first
+         * pod, which stays out. Two voters cannot spare one, so that pod leaves first.
+         */
+        Known seenBy(Pod pod) {
+            boolean changesScheme = nextPeerUrl.isPresent() && !pod.sharesScheme(nextPeerUrl.get());
+            return replicas == 2 && changesScheme ? new Known(1, pods, ready, nextPeerUrl) : this;
+        }
+    }
 
     /** Nothing is known, so no pod is included and none is excluded. */
     record Unknown(String why) implements Scale {

@@ -1,15 +1,19 @@
 package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
 import io.binnacle.member.cluster.Duty;
+import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.Pod;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.NodeId;
-import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,16 +24,21 @@ import org.slf4j.LoggerFactory;
  *   <li>The leader reads it all the time. If it is excluded itself, it hands over to a pod that stays.
  *   <li>That leader removes the excluded members one by one, as {@link MembershipRules#departure} says.
  *   <li>A pod that is told to stop reads it too. If it is excluded, it goes on voting until it has been removed.
+ *   <li>A pod that stays delays its stop until the excluded have left, and while the quorum depends on it. Kubernetes
+ *       waits for neither before it replaces a pod.
  * </ol>
  */
 public final class ScaleWatch extends Duty {
     private static final Logger LOG = LoggerFactory.getLogger(ScaleWatch.class);
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** The period while a pod waits to leave or to join. A mesh's sidecar may give a stopping pod only 5 s. */
+    private static final long HURRIED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /** Nothing is decided on a reading that was asked for longer ago. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-    /** How long a stop waits for its turn to leave. It must end within the pod's grace period. */
+    /** How long a stop may be delayed. It must end within the pod's grace period. */
     public static final long LEAVE_NANOS = TimeUnit.SECONDS.toNanos(40);
 
     /** How often a stop tries to read the StatefulSet. */
@@ -37,18 +46,23 @@ public final class ScaleWatch extends Duty {
 
     private final Pod pod;
     private final Scale.Source source;
+    private final PeerCalls calls;
     private final CompletableFuture<Void> mayStop = new CompletableFuture<>();
     private Scale scale = Scale.Unknown.UNREAD;
     private long askedNanos;
     private boolean failing;
     private boolean advises;
-    private boolean stopping;
+    private long roundNanos;
+    private volatile boolean prompted;
+    private volatile boolean stopping;
+    private boolean delayed;
     private int stopReads;
 
-    public ScaleWatch(LocalMember member, Pod pod, Scale.Source source) {
+    public ScaleWatch(LocalMember member, Pod pod, Scale.Source source, PeerCalls calls) {
         super("scale-watch", member, PERIOD_NANOS);
         this.pod = pod;
         this.source = source;
+        this.calls = calls;
         repeatIn(0);
     }
 
@@ -58,7 +72,7 @@ public final class ScaleWatch extends Duty {
     }
 
     /**
-     * Announces a stop. The result completes once the cluster does not need this member's vote to let it go.
+     * Announces a stop. The result completes once the cluster does not need this member's vote.
      * Thread-safe.
      */
     public CompletableFuture<Void> stop() {
@@ -67,6 +81,16 @@ public final class ScaleWatch extends Duty {
             repeatIn(0);
         });
         return mayStop;
+    }
+
+    /** Thread-safe. */
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** Brings the next reading forward, since another pod may have seen a change. Thread-safe. */
+    void prompt() {
+        prompted = true;
     }
 
     /** Takes the news that the member was removed, and returns whether it was stopping anyway. Core thread only. */
@@ -84,17 +108,56 @@ public final class ScaleWatch extends Duty {
     @Override
     protected void turn() {
         if (advises && member.raft().leadership().leader() != NodeId.NONE) report("");
+        if (prompted && !failing && member.clock().nanoTime() - roundNanos >= HURRIED_NANOS) repeatIn(0);
     }
 
     @Override
     protected void round() {
-        long nowNanos = member.clock().nanoTime();
+        roundNanos = member.clock().nanoTime();
+        prompted = false;
         boolean forStop = stopping; // an earlier request may have missed the change that the signal follows
         source.read(await(read -> {
-            take(read, nowNanos);
-            boolean settled = forStop && (!failing || ++stopReads >= STOP_READS_MAX);
-            if (settled && !scale.excludes(pod.ordinal())) mayStop.complete(null);
+            take(read);
+            if (forStop && (!failing || ++stopReads >= STOP_READS_MAX)) considerStop();
         }));
+    }
+
+    /** A pod that must wait asks the others how they are, which also prompts the leader to read {@code replicas}. */
+    private void considerStop() {
+        Membership.State cluster = member.membership();
+        List<Member> up = cluster.members().stream()
+                .filter(each -> each.id() == member.id() || member.raft().activeSince(each.id()) != Transport.INACTIVE)
+                .toList();
+        long spareVotes = up.stream().filter(each -> !each.learner()).count() - (cluster.voters() / 2 + 1);
+        boolean shrinks = scale.excludes(pod.ordinal())
+                || (spareVotes >= 0 && ordinals(cluster.members()).anyMatch(scale::excludes));
+        boolean votes = up.stream().anyMatch(each -> each.id() == member.id() && !each.learner());
+        boolean expectsThird = cluster.voters() > 2 || scale.includes(2); // fewer never have a vote to spare
+        boolean holdsQuorum = votes && spareVotes == 0 && expectsThird;
+        if (!shrinks && !holdsQuorum) {
+            mayStop.complete(null);
+            return;
+        }
+        prompt();
+        PodSurvey.take(calls, pod, ordinals(up), await(others -> {
+            if (shrinks) {
+                delay("pods that replicas leaves out are still members");
+            } else if (others.silent().isEmpty()
+                    && others.reports().values().stream().allMatch(PodReport::stopping)) {
+                mayStop.complete(null); // no pod would serve a client with that quorum
+            } else {
+                delay("the others would have no quorum");
+            }
+        }));
+    }
+
+    private IntStream ordinals(List<Member> members) {
+        return members.stream().flatMapToInt(each -> pod.ordinalAt(each.peerUrls()).stream());
+    }
+
+    private void delay(String reason) {
+        if (!delayed) LOG.atInfo().addKeyValue("reason", reason).log("this pod delays its stop");
+        delayed = true;
     }
 
     @Override
@@ -102,17 +165,18 @@ public final class ScaleWatch extends Duty {
         mayStop.complete(null);
     }
 
-    private void take(Scale read, long sinceNanos) {
+    private void take(Scale read) {
         if (read instanceof Scale.Unknown(String why) && !failing) {
             LOG.atWarn().addKeyValue("error", why).log("failed to read the StatefulSet; the cluster keeps its size");
         }
         failing = read instanceof Scale.Unknown;
         if (!(read instanceof Scale.Known known)) return;
-        if (!(scale instanceof Scale.Known before) || known.replicas() != before.replicas())
+        Scale.Known next = known.seenBy(pod);
+        if (!(scale instanceof Scale.Known before) || next.replicas() != before.replicas())
             LOG.atInfo().addKeyValue("replicas", known.replicas()).log("read the StatefulSet");
-        scale = read;
-        askedNanos = sinceNanos;
-        report(member.raft().leadership().leader() == NodeId.NONE ? shortfall() : "");
+        scale = next;
+        askedNanos = roundNanos;
+        report(member.raft().leadership().leader() == NodeId.NONE ? shortfall(known) : "");
         if (scale.excludes(pod.ordinal()) && leads())
             member.raft().heir(this::stays, this.<Long>await(this::handOver)::accept);
     }
@@ -125,15 +189,14 @@ public final class ScaleWatch extends Duty {
     }
 
     /** What to do if the missing votes are those of pods that were scaled away; otherwise empty. */
-    private String shortfall() {
-        List<Integer> gone = member.membership().members().stream()
+    private String shortfall(Scale read) {
+        List<Member> voters = member.membership().members().stream()
                 .filter(each -> !each.learner())
-                .flatMap(each -> pod.ordinalAt(each.peerUrls()).stream().boxed())
-                .filter(scale::excludes)
                 .toList();
-        if (gone.isEmpty()) return "";
-        return "it has no leader, and replicas leaves out pods that still vote. Scale up to "
-                + (Collections.max(gone) + 1) + ", wait until all are ready, and scale down again";
+        OptionalInt last = ordinals(voters).filter(read::excludes).max();
+        if (last.isEmpty()) return "";
+        return "it has no leader, and replicas leaves out pods that still vote. Scale up to " + (last.getAsInt() + 1)
+                + ", wait until all are ready, and scale down again";
     }
 
     private boolean stays(long id) {

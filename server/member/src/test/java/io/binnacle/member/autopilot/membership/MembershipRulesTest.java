@@ -28,37 +28,42 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class MembershipRulesTest {
     private static final long SECOND = 1_000_000_000L;
-    private static final Pod LEADER = new Pod("etcd", 0, "http://etcd-0.peers:2380", "");
+    private static final Pod LEADER = new Pod("etcd", 0, "http://etcd-0.peers:2380", "", true);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # members                          | asker                | decision
-        0 follows, 1, 2 silent=9           | 2                    | ELSEWHERE
-        0, 1, 2 silent=9                   | 2 outdated           | REFUSED: the cluster's version
-        0, 1, 2 silent=4                   | 2 replaces=2         | WAIT: member a2
-        0, 1, 2 silent=5                   | 2                    | READY a2
-        0, 1, 2 silent=5                   | 2 replaces=1         | READY a2
-        0, 1, 2 silent=5                   | 2 replaces=2         | REMOVE_MEMBER etcd-2
-        0, 1, 2 silent=299                 | 2 at=7               | WAIT: member a2
-        0, 1, 2 silent=300                 | 2 at=7               | READY a2
-        0, 1 silent=9, 2 silent=9          | 2 at=1               | REFUSED: its address belongs to
-        0, 1, 2 silent=9                   | 2 lost=2             | READY a2
-        0, 1, 2 silent=9                   | 2 lost=1             | REFUSED: its data is of member a1
-        0, 1, 2 silent=9, 3 removed        | 2 lost=3             | READY a2
-        0, 1, 2 silent=9, 3 learner        | 2                    | WAIT: member a3
-        0, 1, 2 learner silent=9           | 2                    | READY a2
-        0, 1, 2 unstarted                  | 2                    | GRANTED a2
-        0, 1, 2 unstarted silent=9         | 2 lost=2             | READY a2
-        0, 1, 2 unstarted learner          | 2 lost=3             | GRANTED a2
-        0, 1, 2 unstarted learner silent=9 | 2 lost=2             | READY a2
-        0, 1                               | 2 replaces=2 resumes | REFUSED: the cluster has no member
-        0, 1, 2 removed                    | 2 replaces=2         | REFUSED: the cluster has no member
-        0, 1, 2 removed                    | 2 replaces=2 resumes | ADD_LEARNER etcd-2
-        0 replicas=3, 1                    | 2                    | ADD_LEARNER etcd-2
-        0 replicas=3, 1, 2 removed         | 2 lost=2             | ADD_LEARNER etcd-2
-        0 replicas=2, 1                    | 2                    | WAIT: it has not seen replicas
-        0 unread, 1                        | 2                    | WAIT: it has not seen replicas
-        0 replicas=3, 1 learner            | 2                    | WAIT: member a1
+        # members                              | asker                | decision
+        0 follows, 1, 2 silent=9               | 2                    | ELSEWHERE
+        0, 1, 2 silent=9                       | 2 outdated           | REFUSED: the cluster's version
+        0, 1, 2 silent=4                       | 2 replaces=2         | WAIT: member a2
+        0, 1, 2 silent=5                       | 2                    | READY a2
+        0, 1, 2 silent=5                       | 2 replaces=1         | READY a2
+        0, 1, 2 silent=5                       | 2 replaces=2         | REMOVE_MEMBER etcd-2
+        0, 1, 2 silent=299                     | 2 at=7               | WAIT: member a2
+        0, 1, 2 silent=300                     | 2 at=7               | READY a2
+        0, 1 silent=9, 2 silent=9              | 2 at=1               | REFUSED: its address belongs to
+        0, 1, 2 silent=9                       | 2 lost=2             | READY a2
+        0, 1, 2 silent=9                       | 2 lost=1             | REFUSED: its data is of member a1
+        0, 1, 2 silent=9, 3 removed            | 2 lost=3             | READY a2
+        0, 1, 2 silent=9, 3 learner            | 2                    | WAIT: member a3
+        0, 1, 2 learner silent=9               | 2                    | READY a2
+        0, 1, 2 unstarted                      | 2                    | GRANTED a2
+        0, 1, 2 unstarted silent=9             | 2 lost=2             | READY a2
+        0, 1, 2 unstarted learner              | 2 lost=3             | GRANTED a2
+        0, 1, 2 unstarted learner silent=9     | 2 lost=2             | READY a2
+        0, 1                                   | 2 replaces=2 resumes | REFUSED: the cluster has no member
+        0, 1, 2 removed                        | 2 replaces=2         | REFUSED: the cluster has no member
+        0, 1, 2 removed                        | 2 replaces=2 resumes | ADD_LEARNER etcd-2
+        0 replicas=3, 1                        | 2                    | ADD_LEARNER etcd-2
+        0 replicas=3, 1, 2 removed             | 2 lost=2             | ADD_LEARNER etcd-2
+        0 replicas=2, 1                        | 2                    | WAIT: it has not seen replicas
+        0 unread, 1                            | 2                    | WAIT: it has not seen replicas
+        0 replicas=3, 1 learner                | 2                    | WAIT: member a1
+        0 replicas=3, 1 learner silent=29      | 2                    | WAIT: member a1
+        0 replicas=3, 1 learner silent=30      | 2                    | REMOVE_MEMBER etcd-1
+        0 replicas=3, 1 learner silent=30 copy | 2                    | WAIT: member a1
+        0 replicas=3, 1, 2 silent=300          | 2 copy               | REFUSED: member a2
+        0 replicas=2, 1 learner silent=5 tls   | 1                    | READY a1
         """)
     void anAskerGetsOnlyAPlaceThatIsFreeOrWhoseMemberIsSilent(String members, String asker, String decision) {
         Traits it = new Traits(asker);
@@ -76,15 +81,18 @@ class MembershipRulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # members       | asker              | decision
-        0, 1, 2         | 2 at=7 dry-run     | READY a2
-        0, 1, 2         | 2 at=7             | UPDATE_ADDRESS
-        0 follows, 1, 2 | 2 at=7             | UPDATE_ADDRESS
-        0, 1, 2         | 2 at=7 cloned      | WAIT: its old address still answers
-        0, 1, 2         | 2 at=7 unreachable | WAIT: it does not answer
-        0, 1, 2         | 2 at=1             | WAIT: its new address belongs to
-        0, 1, 2 at=8    | 2 at=7             | REFUSED: an operator
-        0, 1, 2 removed | 2 at=7             | REFUSED: an operator
+        # members          | asker              | decision
+        0, 1, 2            | 2 at=7 dry-run     | READY a2
+        0, 1, 2            | 2 at=7             | UPDATE_ADDRESS
+        0 follows, 1, 2    | 2 at=7             | UPDATE_ADDRESS
+        0, 1, 2            | 2 at=7 cloned      | WAIT: its old address still answers
+        0, 1, 2            | 2 at=7 unreachable | WAIT: it does not answer
+        0, 1, 2            | 2 at=1             | WAIT: its new address belongs to
+        0, 1, 2 at=8       | 2 at=7             | REFUSED: an operator
+        0, 1, 2 removed    | 2 at=7             | REFUSED: an operator
+        0 replicas=3, 1, 2 | 2 copy             | REFUSED: member a2
+        0 replicas=3, 1, 2 | 2 tls              | REFUSED: member a2
+        0 replicas=3, 1, 2 | 2 at=7             | REFUSED: member a2
         """)
     void aMemberMovesOnlyFromASilentAddressToAFreeOneWhereItAnswers(String members, String asker, String decision) {
         Traits it = new Traits(asker);
@@ -164,7 +172,9 @@ class MembershipRulesTest {
     }
 
     private static List<String> urls(Traits it) {
-        return List.of(LEADER.peerUrl(it.value("at", it.number())));
+        return List.of((it.has("tls") ? "https://" : "http://")
+                + LEADER.name(it.value("at", it.number()))
+                + (it.has("copy") ? ".drill:2380" : ".peers:2380"));
     }
 
     private static String text(@Nullable MembershipDecision decision) {

@@ -1,0 +1,93 @@
+package io.binnacle.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberAddResponse;
+import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
+import io.binnacle.member.start.Remedy;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A person who does what the pods of a {@link StatefulSet} say, and nothing else. */
+final class PodOperator {
+    private static final Pattern SCALE_UP = Pattern.compile("Scale up to (\\d)");
+    private static final Pattern REMOVE = Pattern.compile("etcdctl member remove (\\w+)");
+    private static final Pattern ADD = Pattern.compile("etcdctl member add \\S+ --learner --peer-urls=([^']+)");
+
+    private final StatefulSet set;
+    /** Those with which the cluster was last whole. */
+    private String scheme;
+
+    private String password;
+
+    PodOperator(StatefulSet set) {
+        this.set = set;
+        this.scheme = set.scheme;
+        this.password = set.password;
+    }
+
+    /**
+     * Brings the cluster to the values that are set. Without faults it must get there by itself, or else stop at a
+     * change of TLS while it still serves.
+     */
+    void finish(boolean afterFaults) throws IOException {
+        if (set.settles(this::admitByHand)) {
+            set.expectAllWrites();
+            scheme = set.scheme;
+            password = set.password;
+            return;
+        }
+        int wanted = set.replicas;
+        Matcher scaleUp = SCALE_UP.matcher(set.waits().toString());
+        if (afterFaults && scaleUp.find()) {
+            set.note("as advised");
+            set.scale(Integer.parseInt(scaleUp.group(1)));
+            assertThat(set.replicas).as("the advised size").isGreaterThan(wanted);
+            finish(true); // a pod that was away may know of more members
+        } else {
+            changeTlsAlone(afterFaults);
+        }
+        set.scale(wanted);
+        finish(false);
+    }
+
+    private void changeTlsAlone(boolean afterFaults) throws IOException {
+        assertThat(set.waits().toString()).as("the advice").contains(Remedy.CHANGE_PEER_TLS);
+        assertThat(set.scheme)
+                .as("a change to roll back; the pods say %s", set.waits())
+                .isNotEqualTo(scheme);
+        if (!afterFaults) set.expectAllWrites();
+        String wantedScheme = set.scheme;
+        String wantedPassword = set.password;
+        set.note("roll back, as advised");
+        set.scheme = scheme;
+        set.password = password;
+        finish(afterFaults);
+        if (!set.persistent) return;
+        set.scheme = wantedScheme;
+        set.password = wantedPassword;
+        set.scale(1);
+        set.expectWhole();
+        scheme = wantedScheme;
+    }
+
+    /** A command that fails is run again, since the pod goes on naming it. */
+    private void admitByHand() {
+        for (String said : set.waits()) {
+            Matcher add = ADD.matcher(said);
+            if (!add.find() || set.ready().isEmpty()) continue;
+            Host through = set.ready().getFirst();
+            Matcher remove = REMOVE.matcher(said);
+            if (remove.find()) {
+                var request = MemberRemoveRequest.newBuilder().setID(Long.parseUnsignedLong(remove.group(1), 16));
+                set.script.ask(through, "Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser());
+            }
+            var request = MemberAddRequest.newBuilder().setIsLearner(true).addPeerURLs(add.group(1));
+            set.script.ask(through, "Cluster/MemberAdd", request.build(), MemberAddResponse.parser());
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Seed;
+import io.binnacle.member.start.Remedy;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What pods do when Kubernetes replaces them while something else changes too. */
+class RolloutTest {
+    private final StatefulSet set = new StatefulSet(Seed.value());
+
+    RolloutTest() throws IOException {
+        set.rolls = true;
+    }
+
+    private void scale(int replicas) throws IOException {
+        set.scale(replicas);
+        set.expectWhole();
+    }
+
+    @Test
+    void aPodThatStaysOutlastsThoseThatLeave() throws IOException {
+        scale(3);
+        set.script.lead(set.pod(2));
+        set.startsPerPull = 1;
+        set.image++;
+        set.scale(1);
+        set.script.hosts.forEach(set::delete);
+        set.expectWhole();
+    }
+
+    @Test
+    void aStopWaitsForAPodThatIsDown() throws IOException {
+        scale(3);
+        set.pending.add(0);
+        set.kill(set.pod(0));
+        int lives = set.pod(2).lives();
+        set.image++;
+        set.pass(30 * SECOND);
+        assertThat(set.pod(2).lives()).as("the starts of pod 2").isEqualTo(lives);
+        set.expectAllWrites();
+        set.pending.clear();
+        set.expectWhole();
+    }
+
+    @Test
+    void podsThatAllStopDoNotWaitForEachOther() throws IOException {
+        scale(3);
+        set.pending.addAll(List.of(0, 1, 2));
+        set.kill(set.pod(0));
+        set.script.hosts.forEach(set::delete);
+        set.pass(15 * SECOND);
+        assertThat(set.script.hosts).noneMatch(Host::isUp);
+    }
+
+    @Test
+    void turningOnTlsStopsAtTheFirstPod() throws IOException {
+        changeScheme(3, "https");
+    }
+
+    @Test
+    void turningOffTlsKeepsTheQuorumEvenOfTwo() throws IOException {
+        set.scheme = "https";
+        changeScheme(2, "http");
+    }
+
+    private void changeScheme(int replicas, String scheme) throws IOException {
+        scale(replicas);
+        set.scheme = scheme;
+        set.pass(60 * SECOND);
+        assertThat(set.pod(replicas - 1).waitsFor()).as("the advice").contains(Remedy.CHANGE_PEER_TLS);
+        set.expectAllWrites();
+        scale(1);
+        scale(replicas);
+    }
+
+    @Test
+    void withAPasswordAndWithoutTlsAPodTakesThePlaceThatRootAdds() throws IOException {
+        scale(3);
+        set.script.core.enableAuth();
+        set.loseVolume(set.pod(1));
+        set.pass(30 * SECOND);
+        assertThat(set.pod(1).waitsFor()).contains("run as root 'etcdctl member remove");
+        new PodOperator(set).finish(false);
+    }
+
+    @Test
+    void aSilentLearnerGivesWayToAnotherPod() throws IOException {
+        scale(1);
+        set.scale(2);
+        for (int step = 0; step < 240 && set.ids().size() == 1; step++) set.pass(SECOND / 4);
+        assertThat(set.ids()).hasSize(2);
+        set.pending.add(1);
+        set.kill(set.pod(1));
+        set.scale(3);
+        set.pass(60 * SECOND);
+        assertThat(set.ready()).containsExactly(set.pod(0), set.pod(2));
+        set.pending.clear();
+        set.expectWhole();
+    }
+
+    @Test
+    void copiesOfTheVolumesStayOutWhileAPodIsDown() throws IOException {
+        scale(3);
+        set.copyVolumes();
+        set.startsPerPull = 1;
+        set.kill(set.pod(2));
+        set.expectWhole();
+    }
+
+    @Test
+    void aCopyOfAClusterOfOneServesAndGrows() throws IOException {
+        scale(2);
+        scale(1);
+        set.pause();
+        set.namespace = "staging";
+        scale(3);
+    }
+}
