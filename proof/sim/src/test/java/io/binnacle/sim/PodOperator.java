@@ -66,6 +66,9 @@ final class PodOperator {
         set.note("roll back, as advised");
         set.scheme = scheme;
         set.password = password;
+        for (Host host : set.script.hosts) { // without a quorum, the rollback ends at its first pod too
+            if (afterFaults && host.waitsFor().contains(Remedy.CHANGE_PEER_TLS)) set.delete(host);
+        }
         finish(afterFaults);
         if (!set.persistent) return;
         set.scheme = wantedScheme;

@@ -255,6 +255,22 @@ class StatefulSetTest {
     }
 
     @Test
+    void volumesFromBeforeARestoreGiveWayToAnOrdinalZeroThatStartsLater(@TempDir Path temp) throws IOException {
+        scale(3);
+        set.restore("monday", temp);
+        scale(1);
+        set.restoreId = "";
+        set.maySplit = true;
+        set.pending.add(0);
+        set.kill(set.pod(0));
+        set.scale(3);
+        set.pass(45 * SECOND);
+        assertThat(set.ready()).containsExactly(set.pod(1), set.pod(2));
+        set.pending.clear();
+        set.expectWhole();
+    }
+
+    @Test
     void volumesFromBeforeARestoreAreToldByItsIdOrElseByOrdinalZero(@TempDir Path temp) throws IOException {
         scale(3);
         set.restore("monday", temp);

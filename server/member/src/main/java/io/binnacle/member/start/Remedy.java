@@ -8,9 +8,9 @@ import io.binnacle.member.setup.MemberSetup;
 public final class Remedy {
 
     /** How pods turn TLS for peers on or off. A sole voter has no peer to lose touch with. */
-    public static final String CHANGE_PEER_TLS = "TLS for peers changes only in a cluster of one. Roll the change"
-            + " back. With persistent volumes, then repeat it together with a scale to 1, and scale up once that pod is"
-            + " ready";
+    public static final String CHANGE_PEER_TLS = "TLS for peers changes only in a cluster of one. Roll the change back,"
+            + " and delete each pod that still says this. With persistent volumes, then repeat it together with a scale"
+            + " to 1, and scale up once that pod is ready";
 
     private Remedy() {}
 

@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>If the member was removed, or the witness serves a later restore, the pod asks for a new place.
- *   <li>If the witness serves another cluster, the member is held, and a person must choose.
+ *   <li>If the witness serves another cluster, the member is held, and a person must choose. Only ordinal 0 with
+ *       a later restore goes on.
  *   <li>A silent witness changes nothing, except that it soon ends the hold with which a member starts.
  * </ol>
  */
@@ -92,10 +93,11 @@ public final class PodGuard extends Duty {
                     "its data is from before the restore " + report.restores().getLast());
         }
         boolean was = foreign;
+        boolean outdated = PodReport.follows(restores, report.restores());
         // If both are starting, ordinal 0 comes first. Otherwise the faster pod would choose the cluster.
-        boolean precedes =
-                witness == 0 && !member.health().isReady() && !PodReport.follows(restores, report.restores());
-        foreign = report.clusterId().isPresent() && !same && (was || report.serves() || precedes);
+        boolean precedes = witness == 0 && !member.health().isReady() && !outdated;
+        boolean givesWay = witness != 0 && outdated; // it does once ordinal 0 serves
+        foreign = report.clusterId().isPresent() && !same && !givesWay && (was || report.serves() || precedes);
         confirmed |= same && report.serves();
         if (foreign && !was) LOG.atWarn().addKeyValue("reason", conflict()).log("the pods hold two clusters");
     }
