@@ -8,6 +8,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.raft.confchange.ConfChange;
+import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.wal.MembershipDocument;
 import io.binnacle.wal.SnapFiles;
 import io.binnacle.wal.WalReading;
@@ -39,13 +40,20 @@ final class LoggedMembers {
         return List.copyOf(members.values());
     }
 
-    /** The members in a database, with the changes that only the log holds so far. */
-    static List<Member> of(Backend backend, List<Entry> log) throws IOException {
+    /**
+     * The members in a database, with the changes that only the log holds so far. A removal counts only once it is
+     * committed, since that may still take the removed member's vote.
+     */
+    static List<Member> of(Backend backend, List<Entry> log, long committed) throws IOException {
         Map<Long, Member> members = new TreeMap<>(Long::compareUnsigned);
         for (Member each : Membership.restore(backend).state().members()) members.put(each.id(), each);
         long applied = backend.consistentIndex();
-        List<Entry> later = log.stream().filter(each -> each.index() > applied).toList();
-        for (ConfChange change : ForcedCluster.changesIn(later)) apply(change, members);
+        for (Entry entry : log) {
+            if (entry.index() <= applied) continue;
+            for (ConfChange change : ForcedCluster.changesIn(List.of(entry))) {
+                if (entry.index() <= committed || change.type() != ConfChangeType.REMOVE_NODE) apply(change, members);
+            }
+        }
         return List.copyOf(members.values());
     }
 

@@ -118,8 +118,8 @@ public final class MemberStart {
             checkStorageVersion(backend, hadDatabase);
             OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
             if (hasLog && setup.cluster().pod() != null) {
-                List<Member> members =
-                        LoggedMembers.of(backend, log.wal().contents().entries());
+                WalContents contents = log.wal().contents();
+                List<Member> members = LoggedMembers.of(backend, contents.entries(), commitOf(contents));
                 losses.raiseDisplaced(log.clusterId(), log.memberId(), members);
             }
             LocalMember member = assemble(backend, log);
