@@ -7,9 +7,6 @@ import java.util.Set;
 /** The member to which the old data in a directory belongs. */
 public sealed interface DataOwner {
 
-    DataOwner NONE = new None();
-    DataOwner UNKNOWN = new Unknown();
-
     /** There is no old data. */
     record None() implements DataOwner {}
 
@@ -22,8 +19,8 @@ public sealed interface DataOwner {
     /** Parses what {@link #hex} wrote. */
     static DataOwner ofHex(String text) throws IOException {
         long id = Member.ofHex(text);
-        if (id == 0) return NONE;
-        return id == -1 ? UNKNOWN : new Known(id);
+        if (id == 0) return new None();
+        return id == -1 ? new Unknown() : new Known(id);
     }
 
     /** Its form in files and requests. */

@@ -41,7 +41,7 @@ public record Losses(MemberSetup setup) {
     /** For a member without data. A pod takes no identity from its flags. */
     void raiseEmptyPod() throws StartError {
         if (setup.cluster().pod() != null)
-            raise(new Loss(DataOwner.NONE, setup.storage().dataDir() + " holds no data"));
+            raise(new Loss(new DataOwner.None(), setup.storage().dataDir() + " holds no data"));
     }
 
     /** For a member with data. A pod does not start on it if it was just restored, or is yet to be. */
@@ -50,8 +50,8 @@ public record Losses(MemberSetup setup) {
         if (pod == null) return;
         RestoreIds ids = new RestoreIds(disk, setup.storage().dataDir());
         if (!pod.accepts(ids.read()))
-            raise(new Loss(DataOwner.UNKNOWN, "its data is from before the restore " + pod.restoreId()));
-        if (ids.isPending()) raise(new Loss(DataOwner.UNKNOWN, "its data has just been restored"));
+            raise(new Loss(new DataOwner.Unknown(), "its data is from before the restore " + pod.restoreId()));
+        if (ids.isPending()) raise(new Loss(new DataOwner.Unknown(), "its data has just been restored"));
     }
 
     /**
@@ -87,14 +87,14 @@ public record Losses(MemberSetup setup) {
         if (members.stream().noneMatch(this::isListedAs)) return;
         String evidence = "the cluster lists " + setup.attributes().name() + ", but "
                 + setup.storage().dataDir() + " holds no data";
-        raise(new Loss(OptionalLong.of(clusterId), DataOwner.NONE, urlsOf(members), evidence));
+        raise(new Loss(OptionalLong.of(clusterId), new DataOwner.None(), urlsOf(members), evidence));
     }
 
     /** For a member whose log is unusable. Its database tells who it was, and that it was not alone. */
     void raiseDamaged(String evidence, List<Member> stored) throws StartError {
         if (stored.size() == 1) return;
         List<Member> own = stored.stream().filter(this::isListedAs).toList();
-        DataOwner owner = own.size() == 1 ? new DataOwner.Known(own.getFirst().id()) : DataOwner.UNKNOWN;
+        DataOwner owner = own.size() == 1 ? new DataOwner.Known(own.getFirst().id()) : new DataOwner.Unknown();
         raise(new Loss(OptionalLong.empty(), owner, urlsOf(stored), evidence));
     }
 

@@ -164,7 +164,7 @@ public final class MemberStart {
         if (hasDatabase) {
             try (Backend backend = openDatabase(directory.db())) {
                 if (backend.consistentIndex() > 0)
-                    losses.raise(new Loss(DataOwner.UNKNOWN, "there is no log in " + directory.wal()));
+                    losses.raise(new Loss(new DataOwner.Unknown(), "there is no log in " + directory.wal()));
             }
         }
         losses.raiseEmptyPod();

@@ -197,7 +197,7 @@ final class PodPlacement implements Placement {
 
     private void askLeader(PodReport serving, Consumer<Placement.Step> then) {
         boolean foreign = loss.clusterId().isPresent() && !loss.clusterId().equals(serving.clusterId());
-        DataOwner lost = foreign ? DataOwner.UNKNOWN : loss.owner();
+        DataOwner lost = foreign ? new DataOwner.Unknown() : loss.owner();
         var request = new MembershipRequest.Replace(
                 pod.name(pod.ordinal()), List.of(pod.peerUrl()), SemVer.SERVER, lost, replaces, false, proof.nonce());
         long timeoutNanos = 2 * setup.timing().requestTimeoutNanos();

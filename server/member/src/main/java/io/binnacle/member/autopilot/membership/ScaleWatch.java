@@ -71,10 +71,7 @@ public final class ScaleWatch extends Duty {
         return member.clock().nanoTime() - askedNanos < FRESH_NANOS ? scale : Scale.Unknown.UNREAD;
     }
 
-    /**
-     * Announces a stop. The result completes once the cluster does not need this member's vote.
-     * Thread-safe.
-     */
+    /** Announces a stop. The result completes once the cluster does not need this member's vote. Thread-safe. */
     public CompletableFuture<Void> stop() {
         onCore(Runnable::run).accept(() -> {
             stopping = true;

@@ -71,7 +71,7 @@ class MembershipRulesTest {
                 LEADER.name(it.number()),
                 urls(it),
                 it.has("outdated") ? new SemVer(3, 5, 0) : SemVer.SERVER,
-                it.has("lost") ? new DataOwner.Known(id(it.value("lost", 0))) : DataOwner.NONE,
+                it.has("lost") ? new DataOwner.Known(id(it.value("lost", 0))) : new DataOwner.None(),
                 it.has("replaces") ? OptionalLong.of(id(it.value("replaces", 0))) : OptionalLong.empty(),
                 it.has("resumes"),
                 "nonce");

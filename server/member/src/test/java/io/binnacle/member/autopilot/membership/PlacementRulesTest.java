@@ -123,7 +123,7 @@ class PlacementRulesTest {
     private static Loss loss(Traits pod) {
         return new Loss(
                 OptionalLong.of(1),
-                holds(pod) == Holds.NOTHING ? DataOwner.NONE : new DataOwner.Known(pod.number()),
+                holds(pod) == Holds.NOTHING ? new DataOwner.None() : new DataOwner.Known(pod.number()),
                 List.of(),
                 "its evidence",
                 pod.has("displaced"));
