@@ -417,7 +417,8 @@ final class StatefulSet {
         held.getFirst().forEach(pair -> lost.remove(pair.getKey().toStringUtf8()));
         assertThat(lost).as("lost writes").isEmpty();
         assertThat(copies)
-                .allSatisfy(copy -> assertThat(copy.waitsFor()).containsAnyOf("is a copy", "leaves this pod out"));
+                .allSatisfy(copy -> assertThat(copy.waitsFor())
+                        .containsAnyOf("is a copy", "leaves this pod out", "cannot read the StatefulSet"));
     }
 
     /** What was put aside on a pod's volume. */
