@@ -28,11 +28,18 @@ public final class KvExecutor {
 
     private final MvccStore store;
     private final LeaseBook leases;
+    private final WriteObserver observer;
 
     /** Creates an executor that writes to the store and uses the given lease book. */
     public KvExecutor(MvccStore store, LeaseBook leases) {
+        this(store, leases, new WriteObserver() {});
+    }
+
+    /** The same, with an observer of its writes. */
+    public KvExecutor(MvccStore store, LeaseBook leases, WriteObserver observer) {
         this.store = store;
         this.leases = leases;
+        this.observer = observer;
     }
 
     public Outcome put(Put request) {
@@ -41,9 +48,10 @@ public final class KvExecutor {
         if (refusal != null) return refused(txn, refusal);
         if (!request.prevKv() && !request.ignoreValue() && !request.ignoreLease()) {
             txn.put(request.key(), request.value(), request.lease());
+            observer.put(request.key(), request.lease());
             return done(txn, ResponseBody.empty());
         }
-        OpExecution execution = new OpExecution(txn, true, store.answerBytesMax());
+        OpExecution execution = new OpExecution(txn, true, store.answerBytesMax(), observer);
         execution.put(request);
         return done(txn, execution.body());
     }
@@ -51,7 +59,7 @@ public final class KvExecutor {
     /** Executes a deletion. Unless it is {@code answered}, as in {@link #txn}, no previous values are read. */
     public Outcome deleteRange(DeleteRange request, boolean answered) {
         WriteTxn txn = store.write(leases);
-        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax());
+        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax(), observer);
         execution.deleteRange(request);
         return done(txn, execution.body());
     }
@@ -70,7 +78,8 @@ public final class KvExecutor {
         TxnPlan plan = TxnPlan.of(request, new CompareCheck(txn));
         KvRefusal refusal = plan.refusal(txn, leases);
         if (refusal != null) return refused(txn, refusal);
-        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax());
+        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax(), observer);
+        observer.branched(plan.succeeded());
         execution.run(plan);
         return done(txn, execution.body());
     }

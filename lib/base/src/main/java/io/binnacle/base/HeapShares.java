@@ -91,4 +91,9 @@ public record HeapShares(long heapBytes) {
     private long clientBytes() {
         return Math.max((heapBytes - IDLE_BYTES - writeBytes()) / 4 * 3, heapBytes / 8);
     }
+
+    /** Audit records that wait to be written. Few members have any, so they come on top of the other shares. */
+    public long auditBytes() {
+        return Math.min(16L << 20, heapBytes / 64);
+    }
 }

@@ -11,6 +11,7 @@ import io.binnacle.etcd.config.TlsFlags;
 import io.binnacle.etcd.discovery.Founders;
 import io.binnacle.io.ThreadReadAhead;
 import io.binnacle.io.WatchedDisk;
+import io.binnacle.member.audit.AuditLog;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.autopilot.membership.AddressProof;
 import io.binnacle.member.autopilot.membership.Placement;
@@ -37,6 +38,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +81,8 @@ final class MemberFactory {
             CompactionPolicy compaction,
             SecureRandom secrets,
             Scale.Source scale,
-            MemberListener listener)
+            MemberListener listener,
+            @Nullable AuditLog audit)
             throws StartError, IOException, InterruptedException {
         TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
         StartNotes.early(config);
@@ -89,7 +92,7 @@ final class MemberFactory {
             }
             MemberSettings settings = new MemberSettings(
                     setup(founders.discovered(config, restarted)), calls(), auth(tokens), duties(compaction));
-            WiredMember wired = open(settings, host(secrets, scale, listener));
+            WiredMember wired = open(settings, host(secrets, scale, listener, audit));
             StartNotes.late(config, tokens);
             return wired;
         } catch (StartError refused) {
@@ -150,7 +153,8 @@ final class MemberFactory {
                 config.gates().compactHashCheck() ? checks.compactHashCheckNanos() : 0);
     }
 
-    private MemberHost host(SecureRandom secrets, Scale.Source scale, MemberListener listener) {
+    private MemberHost host(
+            SecureRandom secrets, Scale.Source scale, MemberListener listener, @Nullable AuditLog audit) {
         var listening = new AmnesiaGuard.Listening(machine.formerPeersNanos(), peerSide::hasConnections);
         return new MemberHost(
                 world(),
@@ -161,7 +165,8 @@ final class MemberFactory {
                 listening,
                 new SplittableRandom(),
                 secrets,
-                listener);
+                listener,
+                audit);
     }
 
     private MemberWorld world() {

@@ -6,6 +6,7 @@ import io.binnacle.etcd.config.DirectoryFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;
 import io.binnacle.etcd.discovery.StatefulSetReader;
+import io.binnacle.etcd.log.AuditWriter;
 import io.binnacle.etcd.metrics.LimitSeries;
 import io.binnacle.etcd.metrics.MeteredDisk;
 import io.binnacle.etcd.metrics.Metrics;
@@ -26,6 +27,7 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.audit.AuditLog;
 import io.binnacle.member.autopilot.membership.Scale;
 import io.binnacle.member.autopilot.membership.ScaleWatch;
 import io.binnacle.member.cluster.CompactionPolicy;
@@ -76,6 +78,7 @@ public final class Server implements AutoCloseable {
     private final ClientSide clients;
     private final ClientListeners peers;
     private final @Nullable Tracing tracing;
+    private final @Nullable AuditWriter audit;
 
     /**
      * Starts a member. It may not be ready yet when this returns; see {@link #serveWhenReady}.
@@ -120,8 +123,10 @@ public final class Server implements AutoCloseable {
             StartLine.log(config, restarted, founders, from == null ? "" : from.getHostAddress(), compaction);
             PeerSide peerSide = new PeerSide(config, peerTls, from, loops, shares, machine, disk, offload);
             RejoinPorts ports = new RejoinPorts(config, loops, shares, peerTls, clientTls);
+            this.audit = config.audit().writer(clock, secrets);
+            AuditLog records = audit == null ? null : audit.log();
             this.wired = new MemberFactory(config, new WatchedDisk(disk), machine, threads, loops, peerSide, ports)
-                    .open(founders, restarted, compaction, secrets, scale(), listener(afterRemoval));
+                    .open(founders, restarted, compaction, secrets, scale(), listener(afterRemoval), records);
             this.member = wired.member();
 
             this.clients = new ClientSide(config, loops, shares, member, metrics(peerSide.series()), clientTls);
@@ -134,6 +139,7 @@ public final class Server implements AutoCloseable {
             this.peers = peerSide.bind(wired, this::bind);
             meetPeers(restarted && !member.raft().admission().isEmpty()); // a rejoin has emptied it
 
+            if (audit != null) audit.start();
             threads.start(wired);
             BootDefragmentation.begin(member, config.storage().bootstrapDefragMegabytes());
             logPeers("serving peer traffic");
@@ -310,6 +316,7 @@ public final class Server implements AutoCloseable {
         certificates.close();
         if (tracing != null) tracing.close();
         List<String> late = threads.stop(wired);
+        if (audit != null) audit.close();
         loops.close(); // last: the components above may still respond to calls
         if (!late.isEmpty()) throw new IllegalStateException("agents did not finish their turns: " + late);
     }

@@ -95,7 +95,7 @@ public final class Binnacle {
                 .knowingHelp()
                 .persistentFlags(
                         ConnectionFlags.all().stream().map(Binnacle::adapted).toArray(Flag[]::new))
-                .children(StatusCommand.command(), DoctorCommand.command())
+                .children(StatusCommand.command(), DoctorCommand.command(), AuditCommand.command())
                 .children(ofConsole)
                 .children(
                         new Command("member", "Changes the membership safely").children(ReplaceCommand.command()),

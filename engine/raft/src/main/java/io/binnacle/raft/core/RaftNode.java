@@ -393,7 +393,8 @@ public final class RaftNode {
                 core.log.applied(),
                 core.transferee(),
                 core.tracker.configuration(),
-                List.copyOf(members));
+                List.copyOf(members),
+                core.leader() != NodeId.NONE && core.timer.leaseTicksLeft() > 0);
     }
 
     /** For tests in this package: overrides the randomized election timeout. */

@@ -15,6 +15,7 @@ import java.util.List;
  * @param transferee the target of a leadership transfer, or 0 for none
  * @param configuration the active configuration
  * @param members the progress of each member if this is the leader, otherwise empty
+ * @param hearsLeader whether it leads, or has heard from its leader within an election timeout
  */
 public record Status(
         long id,
@@ -23,7 +24,8 @@ public record Status(
         long applied,
         long transferee,
         Configuration configuration,
-        List<Member> members) {
+        List<Member> members,
+        boolean hearsLeader) {
 
     /**
      * The leader's view of one member.

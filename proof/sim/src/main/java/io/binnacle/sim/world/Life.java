@@ -144,7 +144,8 @@ public final class Life implements PeerPort {
                 listening,
                 random.split(),
                 new SecureRandom(),
-                new Listener());
+                new Listener(),
+                watcher.auditLog(host));
         this.wired = new WiredMember(settings(setup, tokens), lent, granted);
         this.member = wired.member();
         this.peerRoutes = wired.peerRoutes();

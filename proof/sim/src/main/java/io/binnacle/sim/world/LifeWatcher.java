@@ -1,14 +1,21 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.member.audit.AuditLog;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A listener for process lifecycle events. */
 public interface LifeWatcher {
 
     /** Called when a process starts running. */
     default void started(Life life) {}
+
+    /** The audit log for a process that is about to start; null for none. */
+    default @Nullable AuditLog auditLog(Host host) {
+        return null;
+    }
 
     /** Called when a process fails to start. */
     void notStarted(Host host, Exception why);

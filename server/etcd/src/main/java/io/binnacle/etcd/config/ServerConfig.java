@@ -31,6 +31,7 @@ public record ServerConfig(
         CheckFlags checks,
         OperationSettings ops,
         AutopilotSettings autopilot,
+        AuditFlags audit,
         LogSettings log) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerConfig.class);
@@ -76,6 +77,7 @@ public record ServerConfig(
                 checks,
                 ops,
                 AutopilotFlags.settings(flags),
+                AuditFlags.of(flags),
                 log);
     }
 

@@ -73,6 +73,23 @@ public final class OwnFlags {
                     "",
                     "A file with root's password, with which a new or restored cluster enables authentication."),
             new Setting(
+                    "audit-log", FlagValue.TEXT, "", "A file, or 'stdout', that records every change with its user."),
+            new Setting(
+                    "audit",
+                    FlagValue.TEXT,
+                    "changes",
+                    "What the audit log records: 'changes', or 'all' to add reads and watches."),
+            new Setting(
+                    "audit-skip",
+                    FlagValue.TEXT,
+                    "",
+                    "The users whose requests for keys and leases the audit log leaves out."),
+            new Setting(
+                    "audit-megabytes",
+                    FlagValue.INT,
+                    "1000",
+                    "What the audit log and its nine rotated files may take together."),
+            new Setting(
                     "keep-compiler-priority",
                     FlagValue.BOOL,
                     "false",

@@ -5,6 +5,7 @@ import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.FeatureGates;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.audit.AuditLog;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.consensus.LocalMember;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The process's metrics: the applicable etcd metrics under etcd's names, the Prometheus process metrics, and a few JVM
@@ -71,6 +73,7 @@ public final class Metrics {
         volume(member, config.directories().dataDir().toFile());
         AutopilotSeries.joins(series, wired, config);
         AutopilotSeries.health(series, wired);
+        audit(wired.auditLog());
         AutopilotSeries.add(series, member.autopilot(), member.counts());
         series.gauge(
                 "binnacle_alarms",
@@ -105,6 +108,14 @@ public final class Metrics {
         StoreSeries.watchers(series, wired.watches());
         RequestSeries.clients(series, wired.clients());
         files(disk, peers);
+    }
+
+    private void audit(@Nullable AuditLog log) {
+        if (log == null) return;
+        series.counter(
+                "binnacle_audit_dropped_total",
+                "Audit records that a full queue or a failed write has lost.",
+                log::dropped);
     }
 
     /** Metrics that the etcd server exposes but never updates. Dashboards and etcd's tests expect the names. */

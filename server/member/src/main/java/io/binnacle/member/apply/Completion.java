@@ -17,4 +17,9 @@ public interface Completion {
     default boolean wanted() {
         return true;
     }
+
+    /** The address of the client that waits; empty if the member itself does. */
+    default String address() {
+        return "";
+    }
 }

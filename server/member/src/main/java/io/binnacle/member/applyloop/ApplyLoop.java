@@ -6,6 +6,7 @@ import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.ApplyEvents;
+import io.binnacle.member.apply.EntryObserver;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.setup.MemberListener;
 import io.binnacle.member.snapshots.AppliedPosition;
@@ -148,6 +149,11 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         return batches.offer(batch);
     }
 
+    /** Sets who sees the entries. Call before the agent runs. */
+    public void observe(EntryObserver observer) {
+        machine.observe(observer);
+    }
+
     public boolean hasRoom() {
         return batches.size() < BATCHES_MAX - 2;
     }
@@ -279,6 +285,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     @Override
     public void changed(EventBatch batch) {
         changes.add(batch);
+        machine.observer().changed(batch);
     }
 
     @Override

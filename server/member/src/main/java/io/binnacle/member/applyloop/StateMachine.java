@@ -9,6 +9,7 @@ import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Applier;
 import io.binnacle.member.apply.ApplyEvents;
 import io.binnacle.member.apply.ConfChanges;
+import io.binnacle.member.apply.EntryObserver;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.UnreadableEntry;
 import io.binnacle.member.snapshots.AppliedPosition;
@@ -46,6 +47,7 @@ public final class StateMachine {
     /** Entries up to this index were applied to the database by an earlier run. */
     private long appliedBefore;
 
+    private EntryObserver observer = EntryObserver.NONE;
     private Replica replica;
     private MvccStore store;
     private Applier applier;
@@ -77,7 +79,7 @@ public final class StateMachine {
         next.store().betweenChanges(this::turnOfOthers);
         applier = new Applier(
                 next.store(),
-                new KvExecutor(next.store(), next.leases()),
+                new KvExecutor(next.store(), next.leases(), observer),
                 next.leases(),
                 next.auth(),
                 next.alarms(),
@@ -96,6 +98,15 @@ public final class StateMachine {
         next.auth().keepLogins(old.auth());
         load(next, snapshot.index(), snapshot.term());
         return old;
+    }
+
+    void observe(EntryObserver next) {
+        observer = next;
+        load(replica, appliedIndex, appliedTerm);
+    }
+
+    EntryObserver observer() {
+        return observer;
     }
 
     MvccStore store() {
@@ -166,22 +177,28 @@ public final class StateMachine {
             if (first) appliedChanges.add(applyChange(entry));
         } else if (first && entry.dataBytes() > 0) {
             applyRequest(entry);
+        } else if (first) {
+            observer.begins(entry.index());
         }
         if (first) backend.entryApplied(entry.index(), entry.term());
     }
 
     private ConfChange applyChange(Entry entry) {
+        observer.begins(entry.index());
         ConfChanges.Applied applied = confChanges.apply(entry.index(), entry.data());
         replies.changed(applied);
+        observer.applied(applied);
         return applied.change();
     }
 
     private void applyRequest(Entry entry) {
+        observer.begins(entry.index());
         RaftRequest request = decode(entry.index(), Check.present(entry.data()));
         Proposal waiting = replies.claim(request);
         long began = clock.nanoTime();
         Applier.Applied applied = applier.apply(entry.index(), request, waiting != null, began);
         replies.applied(request, waiting, applied, clock.nanoTime() - began);
+        observer.applied(request, applied.outcome(), waiting == null ? null : waiting.completion());
     }
 
     private static RaftRequest decode(long index, Bytes data) {

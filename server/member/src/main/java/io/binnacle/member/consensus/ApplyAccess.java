@@ -1,6 +1,7 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.io.Waker;
+import io.binnacle.member.apply.EntryObserver;
 import io.binnacle.member.applyloop.AppliedWait;
 import io.binnacle.member.applyloop.ApplyLoop;
 import io.binnacle.member.logging.SlowRequests;
@@ -64,5 +65,10 @@ public final class ApplyAccess {
 
     public SlowRequests slow() {
         return parts.slow();
+    }
+
+    /** Sets who sees the entries. Call before the agents run. */
+    public void observe(EntryObserver observer) {
+        apply.observe(observer);
     }
 }

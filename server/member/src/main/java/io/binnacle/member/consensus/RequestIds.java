@@ -22,4 +22,9 @@ public final class RequestIds {
     public long next() {
         return prefix | (suffix.incrementAndGet() & SUFFIX_MASK);
     }
+
+    /** Whether a member, of ours or of etcd, can have made this request id. */
+    public static boolean mayBeOf(long request, long memberId) {
+        return request != 0 && request >>> 48 == (memberId & 0xFFFF);
+    }
 }

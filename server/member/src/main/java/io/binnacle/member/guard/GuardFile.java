@@ -155,7 +155,7 @@ public final class GuardFile {
      * Tells this restore from others: when the member first started on a restored snapshot, in milliseconds. It is 0 if
      * the data did not come from one. Such times are only compared for equality.
      */
-    long restore() {
+    public long restore() {
         return restore;
     }
 

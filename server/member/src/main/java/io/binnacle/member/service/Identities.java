@@ -53,8 +53,7 @@ public final class Identities {
      * The caller's identity; null if the token is invalid. While authentication is disabled, a token is ignored but a
      * certificate still names the caller, as in etcd. So a write that {@code auth enable} overtakes has its user.
      */
-    @Nullable
-    Identity of(Call call) {
+    public @Nullable Identity of(Call call) {
         boolean named = certificatesName || member.published().auth().enabled();
         return named ? of(call.headers(), call.peerCertificates()) : Identity.NONE;
     }
@@ -90,7 +89,7 @@ public final class Identities {
     }
 
     /** The token in a call's metadata; null if there is none. */
-    static @Nullable String tokenOf(Call call) {
+    public static @Nullable String tokenOf(Call call) {
         return tokenOf(call.headers());
     }
 

@@ -11,6 +11,7 @@ import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.HeapShares;
+import io.binnacle.member.apply.Completion;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
@@ -118,7 +119,7 @@ public final class Services {
         return member;
     }
 
-    Identities identities() {
+    public Identities identities() {
         return identities;
     }
 
@@ -404,8 +405,17 @@ public final class Services {
     private void enter(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> mapper) {
         call.trace().begins(kind.name(), request);
         call.trace().reaches("Send raft proposal");
-        member.proposals()
-                .propose(kind, request, who, maxRequestBytes, outcome -> replyOutcome(call, mapper.apply(outcome)));
+        member.proposals().propose(kind, request, who, maxRequestBytes, new Completion() {
+            @Override
+            public void complete(Outcome outcome) {
+                replyOutcome(call, mapper.apply(outcome));
+            }
+
+            @Override
+            public String address() {
+                return call.remoteAddress();
+            }
+        });
     }
 
     /** Responds with a command's outcome on the call's event loop. May be called from any thread. */

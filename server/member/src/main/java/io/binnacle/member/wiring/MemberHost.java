@@ -1,6 +1,7 @@
 package io.binnacle.member.wiring;
 
 import io.binnacle.io.WatchedDisk;
+import io.binnacle.member.audit.AuditLog;
 import io.binnacle.member.autopilot.membership.Scale;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.guard.AmnesiaGuard;
@@ -10,6 +11,7 @@ import io.binnacle.rpc.Loop;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the server or the simulator lends a member.
@@ -22,6 +24,7 @@ import java.util.SplittableRandom;
  * @param listening how it waits for former peers if it is alone
  * @param jitter spreads the watchers' progress notifications
  * @param secrets salts passwords
+ * @param audit takes its audit records; null if it keeps none
  */
 public record MemberHost(
         MemberWorld world,
@@ -32,4 +35,5 @@ public record MemberHost(
         AmnesiaGuard.Listening listening,
         SplittableRandom jitter,
         SecureRandom secrets,
-        MemberListener listener) {}
+        MemberListener listener,
+        @Nullable AuditLog audit) {}

@@ -6,6 +6,8 @@ import io.binnacle.io.AgentGroup;
 import io.binnacle.io.Offload;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.audit.AuditLog;
+import io.binnacle.member.audit.ChangeAudit;
 import io.binnacle.member.auth.Passwords;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Mode;
@@ -22,6 +24,7 @@ import io.binnacle.member.autopilot.space.SpacePilot;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.DiskWatchdog;
 import io.binnacle.member.cluster.FirstPassword;
+import io.binnacle.member.cluster.Freshness;
 import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
@@ -96,6 +99,8 @@ public final class WiredMember {
     private final DiskWatchdog watchdog;
     private final Services services;
     private final WatchService watches;
+    private final Freshness freshness;
+    private final @Nullable ChangeAudit audit;
     private final List<RpcMethod> methods;
     private final GuardFile guardFile;
     private final AmnesiaGuard guard;
@@ -141,8 +146,6 @@ public final class WiredMember {
                     services, host.loops(), calls.watchProgressNanos(), catchUp, host.jitter(), calls.watchLimits());
             MemberSettings.Auth auth = settings.auth();
             this.passwords = new Passwords(offload, host.secrets(), auth.bcryptCost(), auth.hashersMax());
-            this.methods = listMethods();
-
             this.guardFile = new GuardFile(world.disk(), member);
             this.guard = new AmnesiaGuard(member, world, guardFile, host.peerCalls(), host.listening());
             boolean checksAlarm =
@@ -154,11 +157,21 @@ public final class WiredMember {
             this.scale = pod == null ? null : new ScaleWatch(member, pod, host.scale(), host.peerCalls());
             this.membership = new MembershipDuty(member, scale);
             this.leaseHandover = new LeaseHandover(member, host.peerCalls());
+            this.freshness = new Freshness(member);
+            this.audit = startAudit();
+            this.methods = listMethods();
             this.duties = listDuties();
             done = true;
         } finally {
             if (!done) closeUnstarted();
         }
+    }
+
+    private @Nullable ChangeAudit startAudit() {
+        if (host.audit() == null) return null;
+        ChangeAudit started = new ChangeAudit(member, host.audit(), freshness, guardFile.restore());
+        member.applying().observe(started);
+        return started;
     }
 
     private List<RpcMethod> listMethods() {
@@ -178,7 +191,7 @@ public final class WiredMember {
         all.addAll(new ClusterService(services, changes).methods());
         all.addAll(new MaintenanceService(services, offload, defragmenting).methods());
         all.addAll(health.methods());
-        return List.copyOf(all);
+        return audit == null ? List.copyOf(all) : audit.follow(all, services.identities());
     }
 
     private List<Agent> listDuties() throws IOException {
@@ -187,12 +200,14 @@ public final class WiredMember {
         all.add(guard);
         all.addAll(repair.agents());
         if (podGuard != null && scale != null) all.addAll(List.of(podGuard, scale));
+        if (audit != null) all.add(audit);
         if (member.health().standsIn()) return all; // the other duties need a state
         if (setsPassword())
             all.add(new FirstPassword(member, passwords, settings.auth().rootPassword()));
         all.add(new MembershipLog(member));
         all.add(new StepDown(member));
         all.add(leaseHandover);
+        if (audit != null) all.add(freshness);
         all.addAll(VersionMonitor.duties(member, others, wanted.downgradeCheckNanos()));
         all.addAll(HashMonitor.duties(
                 member, host.peerCalls(), offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
@@ -280,6 +295,11 @@ public final class WiredMember {
     /** Finds and repairs damage in the database. Its host asks it before it lets a failure end the member. */
     public SelfRepair repair() {
         return repair;
+    }
+
+    /** Null if the member keeps no audit log. */
+    public @Nullable AuditLog auditLog() {
+        return host.audit();
     }
 
     public WatchHub watches() {

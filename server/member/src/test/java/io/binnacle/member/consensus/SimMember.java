@@ -139,7 +139,8 @@ public final class SimMember {
                         listening,
                         new SplittableRandom(1),
                         secrets,
-                        MemberListener.NONE),
+                        MemberListener.NONE,
+                        null),
                 null);
         member = wired.member();
         for (MemberThread thread : MemberThread.values()) agents.addAll(wired.agents(thread));

@@ -1,0 +1,87 @@
+package io.binnacle.api.audit;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** What the audit logs know of one Raft log: the changes of a key, and the entries that they account for. */
+public final class AuditHistory {
+    /** The entries above {@code after} up to {@code last}, and the times of the lines at both ends. */
+    public record Span(long after, Instant began, long last, Instant ended) {}
+
+    private record Entry(long index, String request) {}
+
+    private final Map<Entry, KeyChange> changes = new HashMap<>();
+
+    /** By their start; no two touch. */
+    private final TreeMap<Long, Span> spans = new TreeMap<>();
+
+    private final Set<String> skipped = new TreeSet<>();
+
+    AuditHistory() {}
+
+    void add(KeyChange change) {
+        changes.merge(new Entry(change.index(), change.request()), change, KeyChange::or);
+    }
+
+    void add(Span span) {
+        Span joined = span;
+        for (var next = spans.floorEntry(span.last());
+                next != null && next.getValue().last() >= span.after();
+                next = spans.floorEntry(span.last())) {
+            Span other = next.getValue();
+            spans.remove(other.after());
+            Span lower = other.after() <= joined.after() ? other : joined;
+            Span upper = other.last() > joined.last() ? other : joined;
+            joined = new Span(lower.after(), lower.began(), upper.last(), upper.ended());
+        }
+        spans.put(joined.after(), joined);
+    }
+
+    void add(AuditHistory other) {
+        other.changes.values().forEach(this::add);
+        other.spans.values().forEach(this::add);
+        skip(other.skipped);
+    }
+
+    void skip(Collection<String> users) {
+        skipped.addAll(users);
+    }
+
+    /** Each change once, oldest first. */
+    public List<KeyChange> changes() {
+        return changes.values().stream()
+                .sorted(Comparator.comparingLong(KeyChange::index))
+                .toList();
+    }
+
+    /** From the first entry that is accounted for to the last. Nothing is known beyond it. */
+    public Span extent() {
+        Span first = spans.firstEntry().getValue();
+        Span last = spans.lastEntry().getValue();
+        return new Span(first.after(), first.began(), last.last(), last.ended());
+    }
+
+    /** The entries within the extent that no line accounts for. */
+    public List<Span> gaps() {
+        List<Span> gaps = new ArrayList<>();
+        Span before = null;
+        for (Span span : spans.values()) {
+            if (before != null) gaps.add(new Span(before.last(), before.ended(), span.after(), span.began()));
+            before = span;
+        }
+        return gaps;
+    }
+
+    /** The users whose changes some of the members left out. */
+    public List<String> skipped() {
+        return List.copyOf(skipped);
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The audit log's format. A member writes {@code AuditRecord}s, and {@code AuditSearch} joins the lines of several
+ * members.
+ *
+ * <p>The package owns no thread, and knows neither a member nor a cluster.
+ */
+@NullMarked
+package io.binnacle.api.audit;
+
+import org.jspecify.annotations.NullMarked;
