@@ -64,13 +64,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has a backlog of database writes; writes pause at 64 MiB"
       - alert: EtcdPeersSlow
-        expr: histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{job="etcd"}[5m])) > 0.15
+        expr: >-
+          histogram_quantile(0.99, rate(etcd_network_peer_round_trip_time_seconds_bucket{job="etcd"}[5m])) > 0.15
+          unless on (To) standby:peer
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} reaches {{ $labels.To }} in {{ $value }} s"
       - alert: EtcdMessagesDropped
-        expr: rate(etcd_network_peer_sent_failures_total{job="etcd"}[5m]) > 1
+        expr: >-
+          rate(etcd_network_peer_sent_failures_total{job="etcd"}[5m]) > 1
+          unless on (To) standby:peer
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -166,3 +170,32 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot reload {{ $labels.file }}; mend it before the next restart"
+      - alert: EtcdAuditRecordsDropped
+        expr: increase(binnacle_audit_dropped_total{job=~"etcd|etcd-standby"}[10m]) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} drops audit records; check the disk or the reader of its audit log"
+  # Scrape standbys as job "etcd-standby", so that the alerts above do not count them as voters.
+  - name: etcd-standby
+    rules:
+      - record: standby:peer
+        expr: label_replace(last_over_time(etcd_server_id{job="etcd-standby"}[7d]), "To", "$1", "server_id", "(.*)")
+      - alert: EtcdStandbyDown
+        expr: up{job="etcd-standby"} == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the standby {{ $labels.instance }} cannot be scraped"
+      - alert: EtcdStandbyLags
+        expr: binnacle_standby_lag_seconds{job="etcd-standby"} > 60
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the standby {{ $labels.instance }} was last current {{ $value | humanizeDuration }} ago"
+      - alert: EtcdStandbyDiffers
+        expr: binnacle_standby_differing_revision{job="etcd-standby"} > 0 or binnacle_hash_mismatch{job="etcd-standby"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the standby {{ $labels.instance }} has other keys than a voter; do not rely on it"

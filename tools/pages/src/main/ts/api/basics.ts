@@ -18,6 +18,9 @@ export interface Member {
   name: string;
   endpoint: string;
   learner: boolean;
+  standby?: true;
+  /** A standby has every write that was acknowledged this long ago. */
+  lagMillis?: number | null;
   state: "healthy" | "unchecked" | "stalled" | "leaderless" | "unreachable" | "hidden" | "unstarted";
   error: string;
   // The rest is absent if it did not answer.

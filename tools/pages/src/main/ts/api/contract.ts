@@ -27,6 +27,10 @@ export type Action = {
   action: string;
   reason: string;
 };
+export type Authors = {
+  searched: boolean;
+  records: string[];
+};
 export type Bucket = {
   first: number;
   last: number;

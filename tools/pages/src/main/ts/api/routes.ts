@@ -79,6 +79,7 @@ export interface Routes {
   "GET /api/leases": [At & { id?: Id; limit?: number }, api.Leases];
   "GET /api/access": [At, api.Access];
   "GET /api/history": [At & { key: Key; limit?: number }, api.History];
+  "GET /api/authors": [{ key: Key; revision: number }, api.Authors];
   /** The key at two moments. For one revision's change, from is that revision - 1. */
   "GET /api/diff": [{ key: Key; from: Moment; to?: Moment; reveal?: boolean; managedFields?: boolean }, api.Diff];
   /** The pod that had this key at the moment, or last before it. */

@@ -18,8 +18,14 @@ const TONES: Record<Member["state"], Tone> = {
 const SERVERS = { binnacle: "Binnacle ", etcd: "etcd ", unknown: "" };
 
 export function Members({ status, syncMillis }: { status: Status; syncMillis: Cluster["syncMillis"] }) {
-  const role = ({ id, learner }: Member) =>
-    id !== null && id === status.leader ? <Badge tone="info">leader</Badge> : learner ? "learner" : "voter";
+  const role = ({ id, learner, standby }: Member) => {
+    if (learner) return standby ? "standby" : "learner";
+    return id !== null && id === status.leader ? <Badge tone="info">leader</Badge> : "voter";
+  };
+  const behind = ({ lag, standby, lagMillis }: Member) => {
+    if (!standby) return count(lag);
+    return typeof lagMillis === "number" ? `≤ ${count(Math.ceil(lagMillis / 1000))} s` : UNKNOWN;
+  };
   const state = (member: Member) => (
     <span class="row">
       <Badge tone={TONES[member.state]}>{member.state === "hidden" ? "not reachable from here" : member.state}</Badge>
@@ -45,7 +51,7 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
           { title: "State", look: status.members.some(({ error }) => error) ? "wide" : undefined, cell: state },
           { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
           { title: "Version", cell: ({ server, version }) => SERVERS[server ?? "unknown"] + (version || UNKNOWN) },
-          { title: "Lag", look: "figure", cell: ({ lag }) => count(lag) },
+          { title: "Lag", look: "figure", cell: behind },
           { title: "Mean disk sync", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
           { title: "Space", look: "figure", cell: (member) => <Used member={member} /> },
         ]}

@@ -1,4 +1,5 @@
 import type { History, Revision } from "../api/contract";
+import { useApi } from "../api/useApi";
 import { Command } from "../ui/Button";
 import { Notice } from "../ui/Notice";
 
@@ -9,7 +10,7 @@ function startOfDeletion(all: Revision[], revision: number): Revision | undefine
 }
 
 /** When a key was deleted, and where to find out by whom. */
-export function Deleter({ history: { revisions, audit }, chosen }: { history: History; chosen: number }) {
+export function Deleter({ history: { key, revisions, audit }, chosen }: { history: History; chosen: number }) {
   const kind = revisions.find(({ revision }) => revision === chosen)?.kind;
   const began = startOfDeletion(revisions, chosen);
   if (!began || (kind !== "deleted" && kind !== "terminating")) return null;
@@ -18,14 +19,35 @@ export function Deleter({ history: { revisions, audit }, chosen }: { history: Hi
   return (
     <Notice>
       The deletion began {exact ? "in" : "in or before"} revision {began.revision}
-      {time && `, at ${began.time ? "" : "about "}${time.slice(0, 19)}Z`}. The store does not record who asked for it.
+      {time && `, at ${began.time ? "" : "about "}${time.slice(0, 19)}Z`}.
+      <Author name={key} revision={began.revision} audit={audit} />
+    </Notice>
+  );
+}
+
+function Author({ name, revision, audit }: { name: History["key"]; revision: number; audit: History["audit"] }) {
+  const { data, error, loading } = useApi("GET /api/authors", { key: name, revision });
+  if (error) return <> {error.message}</>;
+  if (!data || loading) return null;
+  const { searched, records } = data;
+  return (
+    <>
+      {!searched && " The store does not record who asked for it."}
+      {searched && records.length === 0 && " The members' audit logs have no record of it."}
+      {records.map((record) => (
+        <span key={record}>
+          {" "}
+          The audit log says: <strong>{record}</strong>.
+        </span>
+      ))}
       {audit && (
         <>
-          {" "}
-          Only the API server's audit log does, if it keeps one:
+          {searched
+            ? " If it went through the API server, that one's audit log has the user:"
+            : " Only the API server's audit log does, if it keeps one:"}
           <Command text={audit} />
         </>
       )}
-    </Notice>
+    </>
   );
 }

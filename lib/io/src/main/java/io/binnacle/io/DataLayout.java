@@ -29,6 +29,9 @@ public final class DataLayout {
     /** The evidence against a loss of data. etcd does not read this file or the next two. */
     public static final String GUARD = MEMBER + "/guard.json";
 
+    /** When a standby last had every acknowledged write, in milliseconds since 1970. etcd does not read it. */
+    public static final String STANDBY = MEMBER + "/standby";
+
     /** See {@link WaitSignal}. */
     public static final String STOP_WAITING = MEMBER + "/stop-waiting";
 

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -65,12 +66,12 @@ final class ClientSide {
     /** Binds the client URLs without accepting connections yet. */
     void bind(
             List<RpcMethod> methods,
-            HttpHandler traffic,
+            Map<String, HttpHandler> own,
             List<String> commandLine,
             Offload offload,
             ClientListeners.Binding binding)
             throws StartError, IOException {
-        ClientHttp http = http(methods, traffic, commandLine, offload);
+        ClientHttp http = http(methods, own, commandLine, offload);
         List<String> webUrls = webUrls();
         listeners = ClientListeners.bind(
                 config.network().listenClientUrls(),
@@ -100,7 +101,8 @@ final class ClientSide {
         Check.present(listeners).serveQuietly();
     }
 
-    private ClientHttp http(List<RpcMethod> methods, HttpHandler traffic, List<String> commandLine, Offload offload) {
+    private ClientHttp http(
+            List<RpcMethod> methods, Map<String, HttpHandler> own, List<String> commandLine, Offload offload) {
         boolean certificates =
                 config.clientTls().clientCertAuth() && config.http().grpcGateway();
         AccessControl access = new AccessControl(
@@ -119,8 +121,8 @@ final class ClientSide {
             LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
             mounts.add(new Profiles(commandLine, offload).mount());
         }
-        Map<String, HttpHandler> pages =
-                Map.of("/debug/vars", new DebugVars(member, commandLine), "/debug/traffic", traffic);
+        Map<String, HttpHandler> pages = new HashMap<>(own);
+        pages.put("/debug/vars", new DebugVars(member, commandLine));
         return ClientHttp.clientPort(member, metrics, offload, access, pages, mounts);
     }
 

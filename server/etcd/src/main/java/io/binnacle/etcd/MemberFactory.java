@@ -199,7 +199,10 @@ final class MemberFactory {
 
     private MemberSetup setup(Founders founders) {
         return new MemberSetup(
-                new MemberSetup.Attributes(config.name(), config.network().advertiseClientUrls()),
+                new MemberSetup.Attributes(
+                        config.name(),
+                        config.network().advertiseClientUrls(),
+                        config.cluster().standby()),
                 new MemberSetup.Cluster(
                         config.network().advertisePeerUrls(),
                         founders.peerUrls(),

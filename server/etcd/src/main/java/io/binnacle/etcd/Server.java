@@ -132,7 +132,7 @@ public final class Server implements AutoCloseable {
             this.clients = new ClientSide(config, loops, shares, member, metrics(peerSide.series()), clientTls);
             clients.bind(
                     tracing == null ? wired.methods() : tracing.follow(wired.methods()),
-                    wired.trafficPage(),
+                    wired.pages(),
                     commandLine,
                     offload,
                     this::bind);
@@ -159,7 +159,8 @@ public final class Server implements AutoCloseable {
      * @throws StartError if the TLS files are unusable
      */
     public void serveWhenReady() throws StartError, InterruptedException {
-        if (member.health().awaitReadyOrWaiting()) clients.serveProbes();
+        // A standby must tell how to take over even if it has started after its cluster was lost.
+        if (member.isStandby() || member.health().awaitReadyOrWaiting()) clients.serveProbes();
         member.health().awaitReady();
         LOG.info("ready to serve client requests");
         clients.encrypt();

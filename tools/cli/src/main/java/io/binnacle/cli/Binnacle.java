@@ -5,6 +5,7 @@ import io.binnacle.cli.directory.LeftoversCommand;
 import io.binnacle.cli.directory.SetAsideCommand;
 import io.binnacle.cli.directory.StopWaitingCommand;
 import io.binnacle.cli.member.ReplaceCommand;
+import io.binnacle.cli.member.StandbyCommands;
 import io.binnacle.cli.recover.RecoverCommand;
 import io.binnacle.cli.status.DoctorCommand;
 import io.binnacle.cli.status.StatusCommand;
@@ -98,7 +99,8 @@ public final class Binnacle {
                 .children(StatusCommand.command(), DoctorCommand.command(), AuditCommand.command())
                 .children(ofConsole)
                 .children(
-                        new Command("member", "Changes the membership safely").children(ReplaceCommand.command()),
+                        new Command("member", "Changes the membership safely")
+                                .children(ReplaceCommand.command(), StandbyCommands.add(), StandbyCommands.remove()),
                         RecoverCommand.command(),
                         SetAsideCommand.command(),
                         LeftoversCommand.command(),

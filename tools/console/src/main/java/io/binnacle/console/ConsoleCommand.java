@@ -8,6 +8,7 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
+import io.binnacle.console.api.AuthorRoute;
 import io.binnacle.console.demo.Demo;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Site;
@@ -72,6 +73,7 @@ final class ConsoleCommand {
                         Flag.bool("allow-writes", "let the pages edit keys and put the past back"),
                         Flag.bool("no-reveal", "never let the pages reveal a secret"),
                         Flag.string("token-file", "take the token of the URL from this file, and do not print it"),
+                        AuthorRoute.FLAG,
                         Flag.bool("demo", "start three members with invented data and backups, and show those"))
                 .flags(SourceFlags.flags())
                 .exactly(0)

@@ -5,6 +5,7 @@ import io.binnacle.base.Threads;
 import io.binnacle.cli.status.PastedFlags;
 import io.binnacle.command.Invocation;
 import io.binnacle.console.api.AccessRoute;
+import io.binnacle.console.api.AuthorRoute;
 import io.binnacle.console.api.BulkRoutes;
 import io.binnacle.console.api.ChangesRoute;
 import io.binnacle.console.api.HeatRoute;
@@ -36,6 +37,7 @@ import io.binnacle.console.web.Route;
 import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,7 @@ final class Routes implements Closeable {
     private final ClusterMonitor monitor;
     private final PastedFlags pasted;
     private final Plans plans;
+    private final List<Path> auditLogs;
     private final UndoRoutes undo;
 
     Routes(Source source, boolean demo, boolean writable, Invocation call, Log log) {
@@ -70,6 +73,9 @@ final class Routes implements Closeable {
                 source.decoder().prefixes().bytes(),
                 source.prefix());
         this.log = log;
+        auditLogs = call.flags().strings(AuthorRoute.FLAG.name()).stream()
+                .map(call.console()::file)
+                .toList();
         monitor = new ClusterMonitor(source, log);
         pasted = demo ? new PastedFlags(source.name()) : new PastedFlags(call);
         plans = new Plans(source, log, pasted, (_, _) -> {});
@@ -103,6 +109,7 @@ final class Routes implements Closeable {
         routes.put("GET /api/leases", Route.json(new LeasesRoute(source)));
         routes.put("GET /api/access", Route.json(new AccessRoute(source)));
         routes.put("GET /api/history", Route.json(new HistoryRoute(source)::answer));
+        routes.put("GET /api/authors", Route.json(new AuthorRoute(auditLogs)));
         routes.put("GET /api/diff", Route.json(revealing(new DiffRoute(source)::answer)));
         routes.put("GET /api/life", Route.json(new PodLifeRoute(source)::answer));
         routes.put("GET /api/compare", Route.json(new CompareRoute(source)::answer));

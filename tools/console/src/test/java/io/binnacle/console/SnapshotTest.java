@@ -304,4 +304,23 @@ class SnapshotTest {
                         .get("changes")
                         .size());
     }
+
+    @Test
+    void anAuditLogNamesWhoDeletedAKey(@TempDir Path logs) throws IOException {
+        Files.writeString(logs.resolve("m1.log"), """
+            {"time":"2030-01-01T00:00:00.120Z","index":9,"op":"delete","key":"/a","revision":7,"user":"u","run":"1"}
+            """);
+
+        try (RunningConsole audited = RunningConsole.start("--snapshot", file, "--audit-log", logs)) {
+            assertThat(audited.get("/api/authors", "key", "/a", "revision", 7)
+                            .json()
+                            .at("/records/0")
+                            .asText())
+                    .isEqualTo("deleted by u, at 2030-01-01T00:00:00Z");
+            assertThat(audited.get("/api/authors", "key", "/a", "revision", 8)
+                            .json()
+                            .get("records"))
+                    .isEmpty();
+        }
+    }
 }

@@ -11,6 +11,7 @@ import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.PatchReleases;
 import io.binnacle.base.Release;
+import io.binnacle.base.StandbyNames;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
@@ -116,6 +117,8 @@ public final class CheckTakeover {
     static List<String> obstacles(List<Asked> members, List<AlarmMember> alarms) {
         List<String> found = new ArrayList<>();
         for (Asked each : members) {
+            if (each.member().getIsLearner()
+                    && StandbyNames.isMarked(each.member().getName())) continue;
             StatusResponse status = each.status();
             if (each.member().getName().isEmpty()) {
                 found.add(each.name() + " has never started: start it, or remove it");
@@ -141,7 +144,7 @@ public final class CheckTakeover {
     }
 
     /** Describes the problem with a version; empty if the version is acceptable. */
-    private static String version(String version) {
+    public static String version(String version) {
         String[] parts = version.split("[.+-]", -1);
         int minor;
         int patch;

@@ -43,6 +43,8 @@ public final class AuditHistory {
             joined = new Span(lower.after(), lower.began(), upper.last(), upper.ended());
         }
         spans.put(joined.after(), joined);
+        // What happened before a member joined by a snapshot lies beyond its log, and is no gap in it.
+        if (spans.size() > 1 && spans.firstEntry().getValue().last() == 0) spans.pollFirstEntry();
     }
 
     void add(AuditHistory other) {
@@ -74,7 +76,12 @@ public final class AuditHistory {
         List<Span> gaps = new ArrayList<>();
         Span before = null;
         for (Span span : spans.values()) {
-            if (before != null) gaps.add(new Span(before.last(), before.ended(), span.after(), span.began()));
+            if (before != null)
+                gaps.add(new Span(
+                        /* after= */ before.last(),
+                        /* began= */ before.ended(),
+                        /* last= */ span.after(),
+                        /* ended= */ span.began()));
             before = span;
         }
         return gaps;

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The fields of a line, or of one step of a transaction. Zeros and empty values are left out. One thread fills a record,
- * and another formats it.
+ * The fields of a line, or of one step of a transaction. Zeros and empty values are left out. One thread fills a
+ * record, and another formats it.
  */
 public final class AuditRecord {
     private static final int FIELD_BYTES = 64;
@@ -75,16 +75,15 @@ public final class AuditRecord {
     }
 
     private static void write(JsonWriter json, Object value) {
-        if (value instanceof String text) {
-            json.value(AuditText.of(Bytes.of(RawText.bytes(text))));
-        } else if (value instanceof AuditRecord step) {
-            step.write(json.open('{')).close('}');
-        } else if (value instanceof List<?> items) {
-            json.open('[');
-            for (Object item : items) write(json, item);
-            json.close(']');
-        } else {
-            json.value(value);
+        switch (value) {
+            case String text -> json.value(AuditText.of(Bytes.of(RawText.bytes(text))));
+            case AuditRecord step -> step.write(json.open('{')).close('}');
+            case List<?> items -> {
+                json.open('[');
+                for (Object item : items) write(json, item);
+                json.close(']');
+            }
+            default -> json.value(value);
         }
     }
 }

@@ -44,7 +44,7 @@ public record Checkup(
 
     /** The member with the least room: the one that will raise the alarm. */
     public Optional<MemberStatus> fullest() {
-        return status.members().stream()
+        return status.withoutStandbys().stream()
                 .filter(member -> member.sample() != null)
                 .min(Comparator.comparingLong(Checkup::roomBytes));
     }

@@ -38,6 +38,13 @@ public record ClusterStatus(
         gaps = List.copyOf(gaps);
     }
 
+    /** The members on which the cluster's health depends. */
+    List<MemberStatus> withoutStandbys() {
+        return members.stream()
+                .filter(each -> each.role() != MemberStatus.Role.STANDBY)
+                .toList();
+    }
+
     public int voters() {
         return (int) members.stream().filter(member -> !member.learner()).count();
     }
@@ -74,7 +81,7 @@ public record ClusterStatus(
 
     /** The leader's id, or 0. A member that is cut off may name an earlier one, so the longest log decides. */
     public long leader() {
-        return samples().stream()
+        return samples(withoutStandbys()).stream()
                 .filter(sample -> sample.leader() != 0)
                 .max(Comparator.comparingLong(MemberReport::committedIndex))
                 .map(MemberReport::leader)
@@ -85,8 +92,10 @@ public record ClusterStatus(
     public OptionalLong lag(MemberStatus member) {
         MemberReport own = member.sample();
         if (own == null) return OptionalLong.empty();
-        long committed =
-                samples().stream().mapToLong(MemberReport::committedIndex).max().orElse(0);
+        long committed = samples(members).stream()
+                .mapToLong(MemberReport::committedIndex)
+                .max()
+                .orElse(0);
         return OptionalLong.of(Math.max(0, committed - own.appliedIndex()));
     }
 
@@ -122,7 +131,7 @@ public record ClusterStatus(
         return ClusterHealth.of(findings());
     }
 
-    private List<MemberReport> samples() {
+    private static List<MemberReport> samples(List<MemberStatus> members) {
         return members.stream()
                 .<MemberReport>mapMulti((member, samples) -> {
                     MemberReport sample = member.sample();

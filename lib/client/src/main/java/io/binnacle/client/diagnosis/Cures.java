@@ -23,7 +23,7 @@ final class Cures {
     /** Compacts at a revision that every healthy member has, and gives the space back. */
     static List<String> reclaim(ClusterStatus status) {
         long revision = Long.MAX_VALUE;
-        for (MemberStatus member : status.members()) {
+        for (MemberStatus member : status.withoutStandbys()) {
             long own = member.sample() == null ? 0 : member.sample().revision();
             if (own > 0 && member.state() == State.HEALTHY) revision = Math.min(revision, own);
         }

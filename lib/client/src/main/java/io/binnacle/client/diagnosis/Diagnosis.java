@@ -8,6 +8,7 @@ import io.binnacle.client.diagnosis.MemberStatus.State;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The rules that turn a {@link ClusterStatus} into findings. */
@@ -39,19 +40,23 @@ final class Diagnosis {
         diagnosis.leaders();
         status.alarms().forEach(diagnosis::alarm);
         diagnosis.findings.addAll(status.gaps());
-        status.members().forEach(diagnosis::state);
-        status.members().forEach(diagnosis::lagAndQuota);
-        status.members().forEach(diagnosis::index);
-        status.members().forEach(diagnosis::volume);
+        status.withoutStandbys().forEach(diagnosis::state);
+        status.withoutStandbys().forEach(diagnosis::lagAndQuota);
+        status.withoutStandbys().forEach(diagnosis::index);
+        status.withoutStandbys().forEach(diagnosis::volume);
         diagnosis.joins();
         diagnosis.refusedPrefixes();
+        diagnosis.findings.addAll(new StandbyRules(status).notes());
         status.certificates().forEach(diagnosis::certificate);
         return diagnosis.findings.stream().sorted(HealthFinding.WORST_FIRST).toList();
     }
 
     private void quorum() {
         if (status.healthyVoters() > 0) return;
-        if (!any(State.UNCHECKED) && (any(State.LEADERLESS) || any(State.STALLED))) {
+        Optional<HealthFinding> takeover = new StandbyRules(status).takeover();
+        if (takeover.isPresent()) {
+            findings.add(takeover.orElseThrow());
+        } else if (!any(State.UNCHECKED) && (any(State.LEADERLESS) || any(State.STALLED))) {
             add(
                     ClusterHealth.CRITICAL,
                     "quorum",
@@ -64,12 +69,12 @@ final class Diagnosis {
     }
 
     private boolean any(State state) {
-        return status.members().stream().anyMatch(member -> member.state() == state);
+        return status.withoutStandbys().stream().anyMatch(member -> member.state() == state);
     }
 
     /** Detects a split brain: a member that lost its data can start a second cluster with the ids of the first. */
     private void leaders() {
-        List<String> leaders = status.members().stream()
+        List<String> leaders = status.withoutStandbys().stream()
                 .filter(member -> member.state() == State.HEALTHY
                         && member.sample() != null
                         && member.sample().leader() == member.id())
@@ -186,9 +191,9 @@ final class Diagnosis {
 
     /** A cluster of one has no peer that could admit a pod after a lost volume, so it lacks nothing. */
     private void joins() {
-        boolean needRoot = status.members().stream()
+        boolean needRoot = status.withoutStandbys().stream()
                 .anyMatch(each -> each.vitals() != null && each.vitals().joinsNeedRoot());
-        if (!needRoot || status.members().size() == 1) return;
+        if (!needRoot || status.withoutStandbys().size() == 1) return;
         add(
                 ClusterHealth.DEGRADED,
                 "joins",
@@ -199,7 +204,7 @@ final class Diagnosis {
     /** Reports the prefixes under which a member refuses new keys. No alarm shows these refusals. */
     private void refusedPrefixes() {
         Set<String> named = new HashSet<>();
-        for (MemberStatus member : status.members()) {
+        for (MemberStatus member : status.withoutStandbys()) {
             if (member.sample() == null) continue;
             for (Space.Prefix prefix : member.sample().space().prefixes()) {
                 if (!prefix.refused() || !named.add(prefix.name())) continue;

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param staleAuthorities the CA files that it cannot read any more
  * @param volume that of its data directory; null if it does not say, as etcd
  * @param joinsNeedRoot whether it is a pod that would refuse another pod's request to join
+ * @param auditDrops the audit records that it has lost since its start
  */
 public record MemberMetrics(
         Instant time,
@@ -32,7 +33,8 @@ public record MemberMetrics(
         Set<Long> connectedPeers,
         List<String> staleAuthorities,
         @Nullable Volume volume,
-        boolean joinsNeedRoot) {
+        boolean joinsNeedRoot,
+        long auditDrops) {
 
     /** The room on a file system. */
     public record Volume(long freeBytes, long sizeBytes) {}

@@ -1,5 +1,6 @@
 package io.binnacle.client.diagnosis;
 
+import io.binnacle.api.status.StandbyStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,20 +13,56 @@ import org.jspecify.annotations.Nullable;
  * @param error what went wrong when it was asked; empty if nothing did
  * @param sample null if it did not answer
  * @param vitals null if its metrics could not be read
+ * @param standby null unless it is a standby, and has told how it is doing
  */
 public record MemberStatus(
         long id,
         String name,
-        boolean learner,
+        Role role,
         List<String> peerUrls,
         String endpoint,
         State state,
         String error,
         @Nullable MemberReport sample,
-        @Nullable MemberMetrics vitals) {
+        @Nullable MemberMetrics vitals,
+        @Nullable StandbyStatus standby) {
 
     public MemberStatus {
         peerUrls = List.copyOf(peerUrls);
+    }
+
+    /** Of a member that is no standby. */
+    public MemberStatus(
+            long id,
+            String name,
+            boolean learner,
+            List<String> peerUrls,
+            String endpoint,
+            State state,
+            String error,
+            @Nullable MemberReport sample,
+            @Nullable MemberMetrics vitals) {
+        this(id, name, Role.of(learner, false), peerUrls, endpoint, state, error, sample, vitals, null);
+    }
+
+    /** What a member is for. */
+    public enum Role {
+        VOTER,
+        LEARNER,
+        /** A learner that is to stay one. */
+        STANDBY,
+        /** A voter that still has the settings of a standby. */
+        PROMOTED;
+
+        public static Role of(boolean learner, boolean standby) {
+            if (learner) return standby ? STANDBY : LEARNER;
+            return standby ? PROMOTED : VOTER;
+        }
+    }
+
+    /** Whether it has no vote. */
+    public boolean learner() {
+        return role == Role.LEARNER || role == Role.STANDBY;
     }
 
     /** How a member is doing. */
@@ -48,7 +85,7 @@ public record MemberStatus(
 
     /** Whether it is a voter through which an entry was committed. */
     public boolean commits() {
-        return !learner && state == State.HEALTHY;
+        return !learner() && state == State.HEALTHY;
     }
 
     /** Its name, or else its id. */
@@ -57,7 +94,7 @@ public record MemberStatus(
     }
 
     MemberStatus hidden() {
-        return new MemberStatus(id, name, learner, peerUrls, endpoint, State.HIDDEN, error, sample, vitals);
+        return new MemberStatus(id, name, role, peerUrls, endpoint, State.HIDDEN, error, sample, vitals, standby);
     }
 
     /** The volume of its data directory; null if that is not known. */

@@ -46,12 +46,13 @@ final class Prognosis {
         prognosis.tolerance();
         checkup.trend().ifPresent(prognosis::trend);
         checkup.fullest().map(MemberStatus::sample).ifPresent(prognosis::contents);
-        for (MemberStatus member : checkup.status().members()) {
+        for (MemberStatus member : checkup.status().withoutStandbys()) {
             prognosis.learner(member);
             checkup.syncSeconds(member).ifPresent(seconds -> prognosis.disk(member, seconds));
             if (member.vitals() != null) prognosis.vitals(member, member.vitals());
             if (member.sample() != null) prognosis.fragmentation(member, member.sample());
         }
+        checkup.status().members().forEach(prognosis::audit);
         prognosis.versions();
         if (checkup.backup() != null) prognosis.backup(checkup.backup());
         return prognosis.findings;
@@ -71,7 +72,23 @@ final class Prognosis {
         }
     }
 
+    private void audit(MemberStatus member) {
+        long dropped = member.vitals() == null ? 0 : member.vitals().auditDrops();
+        if (dropped == 0) return;
+        add(
+                NOTE,
+                "audit",
+                member.label() + " has dropped " + dropped
+                        + " audit records since its start. Check the disk or the reader" + " of its audit log");
+    }
+
     private void learner(MemberStatus member) {
+        if (member.role() == MemberStatus.Role.PROMOTED) {
+            add(
+                    NOTE,
+                    "standby",
+                    member.label() + " was a standby, and votes now. Remove BINNACLE_ROLE from its settings");
+        }
         if (!member.learner() || member.state() != State.HEALTHY || !status.isCaughtUp(member)) return;
         add(
                 status.voters() == 2 ? DEGRADED : NOTE, // with a third voter, the cluster would tolerate a failure
@@ -134,7 +151,7 @@ final class Prognosis {
         if (seconds < SYNC_SECONDS_GOOD) return;
         ClusterHealth verdict = seconds < SYNC_SECONDS_BAD ? NOTE : DEGRADED;
         String text = member.label() + " takes " + Math.round(seconds * 1000) + " ms to sync its log";
-        MemberStatus faster = status.members().stream()
+        MemberStatus faster = status.withoutStandbys().stream()
                 .filter(each -> each.commits() && checkup.syncSeconds(each).orElse(seconds) * FASTER < seconds)
                 .min(Comparator.comparingDouble(
                         each -> checkup.syncSeconds(each).orElseThrow()))
@@ -186,7 +203,7 @@ final class Prognosis {
 
     private void versions() {
         Set<String> versions = new TreeSet<>();
-        for (MemberStatus member : status.members()) {
+        for (MemberStatus member : status.withoutStandbys()) {
             MemberReport sample = member.sample();
             if (sample == null) continue;
             versions.add(sample.release());

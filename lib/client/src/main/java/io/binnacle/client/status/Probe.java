@@ -11,6 +11,8 @@ import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Certificate;
+import io.binnacle.api.status.StandbyStatus;
+import io.binnacle.base.StandbyNames;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Code;
 import io.binnacle.client.HttpPage;
@@ -60,6 +62,7 @@ final class Probe implements AutoCloseable {
     private List<X509Certificate> chain = List.of();
     private @Nullable Scrape scrape;
     private @Nullable AutopilotStatus autopilot;
+    private @Nullable StandbyStatus standby;
     private @Nullable StatusResponse status;
     private @Nullable MemberListResponse list;
     private boolean committed;
@@ -98,6 +101,7 @@ final class Probe implements AutoCloseable {
             chain = client.reach(reachNanos).certificates();
             readMetrics(left(deadline) / 2);
             readAutopilot(left(deadline) / 2);
+            readStandby(left(deadline) / 2);
             if (config.credentials().login() && client.token().isEmpty() && mayCommit()) client.login(left(deadline));
             readStatus(left(deadline));
             if (learner()) return; // it would refuse the rest
@@ -125,7 +129,8 @@ final class Probe implements AutoCloseable {
     /** A member that waits, is damaged or has a stalled disk may take no gRPC, but still serves its metrics. */
     private void readMetricsOfShedding(long nanos) throws InterruptedException {
         readMetrics(nanos);
-        if (scrape != null && !scrape.vitals().shedsClients() && waitsFor.isEmpty()) scrape = null;
+        readStandby(nanos);
+        if (scrape != null && standby == null && !scrape.vitals().shedsClients() && waitsFor.isEmpty()) scrape = null;
     }
 
     /**
@@ -135,6 +140,7 @@ final class Probe implements AutoCloseable {
      */
     void refresh(long nanos, boolean metrics) throws InterruptedException {
         if (scrape != null && (metrics || status == null)) readMetrics(nanos);
+        readStandby(nanos);
         try {
             if (status != null) readStatus(nanos);
         } catch (RpcFailure late) {
@@ -186,6 +192,15 @@ final class Probe implements AutoCloseable {
         }
     }
 
+    private void readStandby(long nanos) throws InterruptedException {
+        if (scrape == null || !scrape.hasStandbyRole() || !scrape.learner()) return;
+        try {
+            standby = StandbyStatus.parse(HttpPage.get(transport, StandbyStatus.PATH, nanos));
+        } catch (IOException unserved) {
+            return; // its lag is then shown in entries
+        }
+    }
+
     private void readStatus(long nanos) throws RpcFailure {
         StatusResponse read;
         try {
@@ -232,6 +247,11 @@ final class Probe implements AutoCloseable {
         return list == null ? List.of() : list.getMembersList();
     }
 
+    /** The members that it knows if it is a standby; otherwise empty. */
+    List<Member> membersOfStandby() {
+        return standby == null ? List.of() : standby.members();
+    }
+
     Set<Alarm> alarms() {
         return alarms;
     }
@@ -270,6 +290,7 @@ final class Probe implements AutoCloseable {
         if (sample == null) return State.UNREACHABLE;
         if (!sample.hasLeader()) return State.LEADERLESS;
         if (failure != null) return REFUSALS.contains(failure.code()) ? State.UNCHECKED : State.STALLED;
+        if (standby != null && !standby.follows()) return State.STALLED;
         return committed || learner() ? State.HEALTHY : State.LEADERLESS; // it has found a leader only since
     }
 
@@ -289,14 +310,16 @@ final class Probe implements AutoCloseable {
     MemberStatus member(String name, List<String> peerUrls) {
         return new MemberStatus(
                 memberId(),
-                name,
-                learner(),
+                StandbyNames.given(name),
+                MemberStatus.Role.of(
+                        learner(), StandbyNames.isMarked(name) || (scrape != null && scrape.hasStandbyRole())),
                 peerUrls,
                 endpoint(),
                 state(),
                 error(),
                 sample(),
-                scrape == null ? null : scrape.vitals());
+                scrape == null ? null : scrape.vitals(),
+                standby);
     }
 
     @Override

@@ -71,6 +71,10 @@ public final class Scrape {
         return gauge("etcd_server_is_learner") == 1;
     }
 
+    boolean hasStandbyRole() {
+        return series.containsKey("binnacle_standby_lag_seconds");
+    }
+
     MemberReport sample() {
         boolean binnacle = series.keySet().stream().anyMatch(name -> name.startsWith("binnacle_"));
         return new MemberReport(
@@ -105,7 +109,8 @@ public final class Scrape {
                         .collect(Collectors.toSet()),
                 raised("binnacle_ca_file_stale", "file").toList(),
                 volume(),
-                gauge("binnacle_joins_need_root") == 1);
+                gauge("binnacle_joins_need_root") == 1,
+                gauge("binnacle_audit_dropped_total"));
     }
 
     private MemberMetrics.@Nullable Volume volume() {

@@ -121,6 +121,10 @@ public final class StatusJson {
                 .field("learner", member.learner())
                 .field("state", ReportText.of(member.state()))
                 .field("error", member.error());
+        if (member.role() == MemberStatus.Role.STANDBY) {
+            Duration lag = member.standby() == null ? null : member.standby().lag();
+            json.field("standby", true).field("lagMillis", lag == null ? null : lag.toMillis());
+        }
         MemberReport sample = member.sample();
         if (sample != null) {
             json.field("server", ReportText.of(sample.server()))

@@ -1,6 +1,7 @@
 package io.binnacle.client.status;
 
 import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.base.StandbyNames;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
@@ -25,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -161,19 +163,24 @@ public final class Survey implements AutoCloseable {
 
     /** The member list of whoever has applied the most; empty if nobody gave one. */
     private List<Member> told() {
+        return newest(Probe::members);
+    }
+
+    private List<Member> newest(Function<Probe, List<Member>> list) {
         return answered()
-                .filter(probe -> !probe.members().isEmpty())
+                .filter(probe -> !list.apply(probe).isEmpty())
                 .max(Comparator.comparingLong(Survey::appliedIndex))
-                .map(Probe::members)
+                .map(list)
                 .orElse(List.of());
     }
 
-    /** That list, or else the one of an earlier look if a member of it answers. */
+    /** That list, or else the one of an earlier look if a member of it answers, or else a standby's. */
     private List<Member> listed() {
         List<Member> told = told();
+        if (!told.isEmpty()) return told;
         boolean same =
                 remembered.stream().anyMatch(member -> answerOf(member.getID()).isPresent());
-        return told.isEmpty() && same ? remembered : told;
+        return same ? remembered : newest(Probe::membersOfStandby);
     }
 
     private static long appliedIndex(Probe probe) {
@@ -222,12 +229,13 @@ public final class Survey implements AutoCloseable {
         State state = listed.getName().isEmpty() ? State.UNSTARTED : State.UNREACHABLE;
         return new MemberStatus(
                 listed.getID(),
-                listed.getName(),
-                listed.getIsLearner(),
+                StandbyNames.given(listed.getName()),
+                MemberStatus.Role.of(listed.getIsLearner(), StandbyNames.isMarked(listed.getName())),
                 listed.getPeerURLsList(),
                 url,
                 state,
                 error,
+                null,
                 null,
                 null);
     }
@@ -263,7 +271,7 @@ public final class Survey implements AutoCloseable {
                     "the member list is unknown, so only the given endpoints are shown"
                             + (learners ? ". Add a voter to --endpoints" : "")));
         }
-        if (told().isEmpty() && !listed().isEmpty()) {
+        if (told().isEmpty() && !remembered.isEmpty() && listed().equals(remembered)) {
             gaps.add(new HealthFinding(ClusterHealth.HEALTHY, "endpoint", "the members are those of an earlier look"));
         }
         return gaps;
@@ -275,6 +283,14 @@ public final class Survey implements AutoCloseable {
      */
     private HealthFinding foreign(Probe probe, List<MemberStatus> members) {
         String text = probe.endpoint() + " is not of this cluster: " + stranger(probe);
+        if (!probe.membersOfStandby().isEmpty()) {
+            return new HealthFinding(
+                    ClusterHealth.UNKNOWN,
+                    "endpoint",
+                    probe.endpoint()
+                            + " is a standby that this cluster does not list, as after a restore. It may have newer"
+                            + " writes. To use it here, set its data aside and run binnacle member add-standby");
+        }
         boolean related = probe.members().stream()
                 .anyMatch(theirs -> members.stream()
                         .anyMatch(ours -> !Collections.disjoint(ours.peerUrls(), theirs.getPeerURLsList())));

@@ -73,7 +73,8 @@ class CheckupTest {
                     peers,
                     List.of(),
                     volume,
-                    joinsNeedRoot);
+                    joinsNeedRoot,
+                    0);
             return new MemberStatus(
                     id,
                     "m" + id,

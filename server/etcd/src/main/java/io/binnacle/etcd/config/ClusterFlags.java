@@ -1,6 +1,7 @@
 package io.binnacle.etcd.config;
 
 import io.binnacle.base.MemberIds;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.member.setup.Pod;
@@ -21,7 +22,8 @@ public record ClusterFlags(
         boolean enableV2,
         int learnersMax,
         boolean forceNewCluster,
-        @Nullable Pod pod) {
+        @Nullable Pod pod,
+        boolean standby) {
 
     /** The initial cluster when neither it nor a name is configured. */
     private static final String INITIAL_CLUSTER_DEFAULT = ServerConfig.NAME + "=" + NetworkFlags.PEER_URL;
@@ -39,7 +41,18 @@ public record ClusterFlags(
                 flags.bool("enable-v2", false),
                 flags.integer("max-learners", 1),
                 flags.bool("force-new-cluster", false),
-                PodFlags.pod(flags, name, peerUrls));
+                PodFlags.pod(flags, name, peerUrls),
+                standby(flags));
+    }
+
+    private static boolean standby(Flags flags) throws ConfigError {
+        String role = flags.text("role", "member");
+        if (role.equals("member")) return false;
+        if (!role.equals("standby"))
+            throw new ConfigError("--role must be member or standby (set to " + GoQuote.quote(role) + ")");
+        if (PodFlags.given(flags))
+            throw new ConfigError("every pod of --statefulset votes: run the standby outside it");
+        return true;
     }
 
     /** The configured initial cluster; empty if discovery is enabled and the setting was left at its default. */

@@ -73,6 +73,11 @@ public final class OwnFlags {
                     "",
                     "A file with root's password, with which a new or restored cluster enables authentication."),
             new Setting(
+                    "role",
+                    FlagValue.TEXT,
+                    "member",
+                    "'standby' for a learner that is never promoted and raises no alarm."),
+            new Setting(
                     "audit-log", FlagValue.TEXT, "", "A file, or 'stdout', that records every change with its user."),
             new Setting(
                     "audit",

@@ -9,6 +9,7 @@ import io.binnacle.member.audit.AuditLog;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.standby.StandbyWatch;
 import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.RpcObserver;
 import java.io.File;
@@ -74,6 +75,7 @@ public final class Metrics {
         AutopilotSeries.joins(series, wired, config);
         AutopilotSeries.health(series, wired);
         audit(wired.auditLog());
+        standby(wired.standby());
         AutopilotSeries.add(series, member.autopilot(), member.counts());
         series.gauge(
                 "binnacle_alarms",
@@ -108,6 +110,22 @@ public final class Metrics {
         StoreSeries.watchers(series, wired.watches());
         RequestSeries.clients(series, wired.clients());
         files(disk, peers);
+    }
+
+    private void standby(@Nullable StandbyWatch watch) {
+        if (watch == null) return;
+        series.gauge(
+                "binnacle_standby_lag_seconds",
+                "How long ago the standby last had every acknowledged write, or else started.",
+                () -> watch.freshness().lagNanos() / 1e9);
+        series.counter(
+                "binnacle_standby_hashes_agreed_total",
+                "Compactions at which the standby had the leader's hash.",
+                () -> watch.hashes().agreed());
+        series.gauge(
+                "binnacle_standby_differing_revision",
+                "The first compaction at which it had another. 0 if there was none.",
+                () -> watch.hashes().differingRevision());
     }
 
     private void audit(@Nullable AuditLog log) {

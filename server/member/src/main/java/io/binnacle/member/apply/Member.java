@@ -1,6 +1,7 @@
 package io.binnacle.member.apply;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.StandbyNames;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
@@ -50,6 +51,16 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
 
     public Member withPeerUrls(List<String> urls) {
         return new Member(id, urls, learner, name, clientUrls);
+    }
+
+    /** Whether it is a learner that is to stay one. */
+    public boolean isStandby() {
+        return learner && StandbyNames.isMarked(name);
+    }
+
+    /** Its name without a standby's mark. */
+    public String givenName() {
+        return StandbyNames.given(name);
     }
 
     /** Whether a process has published itself under this id. */

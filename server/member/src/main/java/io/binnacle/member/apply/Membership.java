@@ -49,9 +49,9 @@ public final class Membership {
             return null;
         }
 
-        /** Whether the autopilot has added this member in place of a removed one. The id tells, so all members know. */
+        /** Whether the autopilot has added it to vote in place of a removed one. The id tells, so all members know. */
         public boolean isSuccessor(Member member) {
-            return removed.stream().anyMatch(old -> MemberIds.successor(old) == member.id());
+            return !member.isStandby() && removed.stream().anyMatch(old -> MemberIds.successor(old) == member.id());
         }
 
         public int voters() {

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Records what no entry shows: connections, refusals, maintenance, and reads if they are wanted. Runs on the event loops. */
+/** Records what no entry shows: connections, refusals, maintenance, and reads if wanted. Runs on the event loops. */
 final class CallAudit {
     /** For each loop. A connection that is forgotten is recorded again. */
     private static final int CONNECTIONS_MAX = 4096;

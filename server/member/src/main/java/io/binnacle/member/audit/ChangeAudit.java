@@ -14,10 +14,10 @@ import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.Duty;
-import io.binnacle.member.cluster.Freshness;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.RequestIds;
 import io.binnacle.member.service.Identities;
+import io.binnacle.member.standby.Freshness;
 import io.binnacle.mvcc.Event;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.confchange.ConfChange;
@@ -224,7 +224,7 @@ public final class ChangeAudit extends Duty implements EntryObserver {
             if (found != null) return "";
             found = each;
         }
-        return found == null ? "" : found.name();
+        return found == null ? "" : found.givenName();
     }
 
     /** The members at this entry, which are not published yet. */

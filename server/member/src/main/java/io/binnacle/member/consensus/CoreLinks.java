@@ -36,6 +36,7 @@ final class CoreLinks implements ApplyLoop.Owner, LogWriter.Owner, MemoryStorage
 
     @Override
     public void quotaExceeded() {
+        if (member.isStandby()) return; // the alarm would stop the voters' writes
         member.database().raiseNoSpace(Identity.NONE, outcome -> {});
     }
 

@@ -4,6 +4,7 @@ import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Waker;
+import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.applyloop.Published;
@@ -122,6 +123,13 @@ public final class LocalMember {
     /** Members, versions and downgrade state. */
     public Membership.State membership() {
         return published().membership();
+    }
+
+    /** Whether it has that role, and has not become a voter by a promotion or a recovery. */
+    public boolean isStandby() {
+        if (!setup.attributes().standby()) return false;
+        Member self = membership().member(id);
+        return self == null || self.learner();
     }
 
     public MemberCounts counts() {

@@ -4,6 +4,7 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.Attributes;
 import io.binnacle.api.membershippb.ClusterMemberAttrSetRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.StandbyNames;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.member.apply.Identity;
@@ -23,7 +24,7 @@ final class Publication implements Agent {
     private static final Logger LOG = LoggerFactory.getLogger(Publication.class);
 
     private final LocalMember member;
-    private final Attributes attributes;
+
     /**
      * The store at the time of the last proposal. Null before the first proposal and once a store replacement no longer
      * matters.
@@ -43,8 +44,12 @@ final class Publication implements Agent {
 
     Publication(LocalMember member) {
         this.member = member;
-        this.attributes = Attributes.newBuilder()
-                .setName(member.setup().attributes().name())
+    }
+
+    private Attributes attributes() {
+        String name = member.setup().attributes().name();
+        return Attributes.newBuilder()
+                .setName(member.isStandby() ? StandbyNames.marked(name) : name)
                 .addAllClientUrls(member.setup().attributes().advertiseClientUrls())
                 .build();
     }
@@ -71,7 +76,7 @@ final class Publication implements Agent {
         givenTerm = 0;
         Bytes request = Bytes.of(ClusterMemberAttrSetRequest.newBuilder()
                 .setMemberID(member.id())
-                .setMemberAttributes(attributes)
+                .setMemberAttributes(attributes())
                 .build()
                 .toByteArray());
         member.proposals().propose(Kind.CLUSTER_MEMBER_ATTR_SET, request, Identity.NONE, outcome -> {
@@ -121,8 +126,8 @@ final class Publication implements Agent {
         asked = null;
         Member known = member.membership().member(member.id());
         if (known != null
-                && known.name().equals(attributes.getName())
-                && known.clientUrls().equals(attributes.getClientUrlsList())) {
+                && known.name().equals(attributes().getName())
+                && known.clientUrls().equals(attributes().getClientUrlsList())) {
             succeeded();
         }
     }
@@ -135,7 +140,8 @@ final class Publication implements Agent {
                 .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue(
                         "local-member-attributes",
-                        "{Name:" + attributes.getName() + " ClientURLs:" + attributes.getClientUrlsList() + "}")
+                        "{Name:" + attributes().getName() + " ClientURLs:"
+                                + attributes().getClientUrlsList() + "}")
                 .addKeyValue("cluster-id", Member.hex(member.clusterId()))
                 .addKeyValue(
                         "publish-timeout",

@@ -198,8 +198,8 @@ final class FormerPeers {
     private boolean namesThisMember(DiallingPeer caller, List<Member> members) {
         String name = member.setup().attributes().name();
         return members.stream()
-                        .anyMatch(
-                                each -> each.id() == caller.to() && each.name().equals(name))
+                        .anyMatch(each ->
+                                each.id() == caller.to() && each.givenName().equals(name))
                 && members.stream()
                         .noneMatch(each -> member.membership().removed().contains(each.id()));
     }

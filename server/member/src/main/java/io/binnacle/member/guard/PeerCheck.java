@@ -309,7 +309,7 @@ final class PeerCheck {
         MemberSetup setup = member.setup();
         List<String> own = setup.cluster().advertisePeerUrls();
         return new Losses(setup).rejoins()
-                && listed.name().equals(setup.attributes().name())
+                && listed.givenName().equals(setup.attributes().name())
                 && member.id() == MemberIds.member(own, setup.cluster().initialClusterToken());
     }
 }

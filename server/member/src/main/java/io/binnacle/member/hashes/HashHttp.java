@@ -66,6 +66,10 @@ public final class HashHttp {
     }
 
     private void hash(HttpExchange exchange) {
+        if (member.isStandby()) { // a leader that found a difference would stop the cluster
+            PeerHttp.error(exchange, 503, "a standby takes no part in hash checks");
+            return;
+        }
         String cluster = exchange.headers().get("x-etcd-cluster-id");
         if (cluster != null && !cluster.isEmpty() && !cluster.equals(Member.hex(clusterId))) {
             PeerHttp.error(exchange, 412, "cluster ID mismatch");

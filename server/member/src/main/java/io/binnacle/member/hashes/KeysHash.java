@@ -32,7 +32,7 @@ public record KeysHash(long current, int hash, long compacted, long revision) {
     }
 
     /** Whether both cover the same revisions and describe other keys. */
-    boolean contradicts(KeysHash other) {
+    public boolean contradicts(KeysHash other) {
         return isComparable(other) && hash != other.hash;
     }
 }

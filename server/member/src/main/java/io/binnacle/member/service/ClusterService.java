@@ -141,7 +141,8 @@ public final class ClusterService {
         call.reply(Services.headed(header, Bytes.of(response.toByteArray())));
     }
 
-    private static List<io.binnacle.api.etcdserverpb.Member> messages(List<Member> members) {
+    /** The members as clients get them. */
+    public static List<io.binnacle.api.etcdserverpb.Member> messages(List<Member> members) {
         return members.stream().map(ClusterService::message).toList();
     }
 

@@ -80,7 +80,7 @@ public final class MaintenanceService {
                 statusMethod(),
                 services.method(NAME, "Defragment", DefragmentRequest.getDefaultInstance(), this::defragment),
                 services.method(NAME, "Hash", HashRequest.getDefaultInstance(), this::hash),
-                services.method(NAME, "HashKV", HashKVRequest.getDefaultInstance(), this::hashKv),
+                hashKvMethod(),
                 services.method(NAME, "MoveLeader", MoveLeaderRequest.getDefaultInstance(), this::moveLeader),
                 services.method(NAME, "Downgrade", DowngradeRequest.getDefaultInstance(), downgrades::handle),
                 new RpcMethod(
@@ -92,6 +92,17 @@ public final class MaintenanceService {
         StrictWalk walk = StrictWalk.of(StatusRequest.class);
         Services.Unary status = Services.parsing(StatusRequest.getDefaultInstance(), this::status);
         return new RpcMethod(NAME, "Status", CallKind.UNARY, call -> services.unary(call, walk, any -> true, status));
+    }
+
+    /** Unlike other learners, a standby serves this method, so that an operator can compare it with the voters. */
+    private RpcMethod hashKvMethod() {
+        StrictWalk walk = StrictWalk.of(HashKVRequest.class);
+        Services.Unary hash = Services.parsing(HashKVRequest.getDefaultInstance(), this::hashKv);
+        return new RpcMethod(
+                NAME,
+                "HashKV",
+                CallKind.UNARY,
+                call -> services.unary(call, walk, any -> services.member().isStandby(), hash));
     }
 
     private void alarm(Call call, AlarmRequest request) {

@@ -34,7 +34,12 @@ public record MemberSetup(
     }
 
     /** What the member publishes about itself once it has started. */
-    public record Attributes(String name, List<String> advertiseClientUrls) {}
+    public record Attributes(String name, List<String> advertiseClientUrls, boolean standby) {
+        /** Of a member that is to vote. */
+        public Attributes(String name, List<String> advertiseClientUrls) {
+            this(name, advertiseClientUrls, false);
+        }
+    }
 
     /**
      * How the member finds its place in a cluster.

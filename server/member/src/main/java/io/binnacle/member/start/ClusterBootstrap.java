@@ -50,6 +50,10 @@ final class ClusterBootstrap {
      * @throws StartError if the configuration or the other members' responses prevent startup
      */
     NewIdentity decide() throws StartError {
+        if (setup.attributes().standby() && !setup.cluster().joinsExisting()) {
+            throw new StartError("a standby cannot found a cluster. Start it with the settings that"
+                    + " 'binnacle member add-standby' prints");
+        }
         return setup.cluster().joinsExisting() ? join() : found();
     }
 
@@ -240,6 +244,10 @@ final class ClusterBootstrap {
         }
         if (self.hasRun()) losses.raiseEmpty(found.clusterId(), found.members());
         checkNeverRan(self);
+        if (setup.attributes().standby() && !self.learner()) {
+            throw new StartError("member " + Member.hex(self.id()) + " was added as a voter. Start it without --role,"
+                    + " or remove it and run 'binnacle member add-standby'");
+        }
         return new NewIdentity(self.id(), found.clusterId(), List.of(), found.members());
     }
 

@@ -24,7 +24,7 @@ public record Losses(MemberSetup setup) {
 
     /** Whether a member is listed with this one's name or at one of its addresses. */
     boolean isListedAs(Member member) {
-        return member.name().equals(setup.attributes().name())
+        return member.givenName().equals(setup.attributes().name())
                 || !Collections.disjoint(member.peerUrls(), setup.cluster().advertisePeerUrls());
     }
 

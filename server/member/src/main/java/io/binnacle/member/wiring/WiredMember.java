@@ -1,5 +1,6 @@
 package io.binnacle.member.wiring;
 
+import io.binnacle.api.status.StandbyStatus;
 import io.binnacle.base.Allowance;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
@@ -24,7 +25,6 @@ import io.binnacle.member.autopilot.space.SpacePilot;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.DiskWatchdog;
 import io.binnacle.member.cluster.FirstPassword;
-import io.binnacle.member.cluster.Freshness;
 import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
@@ -62,6 +62,8 @@ import io.binnacle.member.setup.MemberListener;
 import io.binnacle.member.setup.MemberThread;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.setup.Pod;
+import io.binnacle.member.standby.Freshness;
+import io.binnacle.member.standby.StandbyWatch;
 import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.RejoinFile;
 import io.binnacle.member.start.RepairingStart;
@@ -73,7 +75,9 @@ import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.RpcMethod;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -100,6 +104,7 @@ public final class WiredMember {
     private final Services services;
     private final WatchService watches;
     private final Freshness freshness;
+    private final @Nullable StandbyWatch standby;
     private final @Nullable ChangeAudit audit;
     private final List<RpcMethod> methods;
     private final GuardFile guardFile;
@@ -158,6 +163,9 @@ public final class WiredMember {
             this.membership = new MembershipDuty(member, scale);
             this.leaseHandover = new LeaseHandover(member, host.peerCalls());
             this.freshness = new Freshness(member);
+            this.standby = settings.setup().attributes().standby()
+                    ? new StandbyWatch(member, world, freshness, host.peerCalls())
+                    : null;
             this.audit = startAudit();
             this.methods = listMethods();
             this.duties = listDuties();
@@ -207,7 +215,8 @@ public final class WiredMember {
         all.add(new MembershipLog(member));
         all.add(new StepDown(member));
         all.add(leaseHandover);
-        if (audit != null) all.add(freshness);
+        if (audit != null || standby != null) all.add(freshness);
+        if (standby != null) all.add(standby);
         all.addAll(VersionMonitor.duties(member, others, wanted.downgradeCheckNanos()));
         all.addAll(HashMonitor.duties(
                 member, host.peerCalls(), offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
@@ -265,9 +274,12 @@ public final class WiredMember {
         return peerGuard.needsCertificate();
     }
 
-    /** Creates the page that tells root who loads this member. */
-    public HttpHandler trafficPage() {
-        return new TrafficPage(services, watches.hub(), host.loops());
+    /** Creates the member's own pages of the client port, by their paths. */
+    public Map<String, HttpHandler> pages() {
+        Map<String, HttpHandler> pages = new HashMap<>();
+        pages.put("/debug/traffic", new TrafficPage(services, watches.hub(), host.loops()));
+        if (standby != null) pages.put(StandbyStatus.PATH, standby);
+        return pages;
     }
 
     /** The agents that share a thread, in the order of their turns. */
@@ -295,6 +307,11 @@ public final class WiredMember {
     /** Finds and repairs damage in the database. Its host asks it before it lets a failure end the member. */
     public SelfRepair repair() {
         return repair;
+    }
+
+    /** Null if the member was not given that role. */
+    public @Nullable StandbyWatch standby() {
+        return standby;
     }
 
     /** Null if the member keeps no audit log. */

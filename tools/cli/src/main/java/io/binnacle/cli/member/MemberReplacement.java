@@ -54,12 +54,12 @@ record MemberReplacement(String name, long oldId, List<String> peerUrls, boolean
         return new MemberReplacement(name, old == null ? 0 : old.id(), urls, learner || (old != null && old.learner()));
     }
 
-    private static CommandFailure failure(String message) {
+    static CommandFailure failure(String message) {
         return CommandFailure.of(1, printable(message));
     }
 
     /** Why the status cannot be acted on; null if it can. */
-    private static @Nullable String doubt(ClusterStatus status) {
+    static @Nullable String doubt(ClusterStatus status) {
         List<HealthFinding> doubts = status.findings().stream()
                 .filter(each -> each.verdict() == ClusterHealth.UNKNOWN
                         || Set.of("quorum", "leaders").contains(each.check()))
@@ -113,7 +113,7 @@ record MemberReplacement(String name, long oldId, List<String> peerUrls, boolean
         if (successor.state() != State.HEALTHY) {
             return new Step.Await(successor.label() + " to serve at " + successor.endpoint());
         }
-        if (learner || !successor.learner()) return new Step.Done(successor);
+        if (learner || successor.role() != MemberStatus.Role.LEARNER) return new Step.Done(successor);
         if (!status.isCaughtUp(successor)) return new Step.Await(successor.label() + " to catch up");
         return isQuorum(status.healthyVoters() + 1, status.voters() + 1)
                 ? new Step.Promote(successor)

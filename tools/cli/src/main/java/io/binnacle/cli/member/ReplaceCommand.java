@@ -6,6 +6,7 @@ import static io.binnacle.base.text.ReportText.printable;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.cli.status.ClusterCommands;
 import io.binnacle.cli.status.PastedFlags;
 import io.binnacle.client.Code;
@@ -105,7 +106,8 @@ public final class ReplaceCommand {
             case Step.Blocked(String reason) -> failIfBlockedTooLong(reason);
             case Step.Refused(String reason) -> throw CommandFailure.of(1, printable(reason));
             case Step.Done(MemberStatus successor) -> {
-                String healthy = successor.label() + " is a healthy " + (successor.learner() ? "learner" : "voter");
+                String healthy = successor.label() + " is a healthy "
+                        + (successor.learner() ? ReportText.of(successor.role()) : "voter");
                 say(healthy
                         + (lastPrinted.isEmpty()
                                 ? ", so nothing was done. To replace it all the same, stop it first."
@@ -117,13 +119,10 @@ public final class ReplaceCommand {
     }
 
     private void change(ClusterStatus status, Step.Change change) throws CommandFailure {
-        MemberStatus voter = status.members().stream()
-                .filter(MemberStatus::commits)
-                .findFirst()
-                .orElseThrow();
+
         long nanos = surveyor.nanos();
-        try (Client client = surveyor.open(voter.endpoint())) {
-            if (surveyor.config().credentials().login()) client.login(nanos);
+        try (Client client = voter(surveyor, status)) {
+            login(surveyor, client);
             switch (change) {
                 case Step.Remove(MemberStatus old) -> {
                     // The cluster is about to forget the URLs, so they are printed first.
@@ -158,13 +157,31 @@ public final class ReplaceCommand {
         } catch (RpcFailure failed) {
             if (NOT_RETRIED.contains(failed.code())) throw unfinished(failed.text());
             failIfBlockedTooLong(
-                    failed.text() + advice(failed)); // the next status shows whether the change happened anyway
+                    failed.text() + advice(failed, status)); // the next status shows whether the change happened anyway
         }
     }
 
-    private static String advice(RpcFailure failed) {
+    /** A client of a voter that commits. */
+    static Client voter(Surveyor surveyor, ClusterStatus status) throws CommandFailure {
+        return surveyor.open(status.members().stream()
+                .filter(MemberStatus::commits)
+                .findFirst()
+                .orElseThrow()
+                .endpoint());
+    }
+
+    static void login(Surveyor surveyor, Client client) throws RpcFailure {
+        if (surveyor.config().credentials().login()) client.login(surveyor.nanos());
+    }
+
+    private static String advice(RpcFailure failed, ClusterStatus status) {
         if (failed.is("etcdserver: unhealthy cluster")) return ". Bring back or remove the other voters that are down";
-        return failed.description().contains("too many learner") ? ". Promote or remove the other learner" : "";
+        if (!failed.description().contains("too many learner")) return "";
+        return status.members().stream()
+                .filter(each -> each.role() == MemberStatus.Role.STANDBY)
+                .findFirst()
+                .map(each -> ". Make room with binnacle member remove-standby " + forShell(each.label()))
+                .orElse(". Promote or remove the other learner");
     }
 
     private void await(String... lines) throws CommandFailure {

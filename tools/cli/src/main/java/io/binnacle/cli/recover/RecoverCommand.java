@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 
 /** {@code recover}: its help, its flags, and the order of its steps. */
@@ -105,11 +106,15 @@ public final class RecoverCommand {
             }
             checkPeers(survivor);
             report(recovery.run(survivor, peerUrls.isEmpty() ? survivor.self().peerUrls() : peerUrls, bump));
-            for (Member other : survivor.others()) {
+            // Standbys come last, since each of the others needs the place of a learner for a while.
+            for (Member other : survivor.others().stream()
+                    .sorted(Comparator.comparing(Member::isStandby))
+                    .toList()) {
                 call.out()
-                        .line(printable("    binnacle member replace " + forShell(Survivor.label(other))
+                        .line(printable("    binnacle member " + (other.isStandby() ? "add-standby " : "replace ")
+                                + forShell(Survivor.label(other))
                                 + " --peer-urls=" + forShell(String.join(",", other.peerUrls()))
-                                + (other.learner() ? " --learner" : "")));
+                                + (other.learner() && !other.isStandby() ? " --learner" : "")));
             }
         } catch (IOException failed) {
             throw CommandFailure.of(1, describe(failed));

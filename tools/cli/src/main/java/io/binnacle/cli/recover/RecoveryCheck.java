@@ -58,11 +58,11 @@ record RecoveryCheck(Survivor survivor, PeerLiveness peers, Map<Long, LogEnd> st
     private static long other(Survivor survivor, String word) throws CommandFailure {
         List<Member> found = survivor.others().stream()
                 .filter(each ->
-                        each.name().equals(word) || Member.hex(each.id()).equals(word))
+                        each.givenName().equals(word) || Member.hex(each.id()).equals(word))
                 .toList();
         if (found.size() == 1) return found.getFirst().id();
         String known = survivor.others().stream()
-                .map(each -> each.name() + " (" + Member.hex(each.id()) + ")")
+                .map(each -> each.givenName() + " (" + Member.hex(each.id()) + ")")
                 .collect(Collectors.joining(", "));
         throw CommandFailure.of(1, printable(word + " is not exactly one of the other members: " + known));
     }
@@ -147,7 +147,7 @@ record RecoveryCheck(Survivor survivor, PeerLiveness peers, Map<Long, LogEnd> st
             LogEnd end = each.equals(survivor.self()) ? survivor.position() : stopped.get(each.id());
             table.row(
                     printable(label(each)),
-                    each.learner() ? "learner" : "voter",
+                    each.isStandby() ? "standby" : each.learner() ? "learner" : "voter",
                     state(each),
                     end == null ? "" : end.toString());
         });

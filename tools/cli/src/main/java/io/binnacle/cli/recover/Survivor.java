@@ -95,7 +95,7 @@ record Survivor(
 
     /** A member's name, or else its id. */
     static String label(Member member) {
-        return member.name().isEmpty() ? Member.hex(member.id()) : member.name();
+        return member.name().isEmpty() ? Member.hex(member.id()) : member.givenName();
     }
 
     /** Whether the log changes the membership further than the database knows. */

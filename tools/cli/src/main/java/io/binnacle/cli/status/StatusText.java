@@ -34,7 +34,8 @@ final class StatusText {
         if (!status.certificates().isEmpty()) text.append(certificates(status));
         text.append(actions(status));
         for (HealthFinding finding : status.findings()) {
-            text.append(ReportText.of(finding.verdict()) + ": " + printable(finding.text()) + "\n");
+            String label = finding.check().equals("standby") ? "" : ReportText.of(finding.verdict()) + ": ";
+            text.append(label + printable(finding.text()) + "\n");
         }
         return text.toString();
     }
@@ -60,7 +61,9 @@ final class StatusText {
             table.row(
                     printable(member.label()),
                     printable(member.endpoint()),
-                    member.learner() ? "learner" : member.id() == status.leader() ? "leader" : "voter",
+                    member.learner()
+                            ? ReportText.of(member.role())
+                            : member.id() == status.leader() ? "leader" : "voter",
                     ReportText.of(member.state()),
                     sample == null ? "" : printable(sample.release()),
                     sample == null ? "" : Long.toString(status.lag(member).orElseThrow()),

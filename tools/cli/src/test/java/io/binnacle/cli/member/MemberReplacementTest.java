@@ -62,7 +62,8 @@ class MemberReplacementTest {
                     connected,
                     List.of(),
                     null,
-                    false);
+                    false,
+                    0);
             members.add(new MemberStatus(
                     id,
                     parts[0],

@@ -323,6 +323,14 @@ public interface Contract {
             boolean compacted,
             @Nullable String audit) {}
 
+    /**
+     * Who made a change.
+     *
+     * @param searched whether the console has audit logs
+     * @param records what they say; several if a restore has used the revision again
+     */
+    record Authors(boolean searched, List<String> records) {}
+
     /** A change in a few words, and the program that made it. That name comes from the object, and is unverified. */
     record Revision(@JsonUnwrapped Change change, @Nullable String manager, String summary) {
         public static Revision of(Edit edit, Source source, Summaries.Summary summary) {

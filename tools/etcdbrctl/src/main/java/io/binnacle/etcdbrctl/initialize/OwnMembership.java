@@ -6,6 +6,7 @@ import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
+import io.binnacle.base.StandbyNames;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
@@ -193,7 +194,7 @@ public final class OwnMembership {
         Calls calls = new Calls(cluster, urls(config));
         Optional<Member> self = self(calls.members(), config);
         if (self.isEmpty() || self.get().getName().isEmpty()) return;
-        if (self.get().getIsLearner()) {
+        if (self.get().getIsLearner() && !StandbyNames.isMarked(self.get().getName())) {
             MemberPromoteRequest request =
                     MemberPromoteRequest.newBuilder().setID(self.get().getID()).build();
             metrics.timed(Metric.MEMBER_PROMOTE_DURATION_SECONDS, () -> calls.call(Rpc.memberPromote(), request));

@@ -66,7 +66,7 @@ record MembershipRules(
         if (found.isEmpty()) return isPod(asker.peerUrls()) ? onNewPod(asker) : onUnlisted(asker);
         Member old = found.getFirst();
         if (found.size() > 1) return Response.refuses("several members have its name or its addresses");
-        if (!old.name().isEmpty() && !old.name().equals(asker.name())) {
+        if (!old.name().isEmpty() && !old.givenName().equals(asker.name())) {
             return Response.refuses("its address belongs to " + text(old));
         }
         if (isImpostor(old, asker.peerUrls())) return refuseImpostor(old);
@@ -108,7 +108,7 @@ record MembershipRules(
 
     private List<Member> named(String name) {
         return cluster.members().stream()
-                .filter(each -> each.name().equals(name))
+                .filter(each -> each.givenName().equals(name))
                 .toList();
     }
 
@@ -261,7 +261,7 @@ record MembershipRules(
         if (!leads) return null;
         for (Member member : cluster.members()) {
             MemberActivity seen = activity(member);
-            if (!member.learner() || !member.hasRun()) continue;
+            if (!member.learner() || !member.hasRun() || member.isStandby()) continue;
             if (seen.steadyNanos() < Timing.waitNanos(STEADY_ELECTIONS, electionNanos)) continue;
             if (isExcluded(member)) continue;
             if (isPod(member.peerUrls()) || cluster.isSuccessor(member))

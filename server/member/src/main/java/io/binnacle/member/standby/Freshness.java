@@ -1,5 +1,6 @@
-package io.binnacle.member.cluster;
+package io.binnacle.member.standby;
 
+import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.core.Status;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,15 @@ public final class Freshness extends Duty {
         repeatIn(0);
     }
 
-    /** Whether the member was current at any time since its start. Thread-safe. */
+    /** Takes over what an earlier run has found, unless the clock has gone back since. Call before the agents run. */
+    public void wasCurrentAt(long wallMillis) {
+        long ageMillis = member.clock().wallMillis() - wallMillis;
+        if (ageMillis < 0) return;
+        confirmedNanos = member.clock().nanoTime() - TimeUnit.MILLISECONDS.toNanos(ageMillis);
+        confirmed = true;
+    }
+
+    /** Whether the member is known to have been current at some time. Thread-safe. */
     public boolean isConfirmed() {
         return confirmed;
     }
