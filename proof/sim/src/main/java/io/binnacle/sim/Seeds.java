@@ -35,6 +35,11 @@ final class Seeds {
         return seed;
     }
 
+    /** Whether a seed's members keep audit logs. Most run without, as by default. */
+    static boolean audits(long seed) {
+        return Math.floorMod(seed, 14L) == 11;
+    }
+
     /** The number of members in a seed's cluster. */
     static int members(long seed) {
         return switch ((int) Math.floorMod(seed, 10L)) {

@@ -2,12 +2,14 @@ package io.binnacle.sim;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.base.Check;
+import io.binnacle.member.audit.AuditLog;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
+import io.binnacle.sim.check.AuditCheck;
 import io.binnacle.sim.check.AutopilotCheck;
 import io.binnacle.sim.check.FinalChecks;
 import io.binnacle.sim.check.Invariants;
@@ -80,6 +82,7 @@ final class Simulation implements Cluster, LifeWatcher {
     private final AutopilotSettings autopilot;
     private final Workload workload;
     private final RetentionCheck retention;
+    private final @Nullable AuditCheck audit;
     private @Nullable Host leader;
     private int leaderChanges;
     private int hostsMade;
@@ -106,6 +109,7 @@ final class Simulation implements Cluster, LifeWatcher {
         this.faults = new Faults(world, this, net);
         this.autopilotCheck = new AutopilotCheck(faults.counts().keySet(), workload.fillsUp());
         this.autopilot = new AutopilotSettings(Seeds.mode(seed), PATIENCE_NANOS);
+        this.audit = Seeds.audits(seed) ? new AuditCheck(world) : null;
         this.retention =
                 new RetentionCheck(world, workload.records(), workload.fillsUp() && autopilot.mode() == Mode.FULL);
     }
@@ -167,6 +171,7 @@ final class Simulation implements Cluster, LifeWatcher {
                 steadyNanos,
                 setups.electionNanos());
         revision = history.revision();
+        if (audit != null) audit.judge(history);
         if (!endToEnd) {
             judgeStates();
             judgeLeftovers();
@@ -421,6 +426,11 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     @Override
+    public @Nullable AuditLog auditLog(Host host) {
+        return audit == null ? null : audit.open(host);
+    }
+
+    @Override
     public void started(Life life) {
         world.note("started host " + life.host().number());
         retention.look(life);
@@ -443,6 +453,7 @@ final class Simulation implements Cluster, LifeWatcher {
     @Override
     public void changed(Life life, List<EventBatch> batches) {
         retention.changed(batches);
+        if (audit != null) audit.changed(life, batches);
         if (!endToEnd) invariants.changed(life, batches);
     }
 

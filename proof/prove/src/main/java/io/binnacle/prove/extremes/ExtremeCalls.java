@@ -66,9 +66,14 @@ final class ExtremeCalls {
         while (method.isClientStreaming() && messages.size() < STREAMED_MAX && !values.seldom(2)) {
             messages.add(values.encoded(message(method)));
         }
-        Map<String, String> metadata =
-                values.seldom(10) ? Map.of(values.any(FIELDS), printable(values.text())) : Map.of();
+        Map<String, String> metadata = values.seldom(10) ? metadata() : Map.of();
         return new Request(method, messages, first.toString(), metadata);
+    }
+
+    private Map<String, String> metadata() {
+        String field = values.any(FIELDS);
+        boolean token = field.equals("token") || field.equals("authorization");
+        return Map.of(field, printable((token ? ExtremesProof.SECRET : "") + values.text()));
     }
 
     /** Restricts text to what gRPC's own client can send. Other bytes are sent over raw connections. */

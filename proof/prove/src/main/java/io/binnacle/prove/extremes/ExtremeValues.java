@@ -151,11 +151,17 @@ final class ExtremeValues {
             case FLOAT -> (float) number();
             case DOUBLE -> (double) number();
             case BOOLEAN -> random.nextBoolean();
-            case STRING -> text();
-            case BYTE_STRING -> bytes();
+            case STRING -> isSecret(field) ? ExtremesProof.SECRET + text() : text();
+            case BYTE_STRING ->
+                isSecret(field) ? ByteString.copyFromUtf8(ExtremesProof.SECRET).concat(bytes()) : bytes();
             case ENUM -> element(field);
             case MESSAGE -> message(field.getMessageType(), depth + 1, left);
         };
+    }
+
+    /** Half of the values and passwords are marked, so that the others can still be empty. */
+    private boolean isSecret(FieldDescriptor field) {
+        return alone && field.getName().matches("value|password|hashedPassword") && random.nextBoolean();
     }
 
     private EnumValueDescriptor element(FieldDescriptor field) {

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * be able to restart on its stored data. Not thread-safe; single use.
  */
 public final class ExtremesProof {
+    /** Marks tokens, and without a reference also values and passwords. */
+    public static final String SECRET = "TOPSECRET";
+
     /** Both servers start afresh after this many requests, to keep their state bounded. */
     private static final int REQUESTS_PER_MEMBER = 2_000;
 
