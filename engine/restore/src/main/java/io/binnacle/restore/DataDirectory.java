@@ -94,7 +94,7 @@ public final class DataDirectory {
 
     /** Names the restore in the staged files, if it has a name. */
     public void stage(Once once) throws IOException {
-        if (once.isNamed()) new RestoreIds(disk, root).stage(once.id(), work);
+        if (once.isNamed()) new RestoreIds(disk, root).stage(once.id(), once.moment(), work);
     }
 
     /** Adds the named member's log to the staged database, and makes both durable. */

@@ -1,5 +1,8 @@
 package io.binnacle.restore;
 
+import java.util.stream.Collectors;
+import io.binnacle.base.text.GoQuote;
+import java.util.List;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagValues;
@@ -12,11 +15,15 @@ import java.nio.file.Path;
  *
  * @param id names the restore; empty for an ordinary one
  * @param here whether this is the member that is to be restored
+ * @param moment the flags that say what comes back, as they were typed, since "10m ago" is another time at each start
  */
-public record Once(String id, boolean here) {
+public record Once(String id, boolean here, String moment) {
 
     /** An ordinary restore. */
-    public static final Once NONE = new Once("", true);
+    public static final Once NONE = new Once("", true, "");
+
+    private static final List<String> MOMENT_FLAGS =
+            List.of("only-on", "latest", "to-revision", "to-time", "before-change-of", "timeline", "snapshot-file");
 
     /** The command must also have {@code --name}. */
     public static Flag[] flags() {
@@ -31,22 +38,35 @@ public record Once(String id, boolean here) {
         if (!RestoreIds.isValid(flags.string("once"))) throw CommandFailure.of(1, "--once must be " + RestoreIds.FORM);
         if (!flags.given("only-on") || !flags.given("name"))
             throw CommandFailure.of(1, "--once needs --only-on and --name");
-        return new Once(flags.string("once"), flags.string("only-on").equals(flags.string("name")));
+        String moment = MOMENT_FLAGS.stream()
+                .filter(name -> flags.has(name) && flags.given(name))
+                .map(name -> "--" + name + "=" + GoQuote.quote(flags.text(name)))
+                .collect(Collectors.joining(" "));
+        return new Once(flags.string("once"), flags.string("only-on").equals(flags.string("name")), moment);
     }
 
     public boolean isNamed() {
         return !id.isEmpty();
     }
 
-    /** Why there is nothing to do in this data directory, as a sentence; empty if there is. */
+    /**
+     * Why there is nothing to do in this data directory, as a sentence; empty if there is.
+     *
+     * @throws CommandFailure if the id was used for another moment. Every pod fails then, or the others would serve
+     */
     public String skipped(Path dataDir) throws CommandFailure {
-        if (!here) return "Another pod does the restore " + id + ".";
+        if (!isNamed()) return "";
         try {
-            boolean done = isNamed()
-                    && new RestoreIds(BoltAccess.DISK, dataDir.toAbsolutePath())
-                            .read()
-                            .contains(id);
-            return done ? "The restore " + id + " is already done. Another one needs a new id." : "";
+            RestoreIds ids = new RestoreIds(BoltAccess.DISK, dataDir.toAbsolutePath());
+            String earlier = ids.moment(id).orElse(moment);
+            if (!earlier.equals(moment)) {
+                throw CommandFailure.of(
+                        1,
+                        "the restore " + id + " was done with " + earlier + ", and now has " + moment
+                                + ": scale to 0 and give it a new id, or remove the moment to keep the present data");
+            }
+            if (!here) return "Another pod does the restore " + id + ".";
+            return ids.read().contains(id) ? "The restore " + id + " is already done. Another one needs a new id." : "";
         } catch (IOException unreadable) {
             throw CommandFailure.of(1, String.valueOf(unreadable.getMessage()));
         }

@@ -1,5 +1,6 @@
 package io.binnacle.io;
 
+import java.util.Optional;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.util.stream.Stream;
  * The named restores that a member's data has been through, oldest first, one per line of {@code member/restores}. A
  * tool that has just restored the data writes {@code member/restores.pending} instead, and the member replaces it once
  * it may start on that data. etcd reads neither.
+ *
+ * <p>The line before an id may be {@code ID MOMENT}. Members pass it on like an id, so every volume gets it.
  *
  * @param root the data directory
  */
@@ -34,7 +37,15 @@ public record RestoreIds(Disk disk, Path root) {
         return disk.exists(root.resolve(PENDING));
     }
 
-    /** All ids, with a pending one last. */
+    /** What was restored under an id; empty if nothing was, or by a release that did not record it. */
+    public Optional<String> moment(String id) throws IOException {
+        return read().stream()
+                .filter(line -> line.startsWith(id + " "))
+                .map(line -> line.substring(id.length() + 1))
+                .findFirst();
+    }
+
+    /** All lines, with a pending id last. */
     public List<String> read() throws IOException {
         return read(root.resolve(isPending() ? PENDING : DONE));
     }
@@ -47,10 +58,11 @@ public record RestoreIds(Disk disk, Path root) {
      * Marks the data in another directory as the outcome of restoring this one under an id. The earlier ids are kept
      * there too, for a restore that was interrupted after it had put the old data aside.
      */
-    public void stage(String id, Path other) throws IOException {
+    public void stage(String id, String moment, Path other) throws IOException {
         Path earlier = other.resolve("restores.earlier");
         if (!read().isEmpty()) write(earlier, read());
         List<String> ids = new ArrayList<>(read(earlier));
+        ids.add(id + " " + moment);
         ids.add(id);
         write(other.resolve(PENDING), ids);
     }

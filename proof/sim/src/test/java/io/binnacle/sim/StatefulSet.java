@@ -362,7 +362,7 @@ final class StatefulSet {
         Path old = new MemberFiles(host.disk(), DATA, null).setAside(Instant.EPOCH);
         Restores.restore(
                 Check.present(backups), host, "etcd-0", url(host), List.of("etcd-0=" + url(host)), 0, "at " + now());
-        new RestoreIds(host.disk(), old == null ? DATA : old).stage(id, DATA);
+        new RestoreIds(host.disk(), old == null ? DATA : old).stage(id, "--latest", DATA);
     }
 
     /** The pods that would pass their readiness probe, as far as they can tell. */

@@ -177,16 +177,17 @@ class RecoveryTest {
         ids.confirm(List.of());
         assertThat(recover(0, data, wal, "--once=b", "--name=p", "--only-on=p")).contains("at revision 2002");
         assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("already done");
-        assertThat(ids.read()).containsExactly("a", "b");
+        assertThat(recover(1, data, wal, "--once=a", "--name=p", "--only-on=q")).contains("give it a new id");
+        assertThat(ids.read()).filteredOn(RestoreIds::isValid).containsExactly("a", "b");
         assertThat(ids.isPending()).isTrue();
 
         DataDirectory directory = new DataDirectory(data);
         for (int attempt = 0; attempt < 2; attempt++) { // the first ends with the old data aside
             directory.stageDatabase();
-            directory.stage(new Once("c", true));
+            directory.stage(new Once("c", true, "--latest"));
             directory.setAside(Instant.EPOCH);
         }
         directory.install(Instant.EPOCH);
-        assertThat(ids.read()).containsExactly("a", "b", "c");
+        assertThat(ids.read()).filteredOn(RestoreIds::isValid).containsExactly("a", "b", "c");
     }
 }

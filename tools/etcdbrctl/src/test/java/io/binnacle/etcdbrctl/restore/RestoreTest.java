@@ -304,8 +304,15 @@ final class RestoreTest {
         assertThat(site.root.resolve("d")).doesNotExist();
 
         assertThat(site.run(once + "db-0").exit()).isZero();
+        assertThat(site.run(once + "db-0").err()).contains("already done");
+        for (String pod : List.of("db-0", "db-1")) {
+            assertThat(site.run(once + pod + " --to-revision 22").failure()).contains("give it a new id");
+        }
+        Path marker = site.root.resolve("d/member/restores.pending");
+        assertThat(marker).hasContent("monday --only-on=\"db-0\"\nmonday");
+
+        Files.writeString(marker, "monday\n"); // as release 8bd07f9 wrote it
         assertThat(site.run(once + "db-0 --to-revision 22").exit()).isZero();
         site.assertRestored("d", 136);
-        assertThat(site.root.resolve("d/member/restores.pending")).hasContent("monday");
     }
 }
