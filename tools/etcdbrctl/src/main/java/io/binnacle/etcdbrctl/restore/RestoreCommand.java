@@ -74,6 +74,7 @@ public final class RestoreCommand {
                         ArchiveAction.ALLOW_EMPTY,
                         ProgressDisplay.FLAG,
                         KeySelection.KUBERNETES_PREFIX,
+                        PlainSnapshot.FLAG,
                         Flag.bool("all-members", "restore each member of --initial-cluster, to DATA-DIR/NAME.etcd"),
                         Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
                         Flag.string("progress-address", "serve /restore/progress at this host:port"))
@@ -91,8 +92,9 @@ public final class RestoreCommand {
         }
         String skipped = once.skipped(call.console().file(call.flags().string("data-dir")));
         if (skipped.isEmpty()) {
-            ArchiveAction.of((_, archive) -> new RestoreCommand(call, archive.source()).run())
-                    .run(call);
+            ArchiveAction action = (_, archive) -> new RestoreCommand(call, archive.source()).run();
+            boolean plain = call.flags().given(PlainSnapshot.FLAG.name());
+            (plain ? PlainSnapshot.around(action) : ArchiveAction.of(action)).run(call);
         } else {
             Log.of(call).info(skipped);
         }

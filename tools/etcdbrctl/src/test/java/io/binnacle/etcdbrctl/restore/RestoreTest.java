@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.restore;
 
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -295,6 +296,22 @@ final class RestoreTest {
                         .exit())
                 .isZero();
         assertThat(site.root.resolve("d")).doesNotExist();
+    }
+
+    @Test
+    void aPlainSnapshotIsRestoredOnlyIfItIsWhole() throws IOException {
+        long revision = site.run("compact --to-revision 22 --snapshot-file saved.db").number("revision");
+        assertThat(site.run("restore -d d --snapshot-file saved.db").number("revision")).isEqualTo(revision);
+
+        byte[] bytes = Files.readAllBytes(site.root.resolve("saved.db"));
+        bytes[bytes.length - 1]++;
+        Files.write(site.root.resolve("flipped.db"), bytes);
+        Files.write(site.root.resolve("cut.db"), Arrays.copyOf(bytes, 9000));
+        Files.writeString(site.root.resolve("empty.db"), "");
+        for (String file : List.of("flipped.db", "cut.db", "empty.db", "missing.db")) {
+            assertThat(site.run("restore -d e --snapshot-file " + file).failure()).contains("cannot restore", file);
+        }
+        assertThat(site.database("e")).doesNotExist();
     }
 
     @Test
