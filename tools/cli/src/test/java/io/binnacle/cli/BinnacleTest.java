@@ -30,9 +30,12 @@ class BinnacleTest {
     private Path directory;
 
     private String run(int exit, String line) {
+        return run(exit, line, Map.of("ETCDCTL_KEEPALIVE_TIME", "3s"));
+    }
+
+    private String run(int exit, String line, Map<String, String> environment) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output output = new Output(said);
-        Map<String, String> environment = Map.of("ETCDCTL_KEEPALIVE_TIME", "3s");
         Console console = new Console(environment, directory, InputStream.nullInputStream(), output, output, false);
         int exited = Binnacle.run(List.of(line.split(" ", -1)), console);
         String text = said.toString(StandardCharsets.UTF_8);
@@ -60,6 +63,13 @@ class BinnacleTest {
     })
     void aBadCommandLineNeverExitsWithAVerdict(String line, String error) {
         assertThat(run(1, line + " --endpoints=")).contains(error);
+    }
+
+    @Test
+    void inAPodOfTheChartAFlagWinsOverItsVariable() {
+        Map<String, String> pod = Map.of("BINNACLE_STATEFULSET", "etcd", "ETCDCTL_CACERT", "variable");
+
+        assertThat(run(1, "status --endpoints= --cacert=flag", pod)).contains("open flag: no such file");
     }
 
     @Test

@@ -29,13 +29,15 @@ final class Environment {
         if (!flags.environmentTaken()) {
             return; // already applied; some commands read their settings twice
         }
+        // The Helm chart sets variables in a member's pod, where commands with flags of their own must work too.
+        boolean inPod = variables.containsKey("BINNACLE_STATEFULSET");
         Set<String> used = new HashSet<>();
         Set<String> shadowed = new HashSet<>();
         for (Flag flag : call.command().inheritedFlags()) {
             String name = name(flag);
             String value = variables.getOrDefault(name, "");
             if (flags.given(flag.name())) {
-                shadowed.add(name);
+                (inPod ? used : shadowed).add(name);
             } else if (!value.isEmpty()) {
                 used.add(name);
                 set(flags, flag.name(), value);
