@@ -1,15 +1,20 @@
 # Where Bitnami's etcd chart has the same setting, the name is Bitnami's. A name that the schema lacks fails the render.
 
 replicaCount: 3
+# Set it once the cluster runs. If all volumes are lost, the pods then wait for a restore and do not begin empty.
+forbidFounding: false
 # Objects are called RELEASE-etcd, or RELEASE if that contains "etcd".
 nameOverride: ""
 fullnameOverride: ""
 clusterDomain: cluster.local
 
-global:
+global: # shared with other charts, so other names pass here, and have no effect
   imageRegistry: ""
   imagePullSecrets: []
   defaultStorageClass: ""
+  compatibility:
+    openshift:
+      adaptSecurityContext: auto # names no user or group on OpenShift; "force" nowhere, "disabled" everywhere
 
 image:
   registry: localhost/binnacle
@@ -45,11 +50,11 @@ auth:
     existingSecretPasswordKey: etcd-root-password
   client:
     secureTransport: false
-    enableAuthentication: false # clients need a certificate. Needs peer.secureTransport
+    # enableAuthentication: true makes clients show a certificate. Needs peer.secureTransport
     existingSecret: ""
     certFilename: cert.pem
     certKeyFilename: key.pem
-    caFilename: ca.crt
+    caFilename: "" # ca.crt. If you name it, also set enableAuthentication to true or false
     issuerRef: {} # of cert-manager, in place of existingSecret and the file names
   peer: # any certificate of this CA counts as a member's
     secureTransport: false
@@ -72,7 +77,8 @@ backup:
     requests: {cpu: 50m, memory: 256Mi}
     limits: {memory: 512Mi}
 
-# Happens once for each id. Beside the id, give toTime, toRevision, "latest: true" or fromMember.
+# Happens once for each id. Beside the id, give toTime, toRevision, "latest: true", fromSnapshot or fromMember.
+# It reads its own store or existingClaim, which start no backup, or else those above. The Secrets are those above.
 # Afterwards, keep only the id. Its extraArgs go to "etcdbrctl restore".
 restore: {}
 
@@ -82,17 +88,24 @@ service:
   nodePorts: {clientPort: ""}
   annotations: {}
 serviceAccount:
+  create: true
+  name: "" # that of the other objects
   annotations: {}
+rbac:
+  create: true # a Role that lets the pods read their StatefulSet
 pdb:
   create: true
 networkPolicy:
-  enabled: false # only members reach the peer port
+  # enabled: true lets only members reach the peer port
   allowExternal: true # if false, clients need the label RELEASE-etcd-client: "true"
+  allowExternalEgress: true # if false, pods reach only DNS, the members and extraEgress, which must have the API server
+  extraIngress: []
+  extraEgress: []
 metrics: # for the Prometheus operator. The rules need the monitor
   podMonitor: {enabled: false, additionalLabels: {}}
   prometheusRule: {enabled: false, additionalLabels: {}}
 
-podLabels: {}
+podLabels: {} # these two also go to the backup's pod
 podAnnotations: {}
 podAntiAffinityPreset: soft # "hard" allows one member on a node; "" is no preference
 affinity: {} # in place of the preset

@@ -48,6 +48,40 @@ metadata:
 {{- with (last .).digest }}@{{ . }}{{ end -}}
 {{- end -}}
 
+{{/* The spec of the StatefulSet that this chart has installed before, as JSON. "helm template" never finds one. */}}
+{{- define "binnacle.installed" -}}
+{{- $spec := (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "binnacle.fullname" .)).spec | toJson -}}
+{{- if contains "BINNACLE_STATEFULSET" $spec }}{{ $spec }}{{ end -}}
+{{- end -}}
+
+{{/* Takes a quantity, such as 512Mi or 100m. */}}
+{{- define "binnacle.number" -}}
+{{- $unit := regexFind "[A-Za-z]*$" (toString .) -}}
+{{- $factors := dict "m" 1e-3 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 0x1p10 "Mi" 0x1p20 "Gi" 0x1p30 "Ti" 0x1p40 -}}
+{{ mulf (trimSuffix $unit (toString .)) (get $factors $unit | default 1) }}
+{{- end -}}
+
+{{/* Takes the root and a security context. OpenShift assigns the ids, but a release keeps those that own its files. */}}
+{{- define "binnacle.securityContext" -}}
+{{- $root := first . -}}
+{{- $context := omit (last .) "enabled" -}}
+{{- $adapt := dig "compatibility" "openshift" "adaptSecurityContext" "auto" $root.Values.global -}}
+{{- if or (eq $adapt "force") (and (eq $adapt "auto") ($root.Capabilities.APIVersions.Has "security.openshift.io/v1")
+      (not (contains "runAsUser" (include "binnacle.installed" $root)))) -}}
+  {{- $context = omit $context "runAsUser" "runAsGroup" "fsGroup" -}}
+{{- end -}}
+securityContext: {{ toJson $context }}
+{{- end -}}
+
+{{- define "binnacle.serviceAccount" -}}
+{{ .Values.serviceAccount.name | default (include "binnacle.fullname" .) }}
+{{- end -}}
+
+{{/* Not empty if replacing one pod would cost the data or the quorum for good. */}}
+{{- define "binnacle.fragile" -}}
+{{ if and (not .Values.persistence.enabled) (has (int .Values.replicaCount) (list 1 2)) }}true{{ end }}
+{{- end -}}
+
 {{/* What all containers share. Takes the root, and the values that hold the image and the resources. */}}
 {{- define "binnacle.container" -}}
 {{- $root := first . -}}
@@ -56,16 +90,16 @@ imagePullPolicy: {{ $root.Values.image.pullPolicy }}
 resources: {{ toJson (last .).resources }}
 terminationMessagePolicy: FallbackToLogsOnError
 {{- if $root.Values.containerSecurityContext.enabled }}
-securityContext: {{ omit $root.Values.containerSecurityContext "enabled" | toJson }}
+{{ include "binnacle.securityContext" (list $root $root.Values.containerSecurityContext) }}
 {{- end }}
 {{- end -}}
 
 {{/* What all pods share. The links of a Service called "etcd" would be ETCD_… variables. */}}
 {{- define "binnacle.pod" -}}
-serviceAccountName: {{ include "binnacle.fullname" . | quote }}
+serviceAccountName: {{ include "binnacle.serviceAccount" . | quote }}
 enableServiceLinks: false
 {{- if .Values.podSecurityContext.enabled }}
-securityContext: {{ omit .Values.podSecurityContext "enabled" | toJson }}
+{{ include "binnacle.securityContext" (list . .Values.podSecurityContext) }}
 {{- end }}
 {{- with concat (.Values.global.imagePullSecrets | default list) .Values.image.pullSecrets }}
 imagePullSecrets:
@@ -101,13 +135,17 @@ imagePullSecrets:
     items: [{key: {{ quote .Values.auth.rbac.existingSecretPasswordKey }}, path: root}]
 {{- end -}}
 
-{{/* A container of etcdbrctl. Takes the root and its arguments, and ends with the mounts, so that more can follow. */}}
+{{/*
+A container of etcdbrctl. Takes the root, the values that name the store or its claim, and the arguments.
+It ends with the mounts, so that more can follow.
+*/}}
 {{- define "binnacle.etcdbrctl" -}}
 {{- $backup := (first .).Values.backup -}}
+{{- $source := index . 1 -}}
 {{ include "binnacle.container" (list (first .) $backup) }}
 command: [etcdbrctl]
 args:
-  {{- range concat (last .) (list (print "--store=" ($backup.store | default "/backups"))) $backup.storeArgs }}
+  {{- range concat (last .) (list (print "--store=" ($source.store | default "/backups"))) $backup.storeArgs }}
   - {{ quote . }}
   {{- end }}
 {{- with $backup.extraEnvVarsSecret }}
@@ -115,7 +153,7 @@ envFrom: [{secretRef: {name: {{ quote . }}}}]
 {{- end }}
 volumeMounts:
   - {name: scratch, mountPath: /tmp}
-  {{- if $backup.existingClaim }}
+  {{- if $source.existingClaim }}
   - {name: backups, mountPath: /backups}
   {{- end }}
   {{- if $backup.existingSecret }}
@@ -123,11 +161,12 @@ volumeMounts:
   {{- end }}
 {{- end -}}
 
+{{/* Takes the root, and the values that name the store or its claim. */}}
 {{- define "binnacle.storeVolumes" -}}
-{{- with .Values.backup.existingClaim }}
+{{- with (last .).existingClaim }}
 - {name: backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
 {{- end }}
-{{- with .Values.backup.existingSecret }}
+{{- with (first .).Values.backup.existingSecret }}
 - {name: store, secret: {secretName: {{ quote . }}}}
 {{- end }}
 {{- end -}}

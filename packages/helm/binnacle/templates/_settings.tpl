@@ -34,7 +34,24 @@ ETCD_PEER_SKIP_CLIENT_SAN_VERIFICATION: "true" # a new pod's address has no reve
 {{- if .Values.auth.rbac.create }}
 BINNACLE_ROOT_PASSWORD_FILE: /etc/binnacle/password/root
 {{- end }}
+{{- if .Values.forbidFounding }}
+BINNACLE_FORBID_FOUNDING: "true"
+{{- end }}
 {{- with .Values.restore }}
 BINNACLE_RESTORE_ID: {{ quote .id }}
+{{- end }}
+{{- end -}}
+
+{{/* For commands behind "kubectl exec". A Secret need not have a CA, but all members show this one certificate. */}}
+{{- define "binnacle.toolSettings" -}}
+{{- if .Values.auth.client.secureTransport }}
+ETCDCTL_ENDPOINTS: https://$(ETCD_NAME).{{ include "binnacle.domain" . }}:2379
+{{- if .Values.auth.client.enableAuthentication }}
+ETCDCTL_CACERT: /etc/binnacle/client/ca.crt
+ETCDCTL_CERT: /etc/binnacle/client/tls.crt
+ETCDCTL_KEY: /etc/binnacle/client/tls.key
+{{- else }}
+ETCDCTL_CACERT: /etc/binnacle/client/tls.crt
+{{- end }}
 {{- end }}
 {{- end -}}

@@ -16,7 +16,8 @@
 {{- end }}
 {{- if .Values.auth.rbac.create }}
   {{- $args = concat $args (list "--etcd-username=root" "--etcd-password-file=/etc/binnacle/password/root") }}
-{{- end -}}
+{{- end }}
+{{- $args = concat $args .Values.backup.extraArgs -}}
 apiVersion: apps/v1
 kind: Deployment
 {{ include "binnacle.metadata" (list . "-backup") }}
@@ -27,19 +28,20 @@ spec:
     matchLabels: {{- include "binnacle.backups" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "binnacle.backups" . | nindent 8 }}
+      labels: {{ merge (include "binnacle.backups" . | fromYaml) .Values.podLabels | toJson }}
+      annotations: {{ toJson .Values.podAnnotations }}
     spec:
       {{- include "binnacle.pod" . | nindent 6 }}
       containers:
         - name: etcdbrctl
           ports: [{name: metrics, containerPort: 2381}]
-          {{- include "binnacle.etcdbrctl" (list . (concat $args .Values.backup.extraArgs)) | nindent 10 }}
+          {{- include "binnacle.etcdbrctl" (list . .Values.backup $args) | nindent 10 }}
             {{- range list (and $tls.secureTransport "client") (and .Values.auth.rbac.create "password") | compact }}
             - {name: {{ . }}, mountPath: /etc/binnacle/{{ . }}}
             {{- end }}
       volumes:
         - {name: scratch, emptyDir: {}}
-        {{- include "binnacle.storeVolumes" . | indent 8 }}
+        {{- include "binnacle.storeVolumes" (list . .Values.backup) | indent 8 }}
         {{- if $tls.secureTransport }}
         {{- include "binnacle.certificateVolume" (concat (list . "client") $files) | nindent 8 }}
         {{- end }}

@@ -33,14 +33,50 @@
   {{- fail "authenticating clients needs auth.peer.secureTransport: a new member proves itself by its certificate" }}
 {{- end }}
 
+{{- /* What protects in Bitnami's chart must not be dropped in silence. A release of this chart has nothing to lose. */}}
+{{- $installed := include "binnacle.installed" . | default "{}" | fromJson }}
+{{- if not $installed }}
+  {{- $takeover := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+  {{- with and $auth.client.secureTransport $auth.client }}
+    {{- if and .caFilename (not .enableAuthentication) (or $takeover (not (hasKey . "enableAuthentication"))) }}
+      {{- fail (print "auth.client.caFilename alone demands no certificate of clients, unlike in Bitnami's chart: "
+            "set auth.client.enableAuthentication to true, or "
+            (empty $takeover | ternary "to false" "remove caFilename")) }}
+    {{- end }}
+  {{- end }}
+  {{- with and (not (hasKey .Values.networkPolicy "enabled")) .Values.networkPolicy }}
+    {{- if or (not .allowExternal) (not .allowExternalEgress) .extraIngress .extraEgress
+          (and $takeover (lookup "networking.k8s.io/v1" "NetworkPolicy" $.Release.Namespace $name)) }}
+      {{- fail "this chart has no NetworkPolicy by default: set networkPolicy.enabled to true or false" }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- if and (not .Values.persistence.enabled) (eq (int .Values.replicaCount) 2) (ne (int $installed.replicas) 2) }}
+  {{- fail "without persistence, two members never regain their quorum once a pod is replaced: set replicaCount to 3" }}
+{{- end }}
+{{- range $path, $resources := dict "resources" .Values.resources "backup.resources" $backup.resources }}
+  {{- range $kind, $limit := ($resources).limits }}
+    {{- $request := get ($resources.requests | default dict) $kind | default 0 }}
+    {{- if and $limit (gt (subf (include "binnacle.number" $request) (include "binnacle.number" $limit)) 0.0) }}
+      {{- fail (printf "the request of %v exceeds the limit of %v: raise %s.limits.%s" $request $limit $path $kind) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{- if and $backup.store $backup.existingClaim }}
   {{- fail "set either backup.store or backup.existingClaim" }}
 {{- end }}
 {{- with .Values.restore }}
-  {{- if or (not .id) (gt (len (omit . "id" "extraArgs")) 1) }}
-    {{- fail "restore needs an id, and at most one of toTime, toRevision, latest and fromMember" }}
-  {{- else if and (or .toTime .toRevision .latest) (not (or $backup.store $backup.existingClaim)) }}
-    {{- fail "a restore from a backup needs backup.store or backup.existingClaim" }}
+  {{- if or (not .id) (gt (len (omit . "id" "extraArgs" "store" "existingClaim")) 1) }}
+    {{- fail "restore needs an id, and at most one of toTime, toRevision, latest, fromSnapshot and fromMember" }}
+  {{- else if and .store .existingClaim }}
+    {{- fail "set either restore.store or restore.existingClaim" }}
+  {{- else if and .fromSnapshot (not .existingClaim) }}
+    {{- fail "restore.fromSnapshot needs restore.existingClaim, the volume that holds the file" }}
+  {{- else if and (or .toTime .toRevision .latest)
+        (not (or .store .existingClaim $backup.store $backup.existingClaim)) }}
+    {{- fail "a restore from a backup needs backup.store, restore.store or the existingClaim of either" }}
   {{- else if and (hasKey . "fromMember") .extraArgs }}
     {{- fail "restore.fromMember takes no extraArgs" }}
   {{- else if and $.Values.replicaCount (ge (int .fromMember) (int $.Values.replicaCount)) }}

@@ -1,9 +1,15 @@
-{{- $name := include "binnacle.fullname" . | quote -}}
+{{- $name := include "binnacle.fullname" . | quote }}
+{{- $account := include "binnacle.serviceAccount" . }}
+{{- /* With --reuse-values, a release of an earlier chart has no default for these two. */}}
+{{- if dig "create" true .Values.serviceAccount }}
+---
 apiVersion: v1
 kind: ServiceAccount
-{{ include "binnacle.metadata" (list . "") }}
-  annotations: {{ toJson .Values.serviceAccount.annotations }}
+{{- $own := dict "name" $account "annotations" .Values.serviceAccount.annotations }}
+metadata: {{ merge $own (include "binnacle.metadata" (list . "") | fromYaml).metadata | toJson }}
 automountServiceAccountToken: false
+{{- end }}
+{{- if dig "create" true (.Values.rbac | default dict) }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -14,4 +20,5 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 {{ include "binnacle.metadata" (list . "") }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}}
-subjects: [{kind: ServiceAccount, name: {{ $name }}, namespace: {{ quote .Release.Namespace }}}]
+subjects: [{kind: ServiceAccount, name: {{ quote $account }}, namespace: {{ quote .Release.Namespace }}}]
+{{- end }}

@@ -1,8 +1,11 @@
 {{- $auth := .Values.auth }}
 {{- $members := include "binnacle.members" . | fromYaml }}
 {{- $settings := include "binnacle.settings" . | fromYaml }}
+{{- $tools := include "binnacle.toolSettings" . | fromYaml }}
+{{- range .Values.extraEnvVars }}{{ $tools = omit $tools .name }}{{ end }}
 {{- $restore := .Values.restore | default dict }}
-{{- $fromBackup := or $restore.toTime $restore.toRevision $restore.latest -}}
+{{- $source := or (and (or $restore.store $restore.existingClaim) $restore) .Values.backup }}
+{{- $fromBackup := or $restore.toTime $restore.toRevision $restore.latest $restore.fromSnapshot -}}
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "binnacle.metadata" (list . "") }}
@@ -10,6 +13,15 @@ spec:
   replicas: {{ .Values.replicaCount }}
   serviceName: {{ include "binnacle.fullname" . }}-headless
   podManagementPolicy: Parallel
+  {{- $installed := include "binnacle.installed" . }}
+  {{- if and (include "binnacle.fragile" .) (contains `"partition":0` $installed) }}
+  {{- /* OnDelete allows no partition, and a server-side apply cannot remove one that the API server has filled in. */}}
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: {{ .Values.replicaCount }}}}
+  {{- else if include "binnacle.fragile" . }}
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  {{- else if not .Values.persistence.enabled }}
+  updateStrategy: {type: RollingUpdate} # if it is named, no partition is filled in
+  {{- end }}
   selector:
     matchLabels: {{ toJson $members }}
   template:
@@ -35,7 +47,7 @@ spec:
           preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {{ toJson $apart }}}]
           {{- end }}
       {{- end }}
-      {{- with and (omit $restore "id" "extraArgs") $restore }}
+      {{- with and (or $fromBackup (hasKey $restore "fromMember")) $restore }}
       {{- $once := list "--name=$(ETCD_NAME)" (print "--data-dir=" $settings.ETCD_DATA_DIR) (print "--once=" .id)
             (print "--only-on=" $settings.BINNACLE_STATEFULSET "-" (int .fromMember)) }}
       initContainers:
@@ -45,14 +57,15 @@ spec:
           {{- $moment := "--latest" }}
           {{- with .toTime }}{{ $moment = print "--to-time=" . }}{{ end }}
           {{- with .toRevision }}{{ $moment = print "--to-revision=" (int64 .) }}{{ end }}
+          {{- with .fromSnapshot }}{{ $moment = print "--snapshot-file=/backups/" . }}{{ end }}
           {{- $peer := print "--initial-advertise-peer-urls=" $settings.ETCD_INITIAL_ADVERTISE_PEER_URLS }}
           {{- $log := print "--wal-dir=" $settings.ETCD_DATA_DIR "/member/wal" }}
           {{- $args := concat (list "restore" "--mark-compacted" $moment $peer $log) $once (.extraArgs | default list) }}
-          {{- include "binnacle.etcdbrctl" (list $ $args) | nindent 10 }}
+          {{- include "binnacle.etcdbrctl" (list $ $source $args) | nindent 10 }}
           {{- else }}
           {{- include "binnacle.container" (list $ $.Values) | nindent 10 }}
           command: [binnacle, recover]
-          args: {{ toJson $once }}
+          args: {{ append $once (print "--peer-urls=" $settings.ETCD_INITIAL_ADVERTISE_PEER_URLS) | toJson }}
           volumeMounts:
             - {name: scratch, mountPath: /tmp}
           {{- end }}
@@ -63,7 +76,7 @@ spec:
           {{- include "binnacle.container" (list . .Values) | nindent 10 }}
           env:
             - {name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            {{- range $name, $value := $settings }}
+            {{- range $name, $value := merge $tools $settings }}
             - {name: {{ $name }}, value: {{ quote $value }}}
             {{- end }}
             {{- range .Values.extraEnvVars }}
@@ -102,7 +115,7 @@ spec:
         {{- include "binnacle.passwordVolume" . | nindent 8 }}
         {{- end }}
         {{- if $fromBackup }}
-        {{- include "binnacle.storeVolumes" . | indent 8 }}
+        {{- include "binnacle.storeVolumes" (list . $source) | indent 8 }}
         {{- end }}
         {{- range .Values.extraVolumes }}
         - {{ toJson . }}
@@ -111,7 +124,9 @@ spec:
         - {name: data, emptyDir: {}}
   {{- else }}
   volumeClaimTemplates:
-    - metadata: {name: data}
+    - apiVersion: v1 # the API server adds these two, and Argo CD would see a difference
+      kind: PersistentVolumeClaim
+      metadata: {name: data}
       spec:
         accessModes: [{{ .Values.persistence.accessMode }}]
         resources: {requests: {storage: {{ quote .Values.persistence.size }}}}
