@@ -159,7 +159,7 @@ enum Proof {
                 case ROLLING -> rolling(server, seed, directory);
                 case PARTITION -> partitions(newer, server, directory);
                 case KUBERNETES -> KubernetesProof.run(server, seed);
-                case NODE -> command("proof/node/run");
+                case NODE -> command("proof/node/run", "--seed", Long.toString(seed));
                 case INCIDENTS ->
                     IncidentsProof.run(IncidentsProof.rows(), List.of(server, newer.server()), newer, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);

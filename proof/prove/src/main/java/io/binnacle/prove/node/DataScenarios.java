@@ -1,6 +1,5 @@
 package io.binnacle.prove.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Check;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
@@ -62,11 +61,8 @@ final class DataScenarios {
         release.set("restore.id=monday,restore.toTime=" + moment);
         release.helm(3);
         release.check("a moment restored");
-        Check.that(
-                call("kv/range", "before").has("kvs")
-                        && !call("kv/range", "accident").has("kvs"),
-                "wrong moment");
-        Check.that(call("kv/put", "later").at("/header/revision").asLong() > 1_000_000_000, "revisions are reused");
+        Check.that(release.has("before") && !release.has("accident"), "wrong moment");
+        Check.that(release.put("later") > 1_000_000_000, "revisions are reused");
         checkRestoreIsOver("etcd-0");
     }
 
@@ -84,23 +80,15 @@ final class DataScenarios {
     }
 
     void enableBackups() {
-        namespace.add("""
-            ---
-            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: backups},
-             spec: {storageClassName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
-            """.formatted(namespace.name()));
+        namespace.addClaim("backups", namespace.folder().resolve("backups"));
         release.set("backup.existingClaim=backups,backup.extraArgs={--delta-snapshot-period=2s}");
     }
 
     /** Puts the key, and returns its revision once it is in the backup. */
     long backUp(String key) {
-        long revision = call("kv/put", key).requiredAt("/header/revision").asLong();
+        long revision = release.put(key);
         namespace.awaitBackup("deployment/etcd-backup", key);
         return revision;
-    }
-
-    private JsonNode call(String path, String key) {
-        return release.ask("etcd-0", path, "{'key': '" + JsonClient.base64(key) + "'}");
     }
 
     /** Overwrites 128 values of 1 KiB until 2.25 GiB are written. The default quota is 2 GiB. */

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Calls etcd's JSON API, each time on a new connection, so that a Service spreads the calls. Thread-safe. */
@@ -24,11 +25,17 @@ final class JsonClient {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private volatile @Nullable SSLContext tls;
+    private volatile boolean plainToo;
     private volatile String token = "";
 
     /** From now on, calls use TLS and log in as root. Members are dialled by address, so their names go unchecked. */
     void secure(SSLContext context) {
         tls = context;
+    }
+
+    /** From now on, a member that fails the handshake is called without TLS. */
+    void allowPlain() {
+        plainToo = true;
     }
 
     /** Returns the response, which has a {@code header} only if the call succeeded. */
@@ -56,7 +63,10 @@ final class JsonClient {
 
     /** In the body, single quotes stand for double ones. */
     JsonNode send(String address, String path, String body, String login) {
-        SSLContext context = tls;
+        return send(address, path, body, login, tls);
+    }
+
+    private JsonNode send(String address, String path, String body, String login, @Nullable SSLContext context) {
         try {
             URI uri = URI.create((context == null ? "http://" : "https://") + address + ":2379/v3/" + path);
             HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection();
@@ -68,6 +78,12 @@ final class JsonClient {
             http.setConnectTimeout(CALL_MILLIS_MAX);
             http.setReadTimeout(path.endsWith("hashkv") ? HASH_MILLIS_MAX : CALL_MILLIS_MAX);
             http.setDoOutput(true);
+            try {
+                http.connect();
+            } catch (SSLException refused) {
+                if (!plainToo) throw refused;
+                return send(address, path, body, login, null);
+            }
             http.getOutputStream().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
             try (InputStream in = http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream()) {
                 if (in == null) throw new IOException("status " + http.getResponseCode());

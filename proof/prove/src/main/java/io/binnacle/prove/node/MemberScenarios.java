@@ -145,6 +145,25 @@ final class MemberScenarios {
         release.check("a volume lost afterwards");
     }
 
+    /** The installer has the role "edit", and an administrator runs the commands of the notes. */
+    void edit() {
+        namespace.kubectl("create rolebinding editor --clusterrole=edit --user=editor");
+        namespace.addVolumes(2);
+        release.actAs("editor");
+        release.set("rbac.create=false,serviceAccount.name=store,networkPolicy.enabled=true,persistence.size=1Gi");
+        release.helm(2);
+        namespace.awaitLog("etcd-0", "cannot read the StatefulSet");
+        Shell.run("helm get notes etcd -n " + namespace.name() + " | grep '^  kubectl' | bash -e");
+        release.check("installed with the role edit");
+        Check.that(Shell.attempt(eviction("etcd-1")).stderr().contains("disruption budget"), "one of two was evicted");
+
+        release.set("persistence.size=2Gi");
+        keepingIds("a larger size for new volumes", () -> {
+            namespace.kubectl("delete statefulset etcd --cascade=orphan");
+            release.helm(2);
+        });
+    }
+
     private void keepingIds(String step, Runnable action) {
         Map<String, String> before = release.members();
         action.run();

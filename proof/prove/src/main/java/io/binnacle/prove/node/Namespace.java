@@ -40,17 +40,36 @@ record Namespace(String name) implements AutoCloseable {
     void addVolumes(int count) {
         StringBuilder volumes = new StringBuilder();
         for (int i = 0; i < count; i++) {
-            Path path = folder().resolve(UUID.randomUUID().toString());
-            Shell.run("mkdir -p " + path + "/lost+found");
-            volumes.append("""
-                ---
-                {apiVersion: v1, kind: PersistentVolume, metadata: {name: %s, labels: {class: %s}}, spec: {
-                  storageClassName: %2$s, local: {path: %s}, capacity: {storage: 8Gi}, accessModes: [ReadWriteOnce],
-                  nodeAffinity: {required: {nodeSelectorTerms: [
-                    {matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}}}
-                """.formatted(path.getFileName(), name, path));
+            String id = UUID.randomUUID().toString();
+            volumes.append(volume(id, folder().resolve(id), "null"));
         }
         add(volumes.toString());
+    }
+
+    /** Adds a claim whose volume is this folder, which may be another namespace's. */
+    void addClaim(String claim, Path path) {
+        add(volume(name + "-" + claim, path, "{namespace: " + name + ", name: " + claim + "}")
+                + """
+                ---
+                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s},
+                 spec: {storageClassName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+                """.formatted(claim, name));
+    }
+
+    private String volume(String id, Path path, String claim) {
+        Shell.run("mkdir -p " + path + "/lost+found");
+        return """
+            ---
+            {apiVersion: v1, kind: PersistentVolume, metadata: {name: %s, labels: {class: %s}}, spec: {
+              storageClassName: %2$s, local: {path: %s}, capacity: {storage: 8Gi}, accessModes: [ReadWriteOnce],
+              claimRef: %s, nodeAffinity: {required: {nodeSelectorTerms: [
+                {matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}}}
+            """.formatted(id, name, path, claim);
+    }
+
+    /** Takes the arguments of {@code kubectl logs}, and an extended regular expression. */
+    void awaitLog(String source, String pattern) {
+        Shell.untilSuccess(command("logs --tail=-1 " + source) + " | grep -Eiq '" + pattern + "'");
     }
 
     /** Counts the restarts in the members' pods, deleted ones too. A container's first log is 0.log. */

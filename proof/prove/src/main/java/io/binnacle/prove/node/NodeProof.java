@@ -3,6 +3,7 @@ package io.binnacle.prove.node;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -21,7 +22,13 @@ public final class NodeProof {
         TLS,
         RESTORE,
         QUOTA,
-        TAKEOVER;
+        TAKEOVER,
+        EDIT,
+        DRILL,
+        COPY,
+        SNAPSHOT,
+        PAIRS,
+        EPHEMERAL;
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -33,9 +40,12 @@ public final class NodeProof {
     /** The first argument is {@code play}, or {@code check-names}, which needs no node. */
     public static void main(String[] args) throws IOException, GeneralSecurityException {
         List<String> all = Stream.of(Scenario.values()).map(Scenario::word).toList();
-        List<String> chosen = args.length == 1 ? all : List.of(args).subList(1, args.length);
+        List<String> words = new ArrayList<>(List.of(args).subList(1, args.length));
+        long seed = take(words, "--seed", 1);
+        long count = take(words, "--count", 6);
+        List<String> chosen = words.isEmpty() ? all : words;
         if (!all.containsAll(chosen)) {
-            System.err.println("usage: bin/prove node [" + String.join("|", all) + "]...");
+            System.err.println("usage: bin/prove node [" + String.join("|", all) + "]... [--seed N] [--count N]");
             System.exit(2);
         }
         if (!args[0].equals("play")) return;
@@ -45,7 +55,7 @@ public final class NodeProof {
             System.out.println(word + ": its pods' logs are kept/" + word + "-" + began + "_* among the node's");
             try (Namespace namespace = Namespace.create(word + "-" + began);
                     Release release = new Release(namespace)) {
-                play(Scenario.values()[all.indexOf(word)], release);
+                play(Scenario.values()[all.indexOf(word)], release, seed, count);
                 System.out.println(word + ": holds (" + (Instant.now().getEpochSecond() - began) + " s)");
             } catch (IllegalStateException refuted) {
                 held = false;
@@ -56,7 +66,16 @@ public final class NodeProof {
         System.exit(held ? 0 : 1);
     }
 
-    private static void play(Scenario scenario, Release release) throws IOException, GeneralSecurityException {
+    /** Removes a flag and its number from the words. Without a number it stays, and is taken for a scenario. */
+    private static long take(List<String> words, String flag, long usual) {
+        int at = words.indexOf(flag);
+        if (at < 0 || at + 1 == words.size() || !words.get(at + 1).matches("[0-9]{1,18}")) return usual;
+        words.remove(at);
+        return Long.parseLong(words.remove(at));
+    }
+
+    private static void play(Scenario scenario, Release release, long seed, long count)
+            throws IOException, GeneralSecurityException {
         switch (scenario) {
             case KUBEADM -> new KubeadmScenario(release.namespace()).run();
             case INSTALL -> new MemberScenarios(release).install();
@@ -70,6 +89,12 @@ public final class NodeProof {
             case RESTORE -> new DataScenarios(release).restore();
             case QUOTA -> new DataScenarios(release).fillQuota();
             case TLS -> new TlsScenario(release).run();
+            case EDIT -> new MemberScenarios(release).edit();
+            case DRILL -> new CopyScenarios(release).drill();
+            case COPY -> new CopyScenarios(release).copyVolumes();
+            case SNAPSHOT -> new CopyScenarios(release).restoreSnapshot();
+            case PAIRS -> new PairsScenario(release, true, seed).run(count);
+            case EPHEMERAL -> new PairsScenario(release, false, seed).run(count);
         }
     }
 }

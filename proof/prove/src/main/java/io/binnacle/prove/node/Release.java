@@ -18,7 +18,9 @@ final class Release implements AutoCloseable {
     private final JsonClient client = new JsonClient();
     private final Witness witness = new Witness(client);
     private String values;
+    private String user = "";
     private int replicas;
+    private long excusedRestarts;
     private Instant stepBegan = Instant.now();
 
     Release(Namespace namespace) {
@@ -47,6 +49,16 @@ final class Release implements AutoCloseable {
         values = values.replaceAll("," + Pattern.quote(name) + "=[^,]*", "");
     }
 
+    /** Later installs and upgrades have only this user's rights. */
+    void actAs(String name) {
+        user = name;
+    }
+
+    /** For a step whose containers were meant to fail. */
+    void excuseRestarts() {
+        excusedRestarts = namespace.restarts();
+    }
+
     /** The first step of most scenarios. */
     void start(int count) {
         namespace.addVolumes(10);
@@ -60,9 +72,16 @@ final class Release implements AutoCloseable {
 
     void helm(String chart, int count) {
         replicas = count;
-        Shell.run("helm upgrade --install --force-conflicts -n %s etcd %s --set %s,replicaCount=%d"
-                .formatted(namespace.name(), chart, values, count));
+        set("replicaCount=" + count);
+        Shell.run("helm upgrade -i --history-max=0 --force-conflicts --kube-as-user=%s -n %s etcd %s --set %s"
+                .formatted(user, namespace.name(), chart, values));
         witness.writeTo(namespace.kubectl("get service etcd -o jsonpath={.spec.clusterIP}"));
+    }
+
+    /** Takes Helm's revision, and the replicas that it had. */
+    void rollBack(int revision, int count) {
+        replicas = count;
+        Shell.run("helm rollback --history-max=0 -n " + namespace.name() + " etcd " + revision);
     }
 
     void scale(int count) {
@@ -107,6 +126,19 @@ final class Release implements AutoCloseable {
         return client.await(namespace.pod(pod).address(), path, body);
     }
 
+    /** Returns the revision. */
+    long put(String key) {
+        return call("kv/put", key).requiredAt("/header/revision").asLong();
+    }
+
+    boolean has(String key) {
+        return call("kv/range", key).has("kvs");
+    }
+
+    private JsonNode call(String path, String key) {
+        return ask("etcd-0", path, "{'key': '" + JsonClient.base64(key) + "'}");
+    }
+
     /** The members' ids by name. A learner, or a second member of one name, is listed under its id. */
     Map<String, String> members() {
         Map<String, String> ids = new TreeMap<>();
@@ -148,7 +180,11 @@ final class Release implements AutoCloseable {
 
     /** Waits until the StatefulSet is at rest and its pods are the voters. Then checks the data and the restarts. */
     void check(String step) {
-        namespace.kubectl("rollout status statefulset etcd --timeout=280s");
+        if (!namespace
+                .kubectl("get statefulset etcd -o jsonpath={.spec.updateStrategy.type}")
+                .equals("OnDelete")) {
+            namespace.kubectl("rollout status statefulset etcd --timeout=280s");
+        }
         Shell.until("ready pods that are the voters, after: " + step, () -> {
             List<Pod> pods = pods();
             return pods.size() == replicas
@@ -156,8 +192,12 @@ final class Release implements AutoCloseable {
                     && List.copyOf(members().keySet())
                             .equals(pods.stream().map(Pod::name).toList());
         });
-        String writes = witness.check(pods());
-        Check.that(namespace.restarts() == 0, "a container has restarted, by the end of: " + step);
+        checkData(step, pods());
+    }
+
+    void checkData(String step, List<Pod> pods) {
+        String writes = witness.check(pods);
+        Check.that(namespace.restarts() == excusedRestarts, "a container has restarted, by the end of: " + step);
         System.out.println("  " + step + ": " + stepBegan.until(Instant.now()).toSeconds() + " s, " + writes);
         stepBegan = Instant.now();
     }

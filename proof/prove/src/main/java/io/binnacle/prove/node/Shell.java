@@ -7,6 +7,9 @@ import java.util.function.BooleanSupplier;
 
 /** Runs command lines on the node. Thread-safe. */
 final class Shell {
+    /** The folder of etcd 3.6's own tools. */
+    static final String ETCD = "proof/interop/target/etcd36";
+
     private Shell() {}
 
     static ToolRun attempt(String line) {

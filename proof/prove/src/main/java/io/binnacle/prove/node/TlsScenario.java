@@ -21,20 +21,28 @@ final class TlsScenario {
         folder = new CertificateFolder(namespace.folder());
     }
 
+    /** Makes the Secrets "client" and "peer". */
+    void addSecrets() throws IOException, GeneralSecurityException {
+        for (String authority : List.of("clientold", "clientnew", "peerold", "peernew")) {
+            folder.addAuthority(authority, authority);
+        }
+        issue("old", "old");
+    }
+
     void run() throws IOException, GeneralSecurityException {
         for (String side : List.of("client", "peer")) {
-            for (String age : List.of("old", "new")) folder.addAuthority(side + age, side + age);
             release.set("auth.%s.secureTransport=true,auth.%1$s.existingSecret=%1$s".formatted(side));
         }
         release.set("auth.client.enableAuthentication=true,auth.rbac.create=true,auth.rbac.rootPassword="
                 + JsonClient.PASSWORD);
-        issue("old", "old");
+        addSecrets();
         DataScenarios data = new DataScenarios(release);
         data.enableBackups();
         release.start(3);
         List<Pod> pods = release.pods();
         JsonNode anonymous = release.client().send(pods.getFirst().address(), "kv/range", "{'key': 'AA=='}", "");
         Check.that(anonymous.toString().contains("user name is empty"), "a read without a login got " + anonymous);
+        namespace.kubectl("exec etcd-0 -- binnacle status --user root:" + JsonClient.PASSWORD);
 
         issue("old", "old");
         release.check("certificates renewed");

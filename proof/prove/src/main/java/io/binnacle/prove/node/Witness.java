@@ -56,6 +56,13 @@ final class Witness implements AutoCloseable {
         acknowledged.values().removeIf(written -> written > revision);
     }
 
+    /** Call it before the first write. This cluster begins with what another had acknowledged up to the revision. */
+    void inherit(Witness original, long revision) {
+        acknowledged.putAll(original.acknowledged);
+        sent.set(original.sent.get());
+        expectNewCluster(revision);
+    }
+
     /** Checks that writes go on, that each pod has all of them, and that there is one cluster id and one hash. */
     String check(List<Pod> pods) {
         int before = acknowledged.size();
