@@ -1,14 +1,14 @@
 package io.binnacle.restore;
 
-import java.util.stream.Collectors;
 import io.binnacle.base.text.GoQuote;
-import java.util.List;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagValues;
 import io.binnacle.io.RestoreIds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The flags with which every pod of a StatefulSet runs the same restore at every start, while it happens only once.

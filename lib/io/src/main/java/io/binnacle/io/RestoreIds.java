@@ -1,12 +1,12 @@
 package io.binnacle.io;
 
-import java.util.Optional;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

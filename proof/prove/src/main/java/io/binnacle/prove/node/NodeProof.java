@@ -28,7 +28,9 @@ public final class NodeProof {
         COPY,
         SNAPSHOT,
         PAIRS,
-        EPHEMERAL;
+        EPHEMERAL,
+        TALOS,
+        RKE2;
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -95,6 +97,8 @@ public final class NodeProof {
             case SNAPSHOT -> new CopyScenarios(release).restoreSnapshot();
             case PAIRS -> new PairsScenario(release, true, seed).run(count);
             case EPHEMERAL -> new PairsScenario(release, false, seed).run(count);
+            case TALOS -> new DistributionScenario(release.namespace(), Distribution.TALOS).run();
+            case RKE2 -> new DistributionScenario(release.namespace(), Distribution.RKE2).run();
         }
     }
 }

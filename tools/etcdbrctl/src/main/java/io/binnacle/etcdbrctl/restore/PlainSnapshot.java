@@ -1,20 +1,20 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.format.Codec;
+import io.binnacle.archive.format.ObjectName;
 import io.binnacle.base.Check;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
-import java.nio.file.Files;
 import io.binnacle.command.Flag;
 import io.binnacle.objects.FolderStore;
-import java.io.IOException;
-import java.time.Instant;
-import io.binnacle.toolkit.cli.Log;
-import io.binnacle.archive.format.ObjectName;
-import java.nio.file.Path;
-import io.binnacle.toolkit.store.Scratch;
-import io.binnacle.archive.format.Codec;
 import io.binnacle.restore.Database;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.store.Scratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 
 /** Presents a file of {@code etcdctl snapshot save} as a store with one full snapshot, which has the same format. */
 final class PlainSnapshot {

@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.restore;
 
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,6 +29,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -300,8 +300,10 @@ final class RestoreTest {
 
     @Test
     void aPlainSnapshotIsRestoredOnlyIfItIsWhole() throws IOException {
-        long revision = site.run("compact --to-revision 22 --snapshot-file saved.db").number("revision");
-        assertThat(site.run("restore -d d --snapshot-file saved.db").number("revision")).isEqualTo(revision);
+        long revision =
+                site.run("compact --to-revision 22 --snapshot-file saved.db").number("revision");
+        assertThat(site.run("restore -d d --snapshot-file saved.db").number("revision"))
+                .isEqualTo(revision);
 
         byte[] bytes = Files.readAllBytes(site.root.resolve("saved.db"));
         bytes[bytes.length - 1]++;
@@ -309,7 +311,8 @@ final class RestoreTest {
         Files.write(site.root.resolve("cut.db"), Arrays.copyOf(bytes, 9000));
         Files.writeString(site.root.resolve("empty.db"), "");
         for (String file : List.of("flipped.db", "cut.db", "empty.db", "missing.db")) {
-            assertThat(site.run("restore -d e --snapshot-file " + file).failure()).contains("cannot restore", file);
+            assertThat(site.run("restore -d e --snapshot-file " + file).failure())
+                    .contains("cannot restore", file);
         }
         assertThat(site.database("e")).doesNotExist();
     }
