@@ -14,7 +14,7 @@ global: # shared with other charts, so other names pass here, and have no effect
   defaultStorageClass: ""
   compatibility:
     openshift:
-      adaptSecurityContext: auto # names no user or group on OpenShift; "force" nowhere, "disabled" everywhere
+      adaptSecurityContext: auto # leaves out user and group on OpenShift; "force" always does, "disabled" never
 
 image:
   registry: localhost/binnacle

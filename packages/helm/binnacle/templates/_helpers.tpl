@@ -61,7 +61,7 @@ metadata:
 {{ mulf (trimSuffix $unit (toString .)) (get $factors $unit | default 1) }}
 {{- end -}}
 
-{{/* Takes the root and a security context. OpenShift assigns the ids, but a release keeps those that own its files. */}}
+{{/* Takes the root and a security context. OpenShift assigns the ids, but an installed release keeps its own. */}}
 {{- define "binnacle.securityContext" -}}
 {{- $root := first . -}}
 {{- $context := omit (last .) "enabled" -}}

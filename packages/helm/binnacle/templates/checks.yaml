@@ -33,7 +33,7 @@
   {{- fail "authenticating clients needs auth.peer.secureTransport: a new member proves itself by its certificate" }}
 {{- end }}
 
-{{- /* What protects in Bitnami's chart must not be dropped in silence. A release of this chart has nothing to lose. */}}
+{{- /* What protects in Bitnami's chart must not be dropped in silence. A release of this chart never had it. */}}
 {{- $installed := include "binnacle.installed" . | default "{}" | fromJson }}
 {{- if not $installed }}
   {{- $takeover := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}

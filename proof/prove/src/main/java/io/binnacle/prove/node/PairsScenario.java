@@ -67,8 +67,7 @@ final class PairsScenario {
         release.set("persistence.enabled=" + persistent);
         upgrade(running);
         checkDone();
-        String login = running.password() ? " --user root:" + JsonClient.PASSWORD : "";
-        release.namespace().kubectl("exec etcd-0 -- binnacle status" + login);
+        release.checkStatus(running.password());
         for (long step = 0; step < count; step++) step();
     }
 

@@ -195,6 +195,12 @@ final class Release implements AutoCloseable {
         checkData(step, pods());
     }
 
+    /** The command must find its endpoint and certificates by itself. */
+    void checkStatus(boolean asRoot) {
+        namespace.kubectl("exec etcd-0 -- binnacle status --dial-timeout=1m --command-timeout=1m"
+                + (asRoot ? " --user root:" + JsonClient.PASSWORD : ""));
+    }
+
     void checkData(String step, List<Pod> pods) {
         String writes = witness.check(pods);
         Check.that(namespace.restarts() == excusedRestarts, "a container has restarted, by the end of: " + step);

@@ -42,7 +42,7 @@ final class TlsScenario {
         List<Pod> pods = release.pods();
         JsonNode anonymous = release.client().send(pods.getFirst().address(), "kv/range", "{'key': 'AA=='}", "");
         Check.that(anonymous.toString().contains("user name is empty"), "a read without a login got " + anonymous);
-        namespace.kubectl("exec etcd-0 -- binnacle status --user root:" + JsonClient.PASSWORD);
+        release.checkStatus(true);
 
         issue("old", "old");
         release.check("certificates renewed");
