@@ -3,10 +3,8 @@ package io.binnacle.api.audit;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +32,11 @@ public final class AuditSearch {
 
     /** Runs are compared at one index in so many, at each start of a member, and at each change of the key. */
     private static final int SAMPLE = 256;
+
+    /** More than a transaction's 1,024 steps take, each with two keys that are escaped in full. */
+    private static final int LINE_BYTES_MAX = 2 << 20;
+
+    private static final int CHUNK_BYTES = 64 << 10;
 
     /** The lines of one process. */
     private static final class Run {
@@ -74,11 +77,27 @@ public final class AuditSearch {
             for (Path file : files.sorted().toList()) {
                 try (InputStream stored = Files.newInputStream(file);
                         InputStream in = file.toString().endsWith(".gz") ? new GZIPInputStream(stored) : stored) {
-                    BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.US_ASCII));
-                    for (String line = reader.readLine(); line != null; line = reader.readLine()) lines.accept(line);
+                    split(in, lines);
                 }
             }
         }
+    }
+
+    /** Of an overlong line only the end is kept, since a record may follow the zeros that a crash has left. */
+    private static void split(InputStream in, Consumer<String> lines) throws IOException {
+        StringBuilder rest = new StringBuilder();
+        for (byte[] chunk = in.readNBytes(CHUNK_BYTES); chunk.length > 0; chunk = in.readNBytes(CHUNK_BYTES)) {
+            String text = new String(chunk, StandardCharsets.US_ASCII);
+            int start = 0;
+            for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
+                lines.accept(rest.append(text, start, end).toString());
+                rest.setLength(0);
+                start = end + 1;
+            }
+            rest.append(text, start, text.length());
+            if (rest.length() > 2 * LINE_BYTES_MAX) rest.delete(0, LINE_BYTES_MAX);
+        }
+        if (!rest.isEmpty()) lines.accept(rest.toString());
     }
 
     /** Takes a line. One that cannot be read accounts for nothing, and so becomes a gap. */

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class AuditSearchTest {
     private final List<String> lines = new ArrayList<>();
@@ -47,6 +51,13 @@ final class AuditSearchTest {
         return search(key).getFirst().changes().stream()
                 .map(KeyChange::sentence)
                 .toList();
+    }
+
+    @Test
+    void aFileWithoutLineBreaksTakesBoundedMemory(@TempDir Path temp) throws IOException {
+        AuditSearch.read(Files.writeString(temp.resolve("log"), "a\n" + "\0".repeat(9 << 20) + "b\nc"), lines::add);
+        assertThat(lines).map(String::trim).containsExactly("a", "b", "c");
+        assertThat(lines.get(1).length()).isLessThan(5 << 20);
     }
 
     @Test
