@@ -129,6 +129,21 @@ final class SafeguardsTest {
         assertThat(writer.read(SECRET, 0)).hasSize(1);
     }
 
+    @Test
+    void anUnreadableKeyFailsTheCommandBehindAThousandOmittedOnes() throws IOException {
+        writer.fill(1_000, at -> "/registry/configmaps/shop/" + at, object("old", ""));
+        long before = writer.put(SECRET, object("s", ""));
+        writer.delete(SECRET);
+        writer.fill(1_000, at -> "/registry/configmaps/shop/" + at, object("new", ""));
+        Path file = Files.writeString(folder.resolve("encryption.yaml"), """
+            kind: EncryptionConfiguration
+            resources: [{resources: [secrets], providers: [{kms: {apiVersion: v2, name: vault}}]}]
+            """);
+        assertThat(goBack("binnacle", before, "--namespace=shop --encryption-config=" + file)
+                        .refusal())
+                .contains("nothing was written");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theUndoOfABurstLeavesTheDeletionsNearbyAlone(boolean inOneRequest) {
