@@ -1,7 +1,5 @@
 package io.binnacle.console.api;
 
-import java.util.Set;
-import java.util.EnumSet;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
@@ -28,10 +26,12 @@ import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
