@@ -178,7 +178,7 @@ class OwnFlagsTest {
             launchers.append(read(name));
         }
 
-        assertThat(Pattern.compile("BINNACLE_\\w+|JAVA_HOME")
+        assertThat(Pattern.compile("\\bBINNACLE_\\w+|JAVA_HOME")
                         .matcher(launchers)
                         .results()
                         .map(MatchResult::group))
