@@ -71,7 +71,8 @@ record Rpm(Workshop shop, Debian debian, Contents contents) {
 
     /** The package owns only those directories that bear its name. */
     private String list(Tree files, SystemPackage common) {
-        StringBuilder text = new StringBuilder("%files\n%defattr(-,root,root,-)\n");
+        StringBuilder text = new StringBuilder();
+        for (String directive : List.of("files", "defattr(-,root,root,-)")) text.append("%" + directive + "\n");
         for (Map.Entry<String, Tree.Node> named : files.nodes().entrySet()) {
             String path = named.getKey();
             if (named.getValue() instanceof Tree.Directory) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ final class CentralTest {
 
     private static String upload(Path temp, String... states) throws IOException {
         Iterator<String> next = List.of(states).iterator();
-        HttpServer portal = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer portal = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         portal.createContext("/api/v1/publisher/", call -> {
             try (call) {
                 boolean asks = call.getRequestURI().toString().endsWith("/status?id=7");
