@@ -136,6 +136,7 @@ final class RuntimeIT {
                 "env",
                 "-i",
                 "PATH=/usr/bin:/bin",
+                "BINNACLE_AOT=off", // a training in the background would outlast the test
                 made.resolve("bin").resolve(program).toString());
     }
 }
