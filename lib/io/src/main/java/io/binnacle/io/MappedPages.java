@@ -17,20 +17,23 @@ final class MappedPages implements PageSource {
     private static final int WINDOW_STEP_BYTES = 1 << 30;
 
     private final DiskFile file;
-    private final NativeMappings mappings; // guarded by this
+    private final NativeMappings mappings; // changed only under the monitor
+    private final Residency residency;
     /** Never longer than the mapping, and never past the end of the file. */
     private volatile long committed;
     /** The newest mapping. Updated before any committed length that requires it. */
     @SuppressWarnings("VolatileArrayField") // replaced whole, never changed
     private volatile ByteBuffer[] windows;
 
-    private boolean scattered;
+    private volatile boolean scattered;
 
     MappedPages(DiskFile file, int descriptor, long reserveBytes) throws IOException {
         this.file = file;
         this.mappings = new NativeMappings(descriptor, file.path());
+        this.residency = new Residency(mappings);
         try {
             committed = file.size();
+            residency.cover(committed);
             windows = mapAtLeast(committed, Math.max(reserveBytes, committed));
         } catch (IOException failed) {
             mappings.close();
@@ -57,14 +60,59 @@ final class MappedPages implements PageSource {
 
     @Override
     public ByteBuffer read(long offset, long length) throws IOException {
-        long end = committed; // read before the mapping, which covers any length already seen
-        if (offset < 0 || length < 0 || offset > end - length) throw outside(offset, length, end);
+        // The length is read before the mapping, which covers any length already seen.
+        if (!isInside(offset, length)) throw outside(offset, length, committed);
         ByteBuffer window = windows[(int) (offset / WINDOW_STEP_BYTES)];
         int within = (int) (offset % WINDOW_STEP_BYTES);
         if (length > window.capacity() - within) {
             throw new IOException("read " + file.path() + ": " + length + " bytes is too large for one read");
         }
+        if (scattered && !residency.has(offset, length)) load(offset, length);
         return window.slice(within, (int) length).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /**
+     * Waits for the disk in a system call. A page fault in Java code would read one page at a time, and hold up every
+     * thread if the collector wanted to run meanwhile.
+     */
+    private void load(long offset, long length) {
+        mappings.prefetch(offset, length);
+        if (Thread.currentThread().isVirtual()) Offload.pause(); // others on this carrier can begin their reads
+        mappings.populate(offset, length);
+    }
+
+    /** Goes past the mapping, so the kernel reads ahead, and lets go of these pages before those that are in use. */
+    @Override
+    public void copy(long offset, ByteBuffer target) throws IOException {
+        int length = target.remaining();
+        if (!isInside(offset, length) || file.read(offset, target) < length) throw outside(offset, length, committed);
+    }
+
+    @Override
+    public boolean isCached(long offset, long length) {
+        return !isInside(offset, length) || residency.has(offset, length);
+    }
+
+    @Override
+    public boolean isCold() {
+        return residency.isCold();
+    }
+
+    @Override
+    public void prefetch(long offset, long length) {
+        if (isInside(offset, length)) mappings.prefetch(offset, length);
+    }
+
+    /** Holds the monitor, because after {@link #close} the addresses could belong to other memory. */
+    @Override
+    public synchronized void evict(long offset, long length) {
+        if (!mappings.isOpen() || !isInside(offset, length)) return;
+        mappings.evict(offset, length);
+        residency.forget(offset, length);
+    }
+
+    private boolean isInside(long offset, long length) {
+        return offset >= 0 && length >= 0 && offset <= committed - length;
     }
 
     private IOException outside(long offset, long length, long end) {
@@ -88,6 +136,7 @@ final class MappedPages implements PageSource {
             windows = mapAtLeast(length, length * 2);
             if (scattered) mappings.scattered();
         }
+        residency.cover(length);
         committed = length;
     }
 

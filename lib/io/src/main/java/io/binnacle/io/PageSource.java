@@ -26,11 +26,33 @@ public interface PageSource extends AutoCloseable {
     /** Sets the committed length; the file must be at least that long. Called by the file's single writer. */
     void committedLength(long length) throws IOException;
 
+    /** Fills the buffer from {@code offset} on. For a caller that reads much of the file once, in order. */
+    default void copy(long offset, ByteBuffer target) throws IOException {
+        int length = target.remaining();
+        target.put(target.position(), read(offset, length), 0, length).position(target.limit());
+    }
+
     /**
      * Hints that subsequent reads are random, so read-ahead is not worthwhile. Until this is called the OS may read
      * ahead, which helps callers that start by scanning the whole file.
      */
     default void scattered() {}
+
+    /** Whether {@link #read} would find the range in memory. True if that cannot be told. Never waits for the disk. */
+    default boolean isCached(long offset, long length) {
+        return true;
+    }
+
+    /** Whether some range was lately found not to be in memory. */
+    default boolean isCold() {
+        return false;
+    }
+
+    /** Has the OS begin to read a range. Only a hint. */
+    default void prefetch(long offset, long length) {}
+
+    /** Has the OS drop a range from memory. Only a hint; buffers from {@link #read} stay valid. */
+    default void evict(long offset, long length) {}
 
     @Override
     void close() throws IOException;

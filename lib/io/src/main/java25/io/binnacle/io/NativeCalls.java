@@ -55,7 +55,13 @@ final class NativeCalls {
     private static final int MAP_SHARED = 1;
     private static final int MAP_NORESERVE = 0x4000;
     private static final long MAP_FAILED = -1;
-    private static final int MADV_RANDOM = 1;
+
+    /** Advice for madvise(2). posix_fadvise(2) has the same numbers for the first three. */
+    static final int RANDOM = 1;
+
+    static final int WILL_NEED = 3;
+    static final int DONT_NEED = 4;
+    static final int POPULATE_READ = 22;
 
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
 
@@ -78,6 +84,8 @@ final class NativeCalls {
     private static final MethodHandle MMAP = function("mmap");
     private static final MethodHandle MUNMAP = function("munmap");
     private static final MethodHandle MADVISE = function("madvise");
+    private static final MethodHandle FADVISE = function("posix_fadvise");
+    private static final MethodHandle MINCORE = function("mincore");
     private static final MethodHandle STRERROR = function("strerror");
 
     private NativeCalls() {}
@@ -191,10 +199,38 @@ final class NativeCalls {
         }
     }
 
-    /** Advises the OS not to read ahead in a mapping. If the advice is ignored, only performance suffers. */
-    static void scattered(MemorySegment mapping) {
+    static int pageBytes() {
+        return (int) call(function("getpagesize"), 0, 0);
+    }
+
+    /** Advises the OS on a part of a mapping. If the advice is ignored, only performance suffers. */
+    static void advise(MemorySegment mapped, int advice) {
         try (Arena scratch = Arena.ofConfined()) {
-            call(MADVISE, scratch.allocate(STATE), mapping.address(), mapping.byteSize(), MADV_RANDOM, 0);
+            call(MADVISE, scratch.allocate(STATE), mapped.address(), mapped.byteSize(), advice, 0);
+        } catch (Throwable thrown) {
+            throw unexpected(thrown);
+        }
+    }
+
+    /** The same for a part of a file. */
+    static void advise(int descriptor, long offset, long length, int advice) {
+        try (Arena scratch = Arena.ofConfined()) {
+            call(FADVISE, scratch.allocate(STATE), descriptor, offset, length, advice);
+        } catch (Throwable thrown) {
+            throw unexpected(thrown);
+        }
+    }
+
+    /** One bit for each of up to 32 mapped pages, set if the page is in memory or the OS does not say. */
+    static int resident(MemorySegment mapped) {
+        try (Arena scratch = Arena.ofConfined()) {
+            MemorySegment flags = scratch.allocate(Integer.SIZE);
+            MemorySegment state = scratch.allocate(STATE);
+            if ((int) call(MINCORE, state, mapped.address(), mapped.byteSize(), flags.address(), 0) != 0) return -1;
+            byte[] pages = flags.toArray(ValueLayout.JAVA_BYTE);
+            int bits = 0;
+            for (int page = 0; page < pages.length; page++) bits |= (pages[page] & 1) << page;
+            return bits;
         } catch (Throwable thrown) {
             throw unexpected(thrown);
         }
@@ -322,9 +358,9 @@ final class NativeCalls {
         call(Signals.AT_EXIT, LINKER.defaultLookup().findOrThrow(function).address(), argument);
     }
 
-    private static void call(MethodHandle function, long first, long second) {
+    private static long call(MethodHandle function, long first, long second) {
         try (Arena arena = Arena.ofConfined()) {
-            call(function, arena.allocate(STATE), first, second, 0, 0);
+            return call(function, arena.allocate(STATE), first, second, 0, 0);
         } catch (Throwable thrown) {
             throw unexpected(thrown);
         }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Seed;
+import io.binnacle.base.Skip;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +28,34 @@ class PageSourceTest {
             case "mapped without reserve" -> new PageAccess.Mapped(0);
             default -> new PageAccess.Positional(64 * 1024, 4096);
         };
+    }
+
+    /** Below {@code target}, since the temporary directory may be in memory. */
+    @Test
+    void aMappingTellsWhatIsCachedAndReadsNoMoreThanWasAsked() throws IOException {
+        int megabyte = 1 << 20;
+        Path path = Files.createTempFile(Path.of("target"), "pages", "");
+        try (DiskFile file = new SystemDisk().open(path, Disk.Open.WRITE)) {
+            file.write(0, ByteBuffer.allocate(8 * megabyte).put(3 * megabyte, (byte) 7));
+            file.sync();
+            try (PageSource pages = file.pages()) {
+                pages.scattered();
+                ByteBuffer before = pages.read(0, 8L * megabyte);
+                assertThat(pages.isCold()).isFalse();
+
+                pages.evict(0, 8L * megabyte);
+                if (pages.isCached(0, 8L * megabyte)) throw Skip.absent("a file system with a page cache");
+                assertThat(pages.isCold()).isTrue();
+
+                assertThat(pages.read(3L * megabyte, 100).get(0))
+                        .isEqualTo(before.get(3 * megabyte))
+                        .isEqualTo((byte) 7);
+                assertThat(pages.isCached(3L * megabyte, 100)).isTrue();
+                assertThat(pages.isCached(3L * megabyte, 100_000)).isFalse();
+            }
+        } finally {
+            Files.delete(path);
+        }
     }
 
     @ParameterizedTest
