@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.io.Agent;
 import java.nio.file.Path;
+import java.util.function.BiConsumer;
 
 /**
  * The buckets of one member. Writes are grouped by log entry and become durable in whole entries, in order, together
@@ -153,8 +154,21 @@ public interface Backend extends AutoCloseable {
         return false;
     }
 
-    /** Signals that the whole file has been scanned and subsequent reads are random. Apply thread only. */
-    default void restored() {}
+    /**
+     * Reads all pairs of {@link Bucket#KEY} in order, while nothing is written. A file's free pages are found in the same
+     * pass, and count as used until then. The visitor must not keep a key or value, and may throw to end the pass.
+     */
+    default void load(BiConsumer<Bytes, Bytes> visitor) {
+        BackendView view = view();
+        try {
+            view.pass(Bucket.KEY, Bytes.EMPTY, null, (key, value) -> {
+                visitor.accept(key, value);
+                return true;
+            });
+        } finally {
+            view.release();
+        }
+    }
 
     /** Starts reclaiming free space online, or returns the job already in progress. */
     DefragmentJob defragment();

@@ -38,7 +38,7 @@ public interface BackendView {
 
     /**
      * Like {@link #scan}, but the visitor must not retain keys or values, since their memory is reused. For callers
-     * that read a whole bucket but need little of it.
+     * that read a whole bucket but need little of it. What it reads from the disk does not stay in the cache.
      */
     void pass(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor);
 
@@ -47,6 +47,16 @@ public interface BackendView {
      * nearby revisions cost less than a full search. Use it from one thread, while holding the view.
      */
     RevisionReader revisions();
+
+    /** Whether some page of the file was lately found not to be in memory, so that reads may wait for the disk. */
+    default boolean isCold() {
+        return false;
+    }
+
+    /** Whether the value of a revision can be read without waiting for the disk. */
+    default boolean isCached(long main, long sub) {
+        return true;
+    }
 
     /** Receives the pairs of a scan. */
     @FunctionalInterface

@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
+import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
@@ -13,8 +14,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,7 +134,7 @@ public final class BoltBackend implements Backend {
         BoltOptions options = BoltOptions.defaults()
                 .withInitialMapBytes(config.initialMapBytes())
                 .withFreelistSync(config.freelistSync());
-        BoltFile file = BoltFile.open(disk, path, options);
+        BoltFile file = BoltFile.openToLoad(disk, path, options);
         boolean ready = false;
         try {
             createBuckets(file);
@@ -142,21 +146,20 @@ public final class BoltBackend implements Backend {
     }
 
     private static void createBuckets(BoltFile file) {
-        BoltWriter writer = file.begin();
-        boolean missing = false;
-        boolean committed = false;
-        try {
+        List<Bytes> missing = new ArrayList<>();
+        try (BoltSnapshot state = file.snapshot()) {
             for (Bucket bucket : Bucket.values()) {
-                if (bucket == Bucket.TEST || writer.hasBucket(bucket.bucketName())) continue;
-                writer.createBucket(bucket.bucketName());
-                missing = true;
+                if (bucket != Bucket.TEST && state.bucket(bucket.bucketName()) == null)
+                    missing.add(bucket.bucketName());
             }
-            if (missing) {
-                writer.commit();
-                committed = true;
-            }
+        }
+        if (missing.isEmpty()) return;
+        BoltWriter writer = file.begin();
+        try {
+            missing.forEach(writer::createBucket);
+            writer.commit();
         } finally {
-            if (!committed) writer.rollback();
+            writer.rollback();
         }
     }
 
@@ -292,8 +295,13 @@ public final class BoltBackend implements Backend {
     }
 
     @Override
-    public void restored() {
-        committer.generation().file().scattered();
+    public void load(BiConsumer<Bytes, Bytes> visitor) {
+        if (uncommittedBytes() > 0) {
+            Backend.super.load(visitor);
+        } else {
+            committer.generation().file().load(Bucket.KEY.bucketName(), visitor);
+            queue.recount();
+        }
     }
 
     @Override

@@ -337,8 +337,13 @@ final class BufferQueue {
     /** Call with the monitor held. */
     private synchronized void stand(FilePin newest) {
         pin = newest;
-        usedOffset = newest.liveBytes() - committedBytes.getPlain();
+        recount();
         fileStates = fileStates + 1;
+    }
+
+    /** Takes note of the file's live bytes. */
+    synchronized void recount() {
+        usedOffset = pin.liveBytes() - committedBytes.getPlain();
     }
 
     /** The number of times the file state underlying views has changed. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Committer implements Agent {
 
     private static final double KEY_FILL_PERCENT = 0.9; // keys arrive in ascending order; as in etcd
+    private static final long BUSY_NANOS = 1_000_000_000L;
 
     private final BackendConfig config;
     private final Clock clock;
@@ -23,6 +24,9 @@ final class Committer implements Agent {
     private volatile Generation generation;
     private final BackendCounts counts = BackendCounts.none();
     private boolean failed;
+
+    /** Until when the member counts as serving writes. */
+    private long busyUntilNanos = Long.MIN_VALUE;
 
     Committer(BackendConfig config, Clock clock, BufferQueue queue, Generation generation) {
         this.config = config;
@@ -128,6 +132,7 @@ final class Committer implements Agent {
             writer.commit();
             written = true;
             long done = clock.nanoTime();
+            busyUntilNanos = done + BUSY_NANOS;
             counts.fills().observeNanos(filled - began);
             counts.writes().observeNanos(done - filled);
             counts.commits().observeNanos(done - began);
@@ -175,7 +180,10 @@ final class Committer implements Agent {
         Defragmentation job = defragmentation.get();
         if (job == null || clock.nanoTime() < job.nextStepNanos() || !queue.claim()) return 0;
         try {
+            long began = clock.nanoTime();
             if (job.step(generation.file())) queue.committed(List.of(), generation.pin());
+            // Requests that need the disk get at least half of its time.
+            if (began < busyUntilNanos && generation.file().isCold()) job.rest(clock.nanoTime() - began);
         } catch (RuntimeException | Error e) {
             fail(e);
             throw e;

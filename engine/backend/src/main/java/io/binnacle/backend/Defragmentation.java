@@ -129,6 +129,12 @@ final class Defragmentation implements DefragmentJob {
         return cancelled ? Long.MIN_VALUE : nextStepNanos;
     }
 
+    /** Postpones the next step by at least this long. Committer only. */
+    void rest(long nanos) {
+        long due = Math.max(nextStepNanos, clock.nanoTime() + nanos);
+        nextStepNanos = due;
+    }
+
     void end(State how) {
         if (state != State.RUNNING) return;
         state = how;

@@ -85,6 +85,10 @@ final class FilePin {
         return generation.file().liveBytes();
     }
 
+    boolean isCold() {
+        return generation.file().isCold();
+    }
+
     boolean isHeld() {
         return holds.get() > 0;
     }

@@ -43,21 +43,43 @@ final class LayeredView implements BackendView {
 
     @Override
     public void scan(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor) {
-        merged(bucket, from, BoltBucket::scan).run(to, visitor);
+        merge(bucket, from, to, BoltBucket::scan, visitor);
     }
 
     @Override
     public void pass(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor) {
-        merged(bucket, from, BoltBucket::pass).run(to, visitor);
+        merge(bucket, from, to, BoltBucket::pass, visitor);
     }
 
-    private MergedScan merged(Bucket bucket, Bytes from, Function<BoltBucket, BoltCursor> opening) {
+    private void merge(
+            Bucket bucket,
+            Bytes from,
+            @Nullable Bytes to,
+            Function<BoltBucket, BoltCursor> opening,
+            ScanVisitor visitor) {
         checkHeld();
         List<PairSource> sources = new ArrayList<>();
         for (WriteBuffer.Layer layer : layers) layer.sources(bucket, from, sources);
         BoltBucket file = pin.bucket(bucket);
-        if (file != null) sources.add(new PairSource.OfFile(opening.apply(file), from));
-        return new MergedScan(sources);
+        BoltCursor cursor = file == null ? null : opening.apply(file);
+        if (cursor != null) sources.add(new PairSource.OfFile(cursor, from));
+        new MergedScan(sources).run(to, visitor);
+        if (cursor != null) cursor.finish();
+    }
+
+    @Override
+    public boolean isCold() {
+        return pin.isCold();
+    }
+
+    @Override
+    public boolean isCached(long main, long sub) {
+        checkHeld();
+        for (WriteBuffer.Layer layer : layers) {
+            if (layer.findRevision(main, sub) != null) return true;
+        }
+        BoltBucket file = pin.bucket(Bucket.KEY);
+        return file == null || file.isCached(RevisionKey.put(main, sub));
     }
 
     @Override
@@ -74,6 +96,10 @@ final class LayeredView implements BackendView {
     /** Checks the buffers, then the cursor's current and next positions, and only then seeks. */
     private final class Revisions implements RevisionReader {
         private final @Nullable BoltCursor cursor;
+
+        /** In a cold file, a wrong guess could cost a read from the disk. */
+        private final boolean triesNext = !pin.isCold();
+
         private boolean placed;
 
         Revisions(@Nullable BoltCursor cursor) {
@@ -88,7 +114,7 @@ final class LayeredView implements BackendView {
             }
             if (cursor == null) return null;
             Bytes key = RevisionKey.put(main, sub);
-            if (placed && cursor.compareKey(key) < 0) {
+            if (placed && triesNext && cursor.compareKey(key) < 0) {
                 placed = cursor.next();
                 if (placed && cursor.compareKey(key) == 0) return cursor.value();
             }

@@ -39,9 +39,20 @@ public final class BoltBucket {
                 : page.memory.slice(page.valueAt(index), page.valueLength(index));
     }
 
+    /** Whether the pages that a lookup of the key reads are in memory. Does not wait for the disk. */
+    public boolean isCached(Bytes key) {
+        long id = root;
+        for (int depth = 0; id != 0 && depth < BoltCursor.DEPTH_MAX; depth++) {
+            if (!pages.isCached(id)) return false;
+            Page page = load(id);
+            id = page.leaf ? 0 : page.child(page.childFor(key));
+        }
+        return true;
+    }
+
     /** Returns a single-threaded cursor positioned before the first key. */
     public BoltCursor cursor() {
-        return new BoltCursor(this, BoltCursor.Copies.SINGLE);
+        return new BoltCursor(this, BoltCursor.Copies.SINGLE, null);
     }
 
     /**
@@ -49,15 +60,15 @@ public final class BoltBucket {
      * keys and values share an array, so callers that retain only a few should copy them.
      */
     public BoltCursor scan() {
-        return new BoltCursor(this, BoltCursor.Copies.PAGE);
+        return new BoltCursor(this, BoltCursor.Copies.PAGE, new Prefetch(pages, false));
     }
 
     /**
      * Like {@link #scan}, but keys and values are valid only until the cursor moves. For callers that read a lot and
-     * retain little.
+     * retain little. Pages that it has to read from the disk do not stay in the cache; call {@link BoltCursor#finish}.
      */
     public BoltCursor pass() {
-        return new BoltCursor(this, BoltCursor.Copies.PASSING);
+        return new BoltCursor(this, BoltCursor.Copies.PASSING, new Prefetch(pages, true));
     }
 
     /** The number of keys; visits every page. */

@@ -24,6 +24,7 @@ public final class BoltCursor {
 
     private int index;
     private final Copies copies;
+    private final @Nullable Prefetch prefetch;
     private @Nullable Page imaged;
     private @Nullable LeafImage image; // that page's image, if any
 
@@ -37,9 +38,10 @@ public final class BoltCursor {
         PASSING
     }
 
-    BoltCursor(BoltBucket bucket, Copies copies) {
+    BoltCursor(BoltBucket bucket, Copies copies, @Nullable Prefetch prefetch) {
         this.bucket = bucket;
         this.copies = copies;
+        this.prefetch = prefetch;
     }
 
     public boolean first() {
@@ -121,6 +123,11 @@ public final class BoltCursor {
         } while (settle(true));
     }
 
+    /** Ends a {@link BoltBucket#pass}. */
+    public void finish() {
+        if (prefetch != null) prefetch.finish();
+    }
+
     /** The value, without copying; valid while the snapshot is pinned. */
     public ByteBuffer valueInPlace() {
         Page page = here();
@@ -155,12 +162,13 @@ public final class BoltCursor {
     /** Moves past leaf boundaries and empty leaves until it finds a key or runs out of pages. */
     private boolean settle(boolean forward) {
         Page page = leaf;
-        while (page != null && (index < 0 || index >= page.count)) page = neighbour(forward);
+        while (page != null && (index < 0 || index >= page.count)) page = neighbour(page, forward);
         leaf = page;
         return page != null;
     }
 
-    private @Nullable Page neighbour(boolean forward) {
+    private @Nullable Page neighbour(Page of, boolean forward) {
+        int leafDepth = depth;
         while (depth > 0) {
             Page branch = pages[depth - 1];
             if (branch == null) throw new IllegalStateException("no page on the path");
@@ -168,6 +176,7 @@ public final class BoltCursor {
             depth--;
             if (at < 0 || at >= branch.count) continue;
             push(branch, at);
+            if (prefetch != null && forward && depth == leafDepth) prefetch.before(branch, at, of.span);
             return descend(bucket.load(branch.child(at)), forward);
         }
         return null;

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,9 @@ public final class BoltFile implements AutoCloseable {
     /** Whether the newest meta page is known to be durable. Owned by the writer. */
     private boolean confirmed;
 
+    /** Whether {@link #freelist} is filled. Set under the monitor, before the first write transaction. */
+    private volatile boolean freePagesFound;
+
     private BoltFile(BoltOptions options, DiskFile file, PageSource source, FileOpening.Found found) {
         this.options = options;
         this.file = file;
@@ -73,6 +77,18 @@ public final class BoltFile implements AutoCloseable {
      *     failed
      */
     public static BoltFile open(Disk disk, Path path, BoltOptions options) {
+        return open(disk, path, options, true);
+    }
+
+    /**
+     * Opens or creates a file without walking it for its free pages. {@link #load} finds them on its way, or else the
+     * first write transaction does. Until then they count as used, and corruption goes unnoticed.
+     */
+    public static BoltFile openToLoad(Disk disk, Path path, BoltOptions options) {
+        return open(disk, path, options, options.freelistSync());
+    }
+
+    private static BoltFile open(Disk disk, Path path, BoltOptions options, boolean walks) {
         DiskFile file = null;
         PageSource source = null;
         BoltFile opened = null;
@@ -89,7 +105,7 @@ public final class BoltFile implements AutoCloseable {
             source.committedLength(Math.min(
                     found.fileBytes(), found.newest().hwm() * found.newest().pageSize()));
             BoltFile bolt = new BoltFile(options, file, source, found);
-            bolt.start();
+            bolt.start(walks);
             opened = bolt;
             return bolt;
         } catch (IOException e) {
@@ -147,6 +163,7 @@ public final class BoltFile implements AutoCloseable {
     private BoltWriter begin(boolean holdLastFreed) {
         checkUsable();
         if (options.readOnly()) throw new IllegalStateException("opened for reading only");
+        if (!freePagesFound) findFreePages(new TreeWalk(pages, newest.meta().hwm()));
         if (!writing.compareAndSet(false, true)) throw new IllegalStateException("a write transaction is open");
         older.removeIf(snapshot -> !snapshot.pinned(false));
         List<BoltSnapshot> readers = new ArrayList<>(older);
@@ -178,9 +195,23 @@ public final class BoltFile implements AutoCloseable {
         return sizeBytes() - deadPages * pages.pageSize;
     }
 
-    /** Hints that subsequent reads are random rather than sequential. Thread-safe. */
-    public void scattered() {
-        source.scattered();
+    /**
+     * Reads all pairs of a bucket in order, and finds the file's free pages in the same pass. The visitor must not
+     * keep a key or value, and may throw to end the pass. Later reads are taken to be random. Thread-safe.
+     */
+    public void load(Bytes bucket, BiConsumer<Bytes, Bytes> visitor) {
+        try (BoltSnapshot state = snapshot()) {
+            TreeWalk walk = new TreeWalk(pages, state.meta().hwm());
+            BoltBucket found = state.bucket(bucket);
+            if (found != null) walk.visitPairs(found, visitor);
+            findFreePages(walk);
+        }
+        pages.scattered();
+    }
+
+    /** Whether some page was lately found not to be in memory. Thread-safe. */
+    public boolean isCold() {
+        return source.isCold();
     }
 
     /** Length of the file itself. */
@@ -310,19 +341,26 @@ public final class BoltFile implements AutoCloseable {
         return findings;
     }
 
-    private void start() throws IOException {
+    private void start(boolean walks) {
+        Meta meta = newest.meta();
+        if (walks || meta.freelist() != Meta.NO_FREELIST) findFreePages(new TreeWalk(pages, meta.hwm()));
+        if (options.freelistSync() && !options.readOnly() && meta.freelist() == Meta.NO_FREELIST) begin().commit();
+    }
+
+    /** Reads the stored freelist, or else completes the walk. Does nothing the second time. */
+    private synchronized void findFreePages(TreeWalk walk) {
+        if (freePagesFound) return;
         Meta meta = newest.meta();
         BitSet free;
         if (meta.freelist() != Meta.NO_FREELIST) {
             free = FreelistPage.read(pages, meta.freelist(), meta.hwm());
         } else {
-            TreeWalk walk = new TreeWalk(pages, meta.hwm());
             walk.visit(meta.root(), page -> {});
             free = FileOpening.unreached(walk.reached(), meta, pages);
         }
         for (int id = free.nextSetBit(0); id >= 0; id = free.nextSetBit(id + 1)) freelist.add(id);
         count();
-        if (options.freelistSync() && !options.readOnly() && meta.freelist() == Meta.NO_FREELIST) begin().commit();
+        freePagesFound = true;
     }
 
     private void count() {

@@ -103,7 +103,7 @@ public final class BoltSnapshot implements AutoCloseable {
         }
         long piece = Math.min(lengthBytes() - at, target.remaining());
         if (piece <= 0) return;
-        target.put(target.position(), pages.bytes(at, piece), 0, (int) piece);
+        pages.copy(at, target.slice(target.position(), (int) piece));
         target.position(target.position() + (int) piece);
     }
 

@@ -264,6 +264,10 @@ public final class BoltWriter {
         return pages.load(id, base.hwm());
     }
 
+    Pages pages() {
+        return pages;
+    }
+
     int pageSize() {
         return base.pageSize();
     }

@@ -84,12 +84,22 @@ final class Freelist {
      * @return its first page, or 0 if there is no such run
      */
     long allocate(long txid, int span) {
+        long start = borrow(span, Long.MAX_VALUE);
+        if (start != 0) remember((int) start, txid);
+        return start;
+    }
+
+    /** Takes the run that {@link #allocate} would, if it ends below the given page; otherwise returns 0. */
+    long borrow(int span, long below) {
         int start = firstFit(span);
-        if (start < 0) return 0;
+        if (start < 0 || (long) start + span > below) return 0;
         free.clear(start, start + span);
         freeCount -= span;
-        remember(start, txid);
         return start;
+    }
+
+    void giveBack(long start, int span) {
+        for (long id = start; id < start + span; id++) add(id);
     }
 
     /** The first page that {@link #allocate} would choose, or -1 if nothing fits. */
@@ -103,12 +113,12 @@ final class Freelist {
         int hint = Math.min(span, HINTS - 1);
         int start = free.nextSetBit(hints[hint]);
         while (start >= 0) {
-            int end = free.nextClearBit(start);
-            if (end - start >= span) {
+            int used = free.previousClearBit(start + span - 1); // a search forwards could cross gigabytes
+            if (used < start) {
                 if (span < HINTS) hints[span] = start;
                 return start;
             }
-            start = free.nextSetBit(end);
+            start = free.nextSetBit(used);
         }
         if (span < HINTS) hints[span] = free.length();
         return -1;
@@ -219,9 +229,16 @@ final class Freelist {
         return all;
     }
 
-    /** A copy of the free page set, for trial allocations. */
-    BitSet freeCopy() {
-        return (BitSet) free.clone();
+    /** The pages of a range that are neither free nor pending. Bit 0 stands for {@code from}. */
+    BitSet used(long from, long to) {
+        BitSet used = free.get((int) from, (int) to);
+        used.flip(0, (int) (to - from));
+        for (Pending one : pending) {
+            for (int index = 0; index < one.count; index++) {
+                if (one.ids[index] >= from) used.clear((int) (one.ids[index] - from));
+            }
+        }
+        return used;
     }
 
     private void remember(int id, long txid) {

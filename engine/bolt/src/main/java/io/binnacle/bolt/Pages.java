@@ -27,6 +27,8 @@ final class Pages {
     /** An idle checker, kept to reuse its buffer. */
     private final AtomicReference<@Nullable PageCheck> idle = new AtomicReference<>();
 
+    private volatile boolean scattered;
+
     Pages(PageSource source, int pageSize) {
         this.source = source;
         this.pageSize = pageSize;
@@ -73,6 +75,47 @@ final class Pages {
         } catch (IOException e) {
             throw BoltException.disk("read of page " + offset / pageSize, e);
         }
+    }
+
+    /** See {@link PageSource#copy}. */
+    void copy(long offset, ByteBuffer target) {
+        try {
+            source.copy(offset, target);
+        } catch (IOException e) {
+            throw BoltException.disk("read of page " + offset / pageSize, e);
+        }
+    }
+
+    /** The number of pages that a branch or leaf claims to span. Reads only its first page, and validates nothing. */
+    long span(long id) {
+        return 1 + Integer.toUnsignedLong(bytes(id * pageSize, pageSize).getInt(12));
+    }
+
+    /** Whether {@link #load} would not wait for the disk. */
+    boolean isCached(long id) {
+        return isCached(id, 1) && isCached(id, span(id));
+    }
+
+    boolean isCached(long id, long count) {
+        return source.isCached(id * pageSize, count * pageSize);
+    }
+
+    void prefetch(long id, long count) {
+        source.prefetch(id * pageSize, count * pageSize);
+    }
+
+    void evict(long id, long count) {
+        source.evict(id * pageSize, count * pageSize);
+    }
+
+    /** Turns the kernel's read-ahead off, and {@link Prefetch} on. */
+    void scattered() {
+        scattered = true;
+        source.scattered();
+    }
+
+    boolean isScattered() {
+        return scattered;
     }
 
     /** Marks these pages as unvalidated, since their contents are changing. */

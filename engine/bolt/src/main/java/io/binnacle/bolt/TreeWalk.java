@@ -1,6 +1,9 @@
 package io.binnacle.bolt;
 
+import io.binnacle.base.Bytes;
 import java.util.BitSet;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Visits every page reachable from a root, including nested buckets, parents first. Reaching a page twice counts as
@@ -18,16 +21,49 @@ final class TreeWalk {
     private final long hwm;
     private final BitSet reached = new BitSet();
 
+    private final Prefetch prefetch;
+
+    /** The root of a tree that {@link #visitPairs} has walked already, until its bucket is met; otherwise 0. */
+    private long walked;
+
+    private long firstLeaf;
+    private @Nullable LeafImage image;
+
     TreeWalk(Pages pages, long hwm) {
         this.pages = pages;
         this.hwm = hwm;
+        this.prefetch = new Prefetch(pages, false);
     }
 
     void visit(long root, Visitor visitor) {
         visit(root, visitor, 0);
     }
 
-    private void visit(long root, Visitor visitor, int depth) {
+    /** Walks one bucket ahead of the others, and passes its pairs on in order. Their memory is reused. */
+    void visitPairs(BoltBucket bucket, BiConsumer<Bytes, Bytes> visitor) {
+        Visitor leaves = page -> {
+            if (page.leaf) visitPairs(page, visitor);
+        };
+        if (bucket.isInline()) {
+            leaves.page(bucket.rootPage());
+        } else {
+            visit(bucket.root(), leaves);
+        }
+        walked = bucket.root();
+    }
+
+    private void visitPairs(Page leaf, BiConsumer<Bytes, Bytes> visitor) {
+        if (firstLeaf == 0) firstLeaf = leaf.id;
+        // In a file that outgrows memory, what the kernel reads ahead may be gone again before the walk needs it.
+        if (!pages.isScattered() && !pages.isCached(firstLeaf, 1)) pages.scattered();
+        LeafImage copy = LeafImage.over(image, leaf);
+        image = copy;
+        for (int at = 0; at < leaf.count; at++) {
+            visitor.accept(copy == null ? leaf.key(at) : copy.key(at), copy == null ? leaf.value(at) : copy.value(at));
+        }
+    }
+
+    private Page visit(long root, Visitor visitor, int depth) {
         if (depth > BoltCursor.DEPTH_MAX) throw BoltException.corrupt(root, "is too deep in the tree");
         Page page = pages.load(root, hwm);
         for (int at = (int) root; at < root + page.span; at++) {
@@ -36,10 +72,15 @@ final class TreeWalk {
         }
         visitor.page(page);
         if (!page.leaf) {
-            for (int index = 0; index < page.count; index++) visit(page.child(index), visitor, depth + 1);
+            Page child = visit(page.child(0), visitor, depth + 1);
+            for (int index = 1; index < page.count; index++) {
+                if (child.leaf) prefetch.before(page, index, child.span);
+                child = visit(page.child(index), visitor, depth + 1);
+            }
         } else if (!page.plain) {
             visitBuckets(page, visitor, depth);
         }
+        return page;
     }
 
     /**
@@ -50,7 +91,11 @@ final class TreeWalk {
         for (int index = 0; index < page.count; index++) {
             if (!page.isBucket(index)) continue;
             long below = page.memory.getLong(page.valueAt(index));
-            if (below != 0) visit(below, visitor, depth + 1);
+            if (below == walked) {
+                walked = 0;
+            } else if (below != 0) {
+                visit(below, visitor, depth + 1);
+            }
         }
     }
 

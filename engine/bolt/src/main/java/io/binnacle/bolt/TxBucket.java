@@ -165,17 +165,18 @@ final class TxBucket {
             page = tx.load(page.child(start));
         }
         if (branch == null) return new PackResult(0, null);
+        int last = Math.min(branch.count, start + leavesMax);
+        Pages pages = tx.pages();
+        for (int at = start; at < last; at++) {
+            if (!pages.isCached(branch.child(at), 1)) pages.prefetch(branch.child(at), 1);
+        }
+        while (start < last && pages.span(branch.child(start)) > 1) start++; // large values are left in place
         int end = start;
         PageFill fill = new PageFill((int) (tx.pageSize() * fillPercent), SPLIT_KEYS_MIN);
-        for (int last = Math.min(branch.count, start + leavesMax); end < last; end++) {
-            Page leaf = tx.load(branch.child(end));
-            if (leaf.span > 1) break; // large values are left in place
-            fill.add(leaf);
-        }
+        while (end < last && pages.span(branch.child(end)) == 1) fill.add(tx.load(branch.child(end++)));
         int leaves = end - start;
         int saved = leaves - fill.pages();
         if (saved > 0) merge(branch.id, from, start, leaves);
-        if (leaves == 0) end++;
         return new PackResult(Math.max(0, saved), end < branch.count ? branch.key(end) : boundAbove);
     }
 

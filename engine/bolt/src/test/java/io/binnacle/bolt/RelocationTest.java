@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
+import io.binnacle.io.sim.PageCacheDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -70,6 +74,64 @@ final class RelocationTest {
         pinned.close();
         relocate(file);
         assertThat(file.fileBytes()).isLessThan(end / 2);
+        sound(file, model);
+    }
+
+    @Test
+    void aStepReadsNoMoreInALargerFile() {
+        assertThat(readsOfAStep(8_000)).isLessThan(readsOfAStep(1_000) * 3 / 2);
+    }
+
+    /** Long keys make many branch pages. */
+    private static long readsOfAStep(int keys) {
+        PageCacheDisk disk = new PageCacheDisk(new MemoryDisk(), () -> {});
+        BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
+        BoltWriter writer = file.begin();
+        writer.createBucket(KEYS);
+        for (int key = 0; key < keys; key++) writer.put(KEYS, Bytes.utf8("%0200d".formatted(key)), Bytes.EMPTY);
+        writer.commit();
+        writer = file.begin();
+        for (int key = 0; key < 500; key++) writer.delete(KEYS, Bytes.utf8("%0200d".formatted(key)));
+        writer.commit();
+        long before = disk.reads();
+        assertThat(file.begin().relocate(16).pagesMoved()).isEqualTo(16);
+        return disk.reads() - before;
+    }
+
+    @Test
+    void aValueThatImitatesPageHeadersIsMovedAsAValue() throws IOException {
+        MemoryDisk disk = new MemoryDisk();
+        BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
+        SplittableRandom random = new SplittableRandom(Seed.value());
+        Bytes other = Bytes.utf8("other");
+        BoltWriter writer = file.begin();
+        writer.createBucket(other);
+        writer.put(other, KEYS, Bytes.of(new byte[100 * 4096]));
+        writer.commit();
+        long leaf = file.sizeBytes() / 4096;
+        int valueAt = Page.HEADER_BYTES + Page.ELEMENT_BYTES + KEYS.length();
+        ByteBuffer value = ByteBuffer.allocate(50 * 4096).order(ByteOrder.LITTLE_ENDIAN);
+        for (int page = 1; page < 50; page++) {
+            value.position(page * 4096 - valueAt)
+                    .putLong(leaf + page)
+                    .putShort((short) (1 + page % 2))
+                    .putShort((short) (page % 5));
+            for (int field = 0; field < 4; field++) value.putInt(random.nextInt() >> random.nextInt(32));
+        }
+        TreeMap<Bytes, Bytes> model = new TreeMap<>(Map.of(KEYS, Bytes.of(value.array())));
+        writer = file.begin();
+        writer.createBucket(KEYS);
+        writer.put(KEYS, KEYS, Bytes.of(value.array()));
+        writer.deleteBucket(other);
+        writer.commit();
+        assertThat(ByteBuffer.wrap(disk.bytes(DB))
+                        .order(ByteOrder.LITTLE_ENDIAN)
+                        .getLong((int) (leaf + 7) * 4096))
+                .isEqualTo(leaf + 7);
+
+        relocate(file);
+
+        assertThat(file.fileBytes()).isLessThan(60 * 4096);
         sound(file, model);
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.mvcc;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class CompactionHashes {
 
     private static final int KEPT = 10;
+
+    /** A hash makes a compaction read every record. Up to this size, that is cheap enough to do unasked. */
+    private static final long ALWAYS_BYTES_MAX = 64 << 20;
 
     /**
      * The hash of one compaction.
@@ -22,7 +26,20 @@ public final class CompactionHashes {
 
     private volatile List<Stored> newest = List.of();
 
+    /** How many more compactions take a hash because somebody has asked for one. */
+    private final AtomicInteger wanted = new AtomicInteger();
+
     CompactionHashes() {}
+
+    /** Has the next {@value #KEPT} compactions take their hash, however large the store is. */
+    public void want() {
+        wanted.set(KEPT);
+    }
+
+    /** Whether a compaction that begins now takes its hash. Call once for each. */
+    boolean takesNext(long storeBytes) {
+        return wanted.getAndUpdate(left -> Math.max(0, left - 1)) > 0 || storeBytes <= ALWAYS_BYTES_MAX;
+    }
 
     void add(Stored stored) {
         List<Stored> longer = new ArrayList<>(newest);

@@ -8,7 +8,7 @@ import java.util.List;
  * and the completion marker are in the backend's buffer. A caller waiting for the space to be freed must then have the
  * backend commit.
  *
- * <p>Apply thread only, except {@link #revision()}.
+ * <p>Apply thread only, except {@link #revision()} and {@link #reached()}.
  */
 public final class CompactionJob {
 
@@ -20,11 +20,9 @@ public final class CompactionJob {
     private final boolean hashed;
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean finished;
+    private volatile long reached;
 
-    /**
-     * {@code hashed}: whether the previous compaction has finished, which makes the hash computed during the scan
-     * meaningful.
-     */
+    /** {@code hashed}: whether it takes a hash, which is meaningful only if the previous compaction has finished. */
     CompactionJob(long revision, long previousRevision, boolean hashed) {
         this.revision = revision;
         this.previousRevision = previousRevision;
@@ -34,6 +32,15 @@ public final class CompactionJob {
     /** The compact revision. */
     public long revision() {
         return revision;
+    }
+
+    /** The revision up to which the records have been looked at. */
+    public long reached() {
+        return reached;
+    }
+
+    void reached(long main) {
+        reached = main;
     }
 
     long previousRevision() {

@@ -42,6 +42,9 @@ final class CompactionWork {
     /** The key at which index trimming resumes for the running job; null once trimming is done. */
     private volatile @Nullable Bytes trimFrom;
 
+    /** Whether the agent has yet to learn from the index which records go. Its first batch says that it has. */
+    private boolean trimWaits;
+
     private @Nullable Found end;
     private long deleted;
 
@@ -66,7 +69,8 @@ final class CompactionWork {
 
     /** Schedules a compaction, which starts once the earlier ones have finished. */
     CompactionJob schedule(long revision, long previousRevision) {
-        CompactionJob job = new CompactionJob(revision, previousRevision, scheduled == finished);
+        boolean hashed = scheduled == finished && hashes.takesNext(backend.sizeInUseBytes());
+        CompactionJob job = new CompactionJob(revision, previousRevision, hashed);
         scheduled = revision;
         backend.put(Bucket.META, StoredKeys.SCHEDULED, RevisionKey.put(revision, 0));
         if (running == null) {
@@ -80,7 +84,8 @@ final class CompactionWork {
 
     private void start(CompactionJob job) {
         running = job;
-        trimFrom = Bytes.EMPTY;
+        trimWaits = !job.hashed();
+        if (!trimWaits) trimFrom = Bytes.EMPTY;
         end = null;
         deleted = 0;
         scanning = job;
@@ -90,6 +95,12 @@ final class CompactionWork {
     @Nullable
     CompactionJob last() {
         return waiting != null ? waiting : running;
+    }
+
+    /** The job that is still looking for records to delete. Thread-safe. */
+    @Nullable
+    CompactionJob scanning() {
+        return scanning;
     }
 
     /** Whether {@link #applySlice} has work to do, as far as the calling thread can see. Thread-safe. */
@@ -108,6 +119,8 @@ final class CompactionWork {
         }
         Found batch = found.get();
         if (batch != null) {
+            if (trimWaits) trimFrom = Bytes.EMPTY;
+            trimWaits = false;
             for (Bytes key : batch.dead) backend.delete(Bucket.KEY, key);
             work += 1 + batch.dead.size();
             deleted += batch.dead.size();

@@ -1,6 +1,8 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.backend.BackendView;
 import io.binnacle.backend.Bucket;
+import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
@@ -14,8 +16,13 @@ import org.jspecify.annotations.Nullable;
  * Scans the records up to a compact revision in batches, pausing in between, to find those that are no longer readable:
  * all but each key's newest record, and that one too if it is a tombstone below the revision. Each batch uses the
  * latest view, since the records a compaction keeps are the same in all later views.
+ *
+ * <p>A job that takes a hash reads every record. Any other reads only where the index has records that go.
  */
 final class Compactor implements Agent {
+
+    /** Ends a batch of large values early. */
+    private static final long BATCH_BYTES_MAX = 8 << 20;
 
     private final CompactionWork work;
     private final Clock clock;
@@ -24,6 +31,11 @@ final class Compactor implements Agent {
     private @Nullable CompactionJob job;
     private Bytes from = KvHash.BEGIN;
     private KvHash hash = new KvHash(-1, -1, true);
+
+    /** Null for a job that takes a hash. */
+    private @Nullable DeadRevisions spans;
+
+    private long seenRevision;
     private long pausedUntilNanos;
     private long beganNanos;
 
@@ -53,46 +65,86 @@ final class Compactor implements Agent {
         if (now - pausedUntilNanos < 0) return 0;
         pausedUntilNanos = now + work.config().compactionPauseNanos();
         MvccView view = work.newest();
-        if (view == null || view.compactRevision() < next.revision() || !view.acquire()) return 0; // not yet published
+        if (view == null || view.compactRevision() < next.revision()) return 0; // not yet published
+        if (next != job) begin(view, next, now);
+        if (!view.acquire()) return 0;
         try {
-            if (next != job) begin(next, now);
             return scan(view, next, now);
         } finally {
             view.release();
         }
     }
 
-    private void begin(CompactionJob next, long now) {
+    private void begin(MvccView view, CompactionJob next, long now) {
         job = next;
         beganNanos = now;
         from = KvHash.BEGIN;
         hash = new KvHash(next.previousRevision(), next.revision(), true);
+        spans = next.hashed() ? null : new DeadRevisions(view.index(), next.revision());
     }
 
     private int scan(MvccView view, CompactionJob next, long nanos) {
-        List<Bytes> dead = new ArrayList<>();
-        int batch = work.config().compactionBatchRevisions();
-        int[] seen = new int[1];
-        view.backend().scan(Bucket.KEY, from, KvHash.end(next.revision()), (key, record) -> {
-            if (seen[0] == batch) {
-                from = key;
-                seen[0]++;
-                return false;
-            }
-            seen[0]++;
-            hash.add(view.index(), key, record);
-            if (!KvHash.survives(view.index(), next.revision(), key, record, true, cell)) dead.add(key);
-            return true;
-        });
-        boolean last = seen[0] <= batch;
+        Batch batch = new Batch(view, next.revision());
+        Bytes end = KvHash.end(next.revision());
+        while (from.compareTo(end) < 0 && !batch.isFull()) {
+            batch.start = from;
+            from = end; // unless the batch stops before
+            view.backend().scan(Bucket.KEY, batch.start, end, batch);
+        }
+        boolean last = from.compareTo(end) >= 0;
+        next.reached(RevisionKey.main(from) - 1);
         StoreCounts counts = work.config().counts();
         long done = clock.nanoTime();
-        counts.scanned(done - nanos, dead.size());
+        counts.scanned(done - nanos, batch.dead.size());
         if (last) counts.compacted(done - beganNanos, clock.wallMillis() / 1000);
+        // While clients write, requests that need the disk get at least half of its time.
+        if (view.backend().isCold() && view.revision() != seenRevision) pausedUntilNanos += 2 * (done - nanos);
+        seenRevision = view.revision();
+        int value = next.hashed() ? hash.value() : 0;
         work.hand(new CompactionWork.Found(
-                next, dead, last, hash.value(), last && hash.isAsBefore(view.index()), done - beganNanos));
+                next, batch.dead, last, value, last && hash.isAsBefore(view.index()), done - beganNanos));
         applyWaker.wake();
-        if (last) job = null;
-        return seen[0];
+        if (last) {
+            job = null;
+            spans = null;
+        }
+        return batch.records;
+    }
+
+    /** Collects dead records. If it stops a scan, it sets {@link #from} to where the next one begins. */
+    private final class Batch implements BackendView.ScanVisitor {
+        private final List<Bytes> dead = new ArrayList<>();
+        private final MvccView view;
+        private final long revision;
+        private Bytes start = KvHash.BEGIN;
+        private int records;
+        private long bytes;
+
+        Batch(MvccView view, long revision) {
+            this.view = view;
+            this.revision = revision;
+        }
+
+        boolean isFull() {
+            return records == work.config().compactionBatchRevisions() || bytes >= BATCH_BYTES_MAX;
+        }
+
+        @Override
+        public boolean accept(Bytes key, Bytes record) {
+            if (isFull()) {
+                from = key;
+                return false;
+            }
+            records++;
+            bytes += record.length();
+            if (spans == null) {
+                hash.add(view.index(), key, record);
+            } else if (spans.isFar(RevisionKey.main(key)) && key.compareTo(start) >= 0) { // damage must not lead back
+                from = RevisionKey.put(spans.next(RevisionKey.main(key)), 0);
+                return false;
+            }
+            if (!KvHash.survives(view.index(), revision, key, record, true, cell)) dead.add(key);
+            return true;
+        }
     }
 }

@@ -19,7 +19,7 @@ final class CompareCheck {
     private static final int VERSION = 0;
     private static final int CREATE = 1;
     private static final int MOD = 2;
-    private static final int VALUE = 3;
+    static final int VALUE = 3;
     private static final int LEASE = 4;
     /** Each target has its own operand field, numbered in target order. */
     private static final int OPERAND_FIELD_FIRST = 4;

@@ -12,6 +12,7 @@ import io.binnacle.io.Waker;
 import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyIndex;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ public final class MvccStore {
     private long compactRevision;
     private boolean open;
     private Runnable between = () -> {};
+    private Consumer<Runnable> diskWait = Runnable::run;
 
     MvccStore(KeyIndex index, Backend backend, MvccConfig config, StoredKeys.Progress progress) {
         this.index = index;
@@ -108,6 +110,18 @@ public final class MvccStore {
 
     void changedMuch() {
         between.run();
+    }
+
+    /**
+     * Sets how a transaction waits for a value that is not in memory. The callback has the read run on any thread, and
+     * returns once it has ended. Meanwhile it may do what {@link #betweenChanges} allows.
+     */
+    public void onColdValue(Consumer<Runnable> wait) {
+        this.diskWait = wait;
+    }
+
+    void awaitDisk(Runnable read) {
+        diskWait.accept(read);
     }
 
     SortMemory sortMemory() {
@@ -188,6 +202,16 @@ public final class MvccStore {
         return hashes;
     }
 
+    /** The compaction that is looking for records to delete; null if there is none. Thread-safe. */
+    public @Nullable CompactionJob runningCompaction() {
+        return compaction.scanning();
+    }
+
+    /** See {@link HashSlice#of}. Thread-safe. */
+    public @Nullable HashSlice hashSlice(MvccView view, long at, long from) {
+        return HashSlice.of(view, at, from, runningCompaction() != null);
+    }
+
     /** Hashes the keys at a revision by reading the whole bucket. The caller must hold the view. Thread-safe. */
     public HashAnswer hash(MvccView view, long at) {
         return Check.present(hash(view, at, () -> true));
@@ -198,6 +222,7 @@ public final class MvccStore {
      * waiting.
      */
     public @Nullable HashAnswer hash(MvccView view, long at, BooleanSupplier wanted) {
+        if (at > 0 && at <= view.compactRevision()) hashes.want();
         CompactionHashes.Stored stored = hashes.find(at);
         if (stored != null) return new HashAnswer.Hash(stored.hash(), at, stored.compactRevision(), view.revision());
         return rehash(view, at, wanted);

@@ -5,6 +5,7 @@ import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public final class RangeBody implements ResponseBody {
     private static final int RANGE_PAIR_FIELD = 2;
 
     private static final int FIELD_HEAD_BYTES = 16;
+    private static final long PRELOAD_BYTES_MAX = 256 << 20;
 
     /** One range of the response and the bytes that precede it. */
     record Part(Bytes head, RangeRead read) {
@@ -55,6 +57,20 @@ public final class RangeBody implements ResponseBody {
     @Override
     public int loadedBytes() {
         return loadedBytes;
+    }
+
+    /**
+     * Brings the values of up to 256 MiB into memory, so that sending them does not wait for the disk. Call before
+     * {@link #next}, on a thread that may wait.
+     */
+    public void preload(BooleanSupplier wanted) {
+        long bytes = 0;
+        for (Part each : parts) {
+            Pairs ahead = each.read().pairs();
+            while (ahead != null && bytes < PRELOAD_BYTES_MAX && wanted.getAsBoolean() && ahead.next()) {
+                bytes += each.read().record(ahead).length();
+            }
+        }
     }
 
     /** Whether the body has been fully read or abandoned. */

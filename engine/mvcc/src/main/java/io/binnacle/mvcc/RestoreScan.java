@@ -3,12 +3,12 @@ package io.binnacle.mvcc;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.Wire;
-import io.binnacle.backend.BackendView;
-import io.binnacle.backend.Bucket;
+import io.binnacle.backend.Backend;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.mvcc.index.KeyRevision;
+import java.util.concurrent.CancellationException;
 
 /**
  * Reads all the store's records in ascending revision order and emits their index data in batches. For a large store
@@ -51,19 +51,21 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         }
     }
 
-    private final BackendView view;
+    private final Backend backend;
     private final ProtoReader reader = new ProtoReader(Bytes.EMPTY);
     private Batch batch = new Batch();
     private Bytes last = Bytes.EMPTY; // the key of the newest record
 
-    RestoreScan(BackendView view) {
-        this.view = view;
+    RestoreScan(Backend backend) {
+        this.backend = backend;
     }
 
     /** Call once, from a single thread. */
     @Override
     public void read(ReadAhead.Sink<Batch> sink) {
-        view.pass(Bucket.KEY, Bytes.EMPTY, null, (key, value) -> record(key, value, sink));
+        backend.load((key, value) -> {
+            if (!record(key, value, sink)) throw new CancellationException("the keys are no longer wanted");
+        });
         if (batch.count > 0) sink.take(batch);
     }
 

@@ -10,7 +10,6 @@ import io.binnacle.mvcc.index.KeyIndex;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ public final class StoredKeys {
     /** Key in bucket {@code meta}: the revision of the last finished compaction, encoded as a revision key. */
     public static final Bytes FINISHED = Bytes.utf8("finishedCompactRev");
 
-    /** Below this in-use size, a read-ahead thread costs more than it saves. */
+    /** Below this size, a read-ahead thread costs more than it saves. */
     private static final long ALONE_BYTES_MAX = 32 << 20;
     /** An entry of {@link #leased}. The index counts its key. */
     private static final int LEASED_BYTES = 56;
@@ -37,25 +36,32 @@ public final class StoredKeys {
      */
     record Progress(long revision, long scheduled, long finished) {}
 
+    /** Is told again and again how far a read has come. It may throw to end the read. */
+    @FunctionalInterface
+    public interface Listener {
+        /** Takes the size of the records so far, and the heap that their keys take. */
+        void reached(long recordBytes, long heapBytes);
+    }
+
     private final KeyIndex index;
     /** The lease of each leased key, according to its latest record read so far. */
     private final Map<Bytes, Long> leased = new HashMap<>();
 
     private long last;
+    private long recordBytes;
     private final Progress progress;
     private final StoreLimits limits;
 
-    private StoredKeys(Backend backend, ReadAhead ahead, StoreLimits limits, LongConsumer grown) {
+    private StoredKeys(Backend backend, ReadAhead ahead, StoreLimits limits, Listener listener) {
         this.limits = limits;
         index = new KeyIndex(limits.leafKeys());
         BackendView view = backend.view();
         try {
-            boolean small = backend.sizeInUseBytes() < ALONE_BYTES_MAX;
-            (small ? ReadAhead.BY_TURNS : ahead).run(new RestoreScan(view), batch -> {
+            boolean small = backend.sizeBytes() < ALONE_BYTES_MAX;
+            (small ? ReadAhead.BY_TURNS : ahead).run(new RestoreScan(backend), batch -> {
                 add(batch);
-                grown.accept(index.peek().heapBytes() + (long) leased.size() * LEASED_BYTES);
+                listener.reached(recordBytes, index.peek().heapBytes() + (long) leased.size() * LEASED_BYTES);
             });
-            backend.restored();
             long scheduled = compaction(view.get(Bucket.META, SCHEDULED));
             long finished = compaction(view.get(Bucket.META, FINISHED));
             long revision = Math.max(1, Math.max(last, Math.max(scheduled, finished)));
@@ -74,12 +80,12 @@ public final class StoredKeys {
      * @throws IllegalStateException if bucket {@code key} contains something that is not a revision
      */
     public static StoredKeys read(Backend backend, ReadAhead ahead, StoreLimits limits) {
-        return read(backend, ahead, limits, unused -> {});
+        return read(backend, ahead, limits, (recordBytes, heapBytes) -> {});
     }
 
-    /** The same, but tells {@code grown} again and again how much heap the keys take. It may throw to end the read. */
-    public static StoredKeys read(Backend backend, ReadAhead ahead, StoreLimits limits, LongConsumer grown) {
-        return new StoredKeys(backend, ahead, limits, grown);
+    /** The same, with a listener. */
+    public static StoredKeys read(Backend backend, ReadAhead ahead, StoreLimits limits, Listener listener) {
+        return new StoredKeys(backend, ahead, limits, listener);
     }
 
     /** The limits these keys were indexed with, which their store should use too. */
@@ -111,6 +117,7 @@ public final class StoredKeys {
 
     private void add(Bytes key, KeyRevision revision, long lease) {
         last = revision.main();
+        recordBytes += revision.length();
         index.add(key, revision);
         if (lease != 0 && !revision.tombstone()) {
             leased.put(key.compact(), lease);

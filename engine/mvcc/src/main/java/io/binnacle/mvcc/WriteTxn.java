@@ -94,6 +94,10 @@ public final class WriteTxn implements ReadState {
             before = backend.view();
             values = before.revisions();
         }
+        BackendView view = Check.present(before);
+        if (!view.isCached(revision.main(), revision.sub())) {
+            store.awaitDisk(() -> view.revisions().value(revision.main(), revision.sub()));
+        }
         return ViewReads.present(values.value(revision.main(), revision.sub()), revision);
     }
 
@@ -144,14 +148,18 @@ public final class WriteTxn implements ReadState {
     /** Deletes a key; false if it does not exist. */
     public boolean delete(Bytes key) {
         if (!index.newest(key, cell) || cell.tombstone()) return false;
-        long oldLease = cell.leased() ? KeyValue.lease(load(cell)) : 0;
+        delete(key, cell.leased() ? KeyValue.lease(load(cell)) : 0);
+        return true;
+    }
+
+    /** Deletes a key that exists and has this lease, or 0 for none. Does not read its value. */
+    public void delete(Bytes key, long oldLease) {
 
         int sub = nextSub();
         events.add(storeTombstone(key, sub));
         index.add(key, cell.tombstone(main, sub));
 
         if (oldLease != 0) leases.detach(oldLease, key);
-        return true;
     }
 
     /**

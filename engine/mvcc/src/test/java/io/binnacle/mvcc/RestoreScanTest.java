@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.kv.Put;
-import io.binnacle.backend.BackendView;
 import io.binnacle.backend.Bucket;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.backend.RevisionKey;
@@ -44,41 +43,35 @@ class RestoreScanTest {
     @Test
     void readingAheadGivesTheSameRecordsInTheSameOrder() {
         fill();
-        BackendView view = backend.view();
         List<String> direct = new ArrayList<>();
         List<String> ahead = new ArrayList<>();
 
-        ReadAhead.BY_TURNS.run(new RestoreScan(view), batch -> direct.addAll(texts(batch)));
-        AHEAD.run(new RestoreScan(view), batch -> ahead.addAll(texts(batch)));
+        ReadAhead.BY_TURNS.run(new RestoreScan(backend), batch -> direct.addAll(texts(batch)));
+        AHEAD.run(new RestoreScan(backend), batch -> ahead.addAll(texts(batch)));
 
         assertThat(direct).hasSize(KEYS);
         assertThat(ahead).isEqualTo(direct);
-        view.release();
     }
 
     @Test
     void whatReadingFindsWrongIsThrownWhereBatchesAreTaken() {
         fill();
         backend.put(Bucket.KEY, Bytes.utf8("zzz"), Bytes.EMPTY);
-        BackendView view = backend.view();
 
-        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(view), batch -> {}))
+        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(backend), batch -> {}))
                 .hasMessageContaining("invalid revision");
-        view.release();
     }
 
     @Test
     void aFailureOfTheTakerEndsTheReader() {
         fill();
         backend.put(Bucket.KEY, RevisionKey.put(KEYS + 10, 0), Bytes.EMPTY);
-        BackendView view = backend.view();
 
-        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(view), batch -> {
+        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(backend), batch -> {
                     throw new IllegalStateException("enough");
                 }))
                 .hasMessage("enough");
         assertThat(Thread.getAllStackTraces().keySet())
                 .noneMatch(thread -> thread.getName().equals("reader-ahead"));
-        view.release();
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.mvcc.index;
 
 import io.binnacle.base.Bytes;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A point-in-time snapshot of the index. Immutable, thread-safe and valid indefinitely. */
@@ -97,6 +98,20 @@ public final class IndexView {
                 bytes += liveKeyBytes(inner.children[at], at == first ? from : null, at == last ? to : null);
         }
         return bytes;
+    }
+
+    /** Reports the main revision of every record that a compaction drops, in no order. Visits the whole index. */
+    public void visitDropped(long compactRevision, LongConsumer dropped) {
+        visitDropped(root, compactRevision, dropped);
+    }
+
+    private static void visitDropped(Node node, long compactRevision, LongConsumer dropped) {
+        switch (node) {
+            case Leaf leaf -> leaf.visitDropped(compactRevision, dropped);
+            case Inner inner -> {
+                for (int at = 0; at < inner.count; at++) visitDropped(inner.children[at], compactRevision, dropped);
+            }
+        }
     }
 
     /** The keys of a range that exist at a revision, ascending. */

@@ -105,6 +105,16 @@ final class KeyHistory {
         return chunk != null && new Deltas(chunk.deltas).seek(at, revision.blank());
     }
 
+    /** Moves from the key's newest revision through all older ones, and calls {@code each} at every one. */
+    void visit(KeyRevision revision, Runnable each) {
+        visit(recent, revision, each);
+        for (Chunk chunk = chunks; chunk != null; chunk = chunk.previous) visit(chunk.deltas, revision.blank(), each);
+    }
+
+    private static void visit(byte[] deltas, KeyRevision revision, Runnable each) {
+        for (Deltas rest = new Deltas(deltas); rest.hasNext(); each.run()) rest.next(revision);
+    }
+
     /** The newest chunk that reaches back to the revision. */
     private @Nullable Chunk chunkOf(long at) {
         Chunk chunk = chunks;

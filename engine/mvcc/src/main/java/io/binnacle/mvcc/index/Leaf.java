@@ -2,6 +2,7 @@ package io.binnacle.mvcc.index;
 
 import io.binnacle.base.Bytes;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -269,6 +270,25 @@ final class Leaf extends Node {
             if (history != null && trimmed(slot, history, compactRevision) != history) return true;
         }
         return false;
+    }
+
+    /** Reports the main revision of everything that {@link #trimmed} would remove. */
+    void visitDropped(long compactRevision, LongConsumer dropped) {
+        if (older == null && live == count) return;
+        KeyRevision revision = new KeyRevision();
+        boolean[] replaced = new boolean[1];
+        Runnable each = () -> {
+            long main = revision.main();
+            if (replaced[0] || (revision.tombstone() && main < compactRevision)) dropped.accept(main);
+            replaced[0] |= main <= compactRevision;
+        };
+        for (int slot = 0; slot < count; slot++) {
+            replaced[0] = false;
+            revision.read(newest, slot);
+            each.run();
+            KeyHistory history = older == null ? null : older[slot];
+            if (history != null) history.visit(revision, each);
+        }
     }
 
     /** Removes the revisions that a compaction drops; the result may be empty. */

@@ -32,17 +32,26 @@ final class PreviousPairs implements AutoCloseable {
     /** The encoded pair as of a revision; null if the key did not exist or that revision is compacted. */
     @Nullable
     Bytes at(Bytes key, long revision) {
-        MvccView from = view;
-        if (from == null) {
-            from = Check.present(source).hold();
-            view = from;
-        }
+        MvccView from = view();
         if (revision < from.compactRevision()) return null;
         if (!from.index().findLive(key, revision, cell)) return null;
         if (values == null) values = from.backend().revisions();
         Bytes pair = Check.present(Check.present(values).value(cell.main(), cell.sub()));
         bytes += pair.length();
         return pair;
+    }
+
+    /** Whether {@link #at} would wait for the disk. */
+    boolean isCold(Bytes key, long revision) {
+        MvccView from = view();
+        return from.backend().isCold()
+                && from.index().findLive(key, revision, cell)
+                && !from.backend().isCached(cell.main(), cell.sub());
+    }
+
+    private MvccView view() {
+        if (view == null) view = Check.present(source).hold();
+        return view;
     }
 
     /** The total size in bytes of the pairs read. */

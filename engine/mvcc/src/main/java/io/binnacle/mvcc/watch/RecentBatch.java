@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class RecentBatch {
 
     /**
-     * Marks a payload too large for one step of the loop or for the heap. Its watchers read from the store instead.
+     * Marks a payload too large for one step of the loop or for the heap, or one that would wait for the disk. Its
+     * watchers read from the store instead.
      */
     static final Payload TOO_LONG = new Payload(0, Bytes.EMPTY, List.of());
 
@@ -153,6 +154,7 @@ final class RecentBatch {
                 if (!event.passes(flavor)) continue;
                 boolean full = previousBytes + pairs.bytes() > limits.previousBytes();
                 if (full && Flavor.previous(flavor) && !event.isMade(flavor)) break;
+                if (event.waitsForDisk(flavor, pairs)) break;
                 fields.add(event.field(flavor, pairs));
             }
             previousBytes += pairs.bytes();

@@ -57,6 +57,11 @@ final class WatchEvent {
         return (!Flavor.previous(flavor) || create ? plain : withPrevious) != null;
     }
 
+    /** Whether {@link #field} needs a previous pair that is not in memory. */
+    boolean waitsForDisk(int flavor, PreviousPairs pairs) {
+        return Flavor.previous(flavor) && !create && withPrevious == null && pairs.isCold(key, revision - 1);
+    }
+
     /** The event as a field of a response, for a watcher of this flavor. */
     Bytes field(int flavor, PreviousPairs pairs) {
         if (!Flavor.previous(flavor) || create) {

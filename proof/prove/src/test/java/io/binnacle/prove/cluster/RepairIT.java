@@ -3,6 +3,7 @@ package io.binnacle.prove.cluster;
 import static io.binnacle.prove.backup.MemberDamage.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.backup.MemberDamage;
 import io.binnacle.prove.process.ServerCommand;
@@ -18,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The database of member 0 goes bad under it, with default settings. Of its two peers, one is real etcd. */
+/** The database of member 0 goes bad, with default settings. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 class RepairIT {
 
-    private static final Duration WAIT_MAX = Duration.ofSeconds(90);
+    private static final Duration WAIT_MAX = Duration.ofMinutes(4);
     private static final String VALUE = "a value that is written once";
     private static final String FLIPPED = "A value that is written once";
     private static final int PAGE_BYTES = 4096;
@@ -56,6 +57,24 @@ class RepairIT {
             cluster.stop(0);
             cluster.start(0, etcd);
             assertThat(cluster.client(0).awaitValue("k")).isEqualTo(VALUE);
+            cluster.awaitEqualHashes();
+        }
+    }
+
+    @Test
+    @LongTest
+    void aValueInTheThirdSliceOfALargeStoreIsRepaired(@TempDir Path temp) throws Exception {
+        ServerCommand ours = Needs.ourServer();
+        try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of())) {
+            for (int megabytes = 0; megabytes < 80; megabytes++) {
+                cluster.client(0).awaitPut("large" + megabytes, "x".repeat(1 << 20));
+                if (megabytes == 20) cluster.client(0).awaitPut("k", VALUE);
+            }
+            cluster.stop(0);
+            MemberDamage.replaceFirstByte(cluster.database(0), VALUE, FLIPPED.charAt(0));
+            cluster.start(0, ours);
+
+            awaitRepairs(cluster, 1);
             cluster.awaitEqualHashes();
         }
     }

@@ -194,7 +194,7 @@ public final class Applier {
         WriteTxn txn = store.write(leases);
         for (Bytes key : lease.keys()) { // sorted, so every member uses the same sub revisions
             txn.countDelete();
-            txn.delete(key);
+            txn.delete(key, id);
         }
         EventBatch batch = txn.end();
         leases.end(lease);

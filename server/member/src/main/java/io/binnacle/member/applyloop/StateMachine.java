@@ -77,6 +77,7 @@ public final class StateMachine {
         replica = next;
         store = next.store();
         next.store().betweenChanges(this::turnOfOthers);
+        next.store().onColdValue(read -> DiskWait.await(read, this::turnOfOthers));
         applier = new Applier(
                 next.store(),
                 new KvExecutor(next.store(), next.leases(), observer),

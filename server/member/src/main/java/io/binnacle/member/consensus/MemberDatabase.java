@@ -16,6 +16,7 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.snapshots.DatabaseOrigin;
 import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.MvccStore;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
@@ -126,6 +127,16 @@ public final class MemberDatabase {
                     ? new HashAnswer.Hash(
                             0, 0, now.kv().compactRevision(), now.kv().revision())
                     : (HashAnswer.Hash) answer;
+        } finally {
+            now.kv().release();
+        }
+    }
+
+    /** Hashes a slice of the keys, which may wait for the disk. Null if a compaction must get further first. */
+    public @Nullable HashSlice hashSlice(long revision, long from) {
+        Published now = hold();
+        try {
+            return store().hashSlice(now.kv(), revision, from);
         } finally {
             now.kv().release();
         }

@@ -13,6 +13,7 @@ import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.health.Health;
 import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpRoutes;
@@ -29,6 +30,9 @@ public final class HashHttp {
 
     /** Where etcd and Binnacle answer. */
     public static final String PATH = "/members/hashkv";
+
+    /** Where Binnacle answers an audit of one {@link HashSlice}, which begins at the request's {@code from}. */
+    static final String SLICE_PATH = "/binnacle/hash-slice";
 
     /**
      * In a request, asks the member to catch up with the cluster and then read its keys; etcd ignores it. In the
@@ -62,10 +66,13 @@ public final class HashHttp {
     }
 
     public void addTo(HttpRoutes.Builder routes) {
-        routes.exact(PATH, PeerHttp.allow("GET", this::hash));
+        routes.exact(PATH, PeerHttp.allow("GET", exchange -> hash(exchange, false)));
+        if (member.autopilot().allows(Action.FENCE)) {
+            routes.exact(SLICE_PATH, PeerHttp.allow("GET", exchange -> hash(exchange, true)));
+        }
     }
 
-    private void hash(HttpExchange exchange) {
+    private void hash(HttpExchange exchange, boolean slice) {
         if (member.isStandby()) { // a leader that found a difference would stop the cluster
             PeerHttp.error(exchange, 503, "a standby takes no part in hash checks");
             return;
@@ -77,13 +84,14 @@ public final class HashHttp {
         }
         exchange.readAll(
                 BODY_BYTES_MAX,
-                body -> hash(exchange, body),
+                body -> hash(exchange, body, slice),
                 () -> PeerHttp.error(exchange, 400, "error reading body"));
     }
 
-    private void hash(HttpExchange exchange, Bytes body) {
-        Long revision = revisionOf(body);
-        if (revision == null) {
+    private void hash(HttpExchange exchange, Bytes body, boolean slice) {
+        Long revision = numberOf(body, "revision");
+        Long from = slice ? numberOf(body, "from") : (Long) 0L;
+        if (revision == null || from == null) {
             PeerHttp.error(exchange, 400, "error unmarshalling request");
             return;
         }
@@ -93,20 +101,25 @@ public final class HashHttp {
         // To etcd's checks, a difference is a reason to stop the whole cluster. This one is being repaired already.
         if (audit ? !health.unreadable().isEmpty() : health.state().isDamaged()) {
             PeerHttp.error(exchange, 503, Refusal.DAMAGED.text());
+        } else if (slice) {
+            audit(exchange, revision, wanted -> {
+                HashSlice hashed = member.database().hashSlice(revision, from);
+                return hashed == null ? null : hashed.hash();
+            });
         } else if (audit) {
-            audit(exchange, revision);
+            audit(exchange, revision, wanted -> member.database().rehash(revision, wanted));
         } else {
             scan(exchange, revision, wanted -> member.database().hash(revision, wanted));
         }
     }
 
-    private void audit(HttpExchange exchange, long revision) {
+    private void audit(HttpExchange exchange, long revision, Function<BooleanSupplier, @Nullable HashAnswer> hashing) {
         member.raft()
                 .readBarrier(
                         () -> exchange.loop()
                                 .execute(() -> scan(exchange, revision, wanted -> {
                                     boolean before = member.database().origin().isSecondHand();
-                                    HashAnswer answer = member.database().rehash(revision, wanted);
+                                    HashAnswer answer = hashing.apply(wanted);
                                     String origin =
                                             before || member.database().origin().isSecondHand() ? "second-hand" : OWN;
                                     exchange.loop()
@@ -123,7 +136,7 @@ public final class HashHttp {
         boolean taken = turns.take(end -> offload.run(exchange.loop().elsewhere(() -> {
             try {
                 HashAnswer answer = left.get() ? null : hashing.apply(() -> !left.get());
-                if (answer != null) exchange.loop().execute(() -> answer(exchange, revision, answer));
+                if (!left.get()) exchange.loop().execute(() -> answer(exchange, revision, answer));
             } finally {
                 end.run();
             }
@@ -131,17 +144,17 @@ public final class HashHttp {
         if (!taken) PeerHttp.error(exchange, 503, "too many requests");
     }
 
-    /** The requested revision; 0 if unspecified, null if the body is invalid. */
-    private static @Nullable Long revisionOf(Bytes body) {
+    /** A field of the request; 0 if unspecified, null if the body is invalid. */
+    private static @Nullable Long numberOf(Bytes body, String name) {
         try {
             Json question = Json.parse(body);
             return switch (question.kind()) {
                 case NULL -> 0L;
                 case OBJECT -> {
-                    Json revision = question.get("revision");
-                    yield revision.kind() == Json.Kind.ABSENT || revision.kind() == Json.Kind.NULL
+                    Json number = question.get(name);
+                    yield number.kind() == Json.Kind.ABSENT || number.kind() == Json.Kind.NULL
                             ? (Long) 0L
-                            : revision.whole();
+                            : number.whole();
                 }
                 default -> null;
             };
@@ -150,8 +163,9 @@ public final class HashHttp {
         }
     }
 
-    private void answer(HttpExchange exchange, long asked, HashAnswer answer) {
+    private void answer(HttpExchange exchange, long asked, @Nullable HashAnswer answer) {
         switch (answer) {
+            case null -> PeerHttp.error(exchange, 503, "a compaction is under way");
             case HashAnswer.Refused(KvRefusal why) -> {
                 String text = why == KvRefusal.COMPACTED
                         ? "mvcc: required revision has been compacted"

@@ -118,10 +118,12 @@ public abstract class HashMonitor extends Duty {
 
         OfCompactions(LocalMember member, PeerCalls calls, long periodNanos) {
             super("compactions-check", member, calls, periodNanos);
+            member.database().store().compactionHashes().want();
         }
 
         @Override
         protected void round() {
+            member.database().store().compactionHashes().want();
             if (!leads()) return;
             LOG.atInfo()
                     .addKeyValue("local-member-id", Member.hex(member.id()))

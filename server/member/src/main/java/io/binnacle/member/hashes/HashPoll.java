@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /** Asks the other members, etcd's too, for the hash of their keys. Thread-safe; callbacks may run on any thread. */
 public final class HashPoll {
-    /** A peer that reads less than 20 MB a second is given up. */
-    private static final long NANOS_PER_BYTE = 50;
+    /** A hash shows no progress, so a peer gets the time that a busy disk needs for single pages: 2 MB a second. */
+    private static final long NANOS_PER_BYTE = 500;
 
     private final long self;
     private final PeerCalls calls;
@@ -54,14 +54,24 @@ public final class HashPoll {
 
     /** Asks all of these but this member at once, and passes on their answers in the order of their ids. */
     public void ask(List<Member> members, long revision, Consumer<List<PeerHash>> then) {
+        ask(members, HashHttp.PATH, new JsonObject(), revision, then);
+    }
+
+    /** The same for the slice that begins at a revision. etcd and older releases refuse that, and read nothing. */
+    public void askSlice(List<Member> members, long revision, long from, Consumer<List<PeerHash>> then) {
+        ask(members, HashHttp.SLICE_PATH, new JsonObject().put("from", from), revision, then);
+    }
+
+    private void ask(
+            List<Member> members, String path, JsonObject request, long revision, Consumer<List<PeerHash>> then) {
         List<Member> peers = members.stream()
                 .filter(each -> each.id() != self && !each.peerUrls().isEmpty())
                 .toList();
         Map<Long, PeerHash> answers = new ConcurrentSkipListMap<>(Long::compareUnsigned);
         Countdown gathering = new Countdown(peers.size(), () -> then.accept(List.copyOf(answers.values())));
-        Bytes body = new JsonObject().put("revision", revision).toBytes();
+        Bytes body = request.put("revision", revision).toBytes();
         for (Member peer : peers) {
-            calls.call(peer.peerUrls(), "GET", HashHttp.PATH, headers, body, timeoutNanos, answer -> {
+            calls.call(peer.peerUrls(), "GET", path, headers, body, timeoutNanos, answer -> {
                 answers.put(
                         peer.id(),
                         switch (answer) {

@@ -65,8 +65,8 @@ public final class KvService {
     /** Creates the service for a member. Reads of more than {@code loopKeysMax} keys run off the event loops. */
     public KvService(Services services, Offload offload, int loopKeysMax) {
         this.services = services;
-        this.writes = new Writes(services);
         this.longReads = new LongReads(offload, loopKeysMax);
+        this.writes = new Writes(services, longReads);
     }
 
     public List<RpcMethod> methods() {
@@ -122,13 +122,12 @@ public final class KvService {
             }
             long began = call.loop().nanoTime();
             long keys = KvExecutor.keysToVisit(now.kv(), request);
-            if (longReads.onLoop(keys)) {
+            if (longReads.onLoop(now.kv(), keys, request)) {
                 replyRange(call, request, keys, KvExecutor.range(now.kv(), request), began);
             } else {
-                longReads.read(
+                longReads.answer(
                         call,
                         now.kv(),
-                        call::wanted,
                         wanted -> KvExecutor.range(now.kv(), request, wanted),
                         outcome -> replyRange(call, request, keys, outcome, began));
             }
@@ -234,13 +233,12 @@ public final class KvService {
             if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
             if (denied != null) {
                 Services.refuse(call, denied);
-            } else if (longReads.onLoop(KvExecutor.keysToVisit(now.kv(), request))) {
+            } else if (longReads.onLoop(now.kv(), KvExecutor.keysToVisit(now.kv(), request), request)) {
                 replyRead(call, KvExecutor.readTxn(now.kv(), request));
             } else {
-                longReads.read(
+                longReads.answer(
                         call,
                         now.kv(),
-                        call::wanted,
                         wanted -> KvExecutor.readTxn(now.kv(), request, wanted),
                         outcome -> replyRead(call, outcome));
             }

@@ -11,6 +11,8 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Permissions;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.mvcc.ColdValues;
+import io.binnacle.mvcc.MvccView;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import java.net.URLEncoder;
@@ -29,14 +31,16 @@ final class Writes {
 
     private final Services services;
     private final LocalMember member;
+    private final LongReads longReads;
     /** By the index of their loops. */
     private final Map<Integer, WriteLane> lanes = new ConcurrentHashMap<>();
 
     private final AtomicLong waitingBytes = new AtomicLong();
 
-    Writes(Services services) {
+    Writes(Services services, LongReads longReads) {
         this.services = services;
         this.member = services.member();
+        this.longReads = longReads;
     }
 
     /** Runs {@code propose} when it is the write's turn, usually at once, or else ends the call. */
@@ -63,10 +67,39 @@ final class Writes {
         return services.hasRoom(call, costBytes);
     }
 
-    /** Proposes a write, unless the heap could not hold it. */
+    /**
+     * Proposes a write, unless the heap could not hold it. Old values that it needs are brought into memory first,
+     * because all later entries would wait while apply reads them.
+     */
     void propose(UnaryCall call, Op write, Kind kind, Bytes request, UnaryOperator<Outcome> mapper) {
         Identity who = services.identify(call);
         if (who == null) return;
+        Runnable propose = () -> propose(call, who, write, kind, request, mapper);
+        if (member.published().kv().backend().isCold() && isPermitted(who, write)) {
+            afterDisk(call, write, propose);
+        } else {
+            propose.run();
+        }
+    }
+
+    private void afterDisk(UnaryCall call, Op write, Runnable then) {
+        MvccView view = member.database().hold().kv();
+        try {
+            ColdValues cold = new ColdValues(view, write);
+            if (cold.isEmpty()) {
+                then.run();
+            } else {
+                longReads.read(call, view, call::wanted, wanted -> cold.load(), loaded -> {
+                    if (!call.ended()) then.run();
+                });
+            }
+        } finally {
+            view.release();
+        }
+    }
+
+    private void propose(
+            UnaryCall call, Identity who, Op write, Kind kind, Bytes request, UnaryOperator<Outcome> mapper) {
         IndexMemory memory = services.memory();
         long reserved = memory.mayRefuse(write) && isPermitted(who, write) ? memory.reserve(call, write) : 0;
         if (reserved < 0) return;

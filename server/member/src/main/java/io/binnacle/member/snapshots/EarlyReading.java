@@ -106,10 +106,7 @@ final class EarlyReading {
         try {
             // after opening; if it was renamed first, the file is missing or a different one
             Object fileKey = world.disk().fileKey(file);
-            Database read = new Database(
-                    fileKey,
-                    backend,
-                    StoredKeys.read(backend, world.readAhead(), world.limits().store(), bytes -> grew(begun, bytes)));
+            Database read = new Database(fileKey, backend, IndexLoad.read(backend, world, bytes -> grew(begun, bytes)));
             done = true;
             return read;
         } finally {

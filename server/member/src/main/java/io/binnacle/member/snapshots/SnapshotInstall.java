@@ -4,14 +4,11 @@ import io.binnacle.backend.Backend;
 import io.binnacle.base.Check;
 import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
-import io.binnacle.io.Offload;
-import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.health.Reopening;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberWorld;
-import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.mvcc.StoredKeys;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.Snapshot;
@@ -51,9 +48,7 @@ public final class SnapshotInstall {
     private final MemberCounts counts;
     private final DatabaseOrigin origin;
     private final boolean standsIn;
-    private final Offload offload;
-    private final ReadAhead readAhead;
-    private final StoreLimits limits;
+    private final MemberWorld world;
     private final IndexRoom room;
     private final EarlyReading early;
     private final Clock clock;
@@ -74,9 +69,7 @@ public final class SnapshotInstall {
         this.counts = counts;
         this.backend = backend;
         this.setup = setup;
-        this.offload = world.offload();
-        this.readAhead = world.readAhead();
-        this.limits = world.limits().store();
+        this.world = world;
         this.room = new IndexRoom(world.limits().indexBytes());
         this.early = new EarlyReading(world, room);
         this.clock = world.clock();
@@ -113,10 +106,11 @@ public final class SnapshotInstall {
                 .addKeyValue("incoming-leader-snapshot-index", snapshot.index())
                 .addKeyValue("path", file.toString())
                 .log("applying snapshot");
-        offload.run(() -> early.take(snapshot.index(), read -> {
-            result = take(batch, snapshot, file, read);
-            waker.wake();
-        }));
+        world.offload()
+                .run(() -> early.take(snapshot.index(), read -> {
+                    result = take(batch, snapshot, file, read);
+                    waker.wake();
+                }));
     }
 
     private Result take(Message batch, Snapshot snapshot, Path file, EarlyReading.@Nullable Database read) {
@@ -148,7 +142,7 @@ public final class SnapshotInstall {
         } else if (backend.replace(file, read.backend(), read.fileKey())) {
             return read.keys();
         }
-        return StoredKeys.read(backend, readAhead, limits, bytes -> {
+        return IndexLoad.read(backend, world, bytes -> {
             if (!room.fits(bytes, early.bytes())) throw new Reopening(room.lack());
         });
     }

@@ -75,6 +75,7 @@ public final class StandbyWatch extends Duty implements HttpHandler {
             warned = true;
             return;
         }
+        member.database().store().compactionHashes().want();
         if (!freshness.isCurrent()) return;
         Consumer<Boolean> stored = await(unused -> {});
         long millis = member.clock().wallMillis() - TimeUnit.NANOSECONDS.toMillis(freshness.lagNanos());

@@ -28,6 +28,7 @@ import io.binnacle.member.setup.MemberListener;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberThread;
 import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.snapshots.IndexLoad;
 import io.binnacle.member.snapshots.Replica;
 import io.binnacle.mvcc.StoredKeys;
 import io.binnacle.wal.Wal;
@@ -45,8 +46,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restores a member from its directory, or creates one in an empty directory. Opens the database, then the log, then
- * loads the state from the database, and finally creates the core.
+ * Restores a member from its directory, or creates one in an empty directory. Opens the database and reads its keys,
+ * opens the log, loads the rest of the state, and finally creates the core.
  */
 public final class MemberStart {
 
@@ -116,15 +117,18 @@ public final class MemberStart {
             WalSnapshot at = hasLog ? WalReading.newestSnapshot(disk, directory.wal()) : NO_SNAPSHOT;
             bringUpTo(at, backend);
             checkStorageVersion(backend, hadDatabase);
+            StoredKeys keys = IndexLoad.read(backend, world, unused -> {});
             OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
             if (hasLog && setup.cluster().pod() != null) {
                 WalContents contents = log.wal().contents();
                 List<Member> members = LoggedMembers.of(backend, contents.entries(), commitOf(contents));
                 losses.raiseDisplaced(log.clusterId(), log.memberId(), members);
             }
-            LocalMember member = assemble(backend, log);
+            LocalMember member = assemble(backend, keys, log);
             done = true;
             return member;
+        } catch (BoltException unusable) {
+            throw StartError.database(directory.db(), unusable);
         } catch (WalException unusable) {
             if (unusable.isDamage()) raiseDamaged(unusable, backend);
             throw unusable;
@@ -187,7 +191,7 @@ public final class MemberStart {
             losses.raiseDisplaced(log.clusterId(), log.memberId(), members);
             directory.clean();
             MemberCounts counts = new MemberCounts();
-            Replica replica = restoreReplica(backend, log, counts);
+            Replica replica = restoreReplica(backend, IndexLoad.read(backend, world, unused -> {}), log, counts);
             members.forEach(replica.membership()::put);
             WalContents contents = log.wal().contents();
             LocalMember member = new MemberAssembly(setup, world, backend, log, counts, listener, policy)
@@ -206,10 +210,10 @@ public final class MemberStart {
         return contents.state() == null ? 0 : contents.state().commit();
     }
 
-    private LocalMember assemble(Backend backend, OpenLog log) throws StartError, IOException {
+    private LocalMember assemble(Backend backend, StoredKeys keys, OpenLog log) throws StartError, IOException {
         MemberCounts counts = new MemberCounts();
         MemberAssembly assembly = new MemberAssembly(setup, world, backend, log, counts, listener, policy);
-        Replica replica = restoreReplica(backend, log, counts);
+        Replica replica = restoreReplica(backend, keys, log, counts);
         if (!setup.cluster().forceNewCluster() || log.founded()) {
             WalContents contents = log.wal().contents();
             return assembly.assemble(replica, contents.entries().size(), commitOf(contents));
@@ -224,9 +228,8 @@ public final class MemberStart {
         return assembly.assemble(replica, forced.entries(), forced.commit());
     }
 
-    private Replica restoreReplica(Backend backend, OpenLog log, MemberCounts counts) throws IOException {
-        StoredKeys keys =
-                StoredKeys.read(backend, world.readAhead(), world.limits().store());
+    private Replica restoreReplica(Backend backend, StoredKeys keys, OpenLog log, MemberCounts counts)
+            throws IOException {
         Replica replica = Replica.restore(backend, setup, keys, counts);
         LostPromotions.makeGood(
                 replica.membership(), backend, log.at(), log.wal().contents().entries());

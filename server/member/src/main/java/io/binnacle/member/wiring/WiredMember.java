@@ -29,6 +29,7 @@ import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
 import io.binnacle.member.cluster.LeaseHandover;
+import io.binnacle.member.cluster.MaintenanceLog;
 import io.binnacle.member.cluster.MembershipLog;
 import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.cluster.PeerGuard;
@@ -213,6 +214,7 @@ public final class WiredMember {
         if (setsPassword())
             all.add(new FirstPassword(member, passwords, settings.auth().rootPassword()));
         all.add(new MembershipLog(member));
+        all.add(new MaintenanceLog(member));
         all.add(new StepDown(member));
         all.add(leaseHandover);
         if (audit != null || standby != null) all.add(freshness);

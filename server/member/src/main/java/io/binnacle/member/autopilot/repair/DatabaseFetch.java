@@ -23,6 +23,7 @@ import io.binnacle.member.hashes.PeerHash;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.peer.PeerAnswer.Answered;
 import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.snapshots.IndexLoad;
 import io.binnacle.member.snapshots.Replica;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.MvccView;
@@ -167,8 +168,7 @@ final class DatabaseFetch {
                 throw new IOException(
                         "its database is at entry " + backend.consistentIndex() + ", not " + offer.index());
             }
-            StoredKeys keys =
-                    StoredKeys.read(backend, world.readAhead(), world.limits().store());
+            StoredKeys keys = IndexLoad.read(backend, world, unused -> {});
             MvccStore store = Replica.restore(backend, member.setup(), keys, new MemberCounts())
                     .store();
             MvccView view = store.view();

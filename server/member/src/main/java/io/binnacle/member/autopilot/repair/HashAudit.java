@@ -17,12 +17,14 @@ import io.binnacle.member.hashes.HashVote;
 import io.binnacle.member.hashes.KeysHash;
 import io.binnacle.member.hashes.PeerHash;
 import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.MvccStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,9 @@ import org.slf4j.LoggerFactory;
  *       those are asked only to settle a dispute, and one at a time.
  *   <li>After a linearizable read, {@link HashVote} counts the hashes. {@link RepairPilot} acts on the result.
  * </ol>
+ *
+ * <p>In a large store a round covers one {@link HashSlice}, and an {@link AuditPass} adds them up. Only a member under
+ * suspicion, or in a dispute that etcd must settle, has the whole of a large store hashed at once.
  */
 final class HashAudit extends Duty {
 
@@ -53,6 +58,15 @@ final class HashAudit extends Duty {
      * Every member's round makes all members scan their keys. Rounds are spaced so that scans take 1/SHARE of the time.
      */
     private static final int SHARE = 20;
+    /** The same for slices. There is always a next one, so they must stay out of the requests' 99th percentile. */
+    private static final int SLICE_SHARE = 50;
+
+    /** A slice that took longer has met a pause of the machine. */
+    private static final long SLICE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A larger store is compared in slices. */
+    private static final long WHOLE_BYTES_MAX = 64 << 20;
+
     /** A store that was found sound and has not changed is scanned at 100 KB a second: 250 MB once in 42 minutes. */
     private static final long UNCHANGED_NANOS_PER_BYTE = 10_000;
 
@@ -62,13 +76,24 @@ final class HashAudit extends Duty {
     private static final class Round {
         final MvccStore store;
         final boolean asksEtcd;
+        final boolean suspect;
+        final long from;
         volatile Map<Long, PeerRole> roles = Map.of();
         volatile boolean unanimous;
         volatile long scanNanos;
 
-        Round(MvccStore store, boolean asksEtcd) {
+        /** The revision at which the next slice begins, or the greatest one if the round covers the whole store. */
+        volatile long reached = Long.MAX_VALUE;
+
+        Round(MvccStore store, boolean suspect, boolean disputed, long from) {
             this.store = store;
-            this.asksEtcd = asksEtcd;
+            this.asksEtcd = suspect || disputed;
+            this.suspect = suspect;
+            this.from = from;
+        }
+
+        boolean isSlice() {
+            return reached != Long.MAX_VALUE;
         }
 
         boolean isEtcd(Member peer) {
@@ -83,6 +108,9 @@ final class HashAudit extends Duty {
 
     /** The round under way; null if there is none, or an alarm has overtaken it. */
     private @Nullable Round round;
+
+    /** Null between two passes. */
+    private @Nullable AuditPass pass;
 
     private boolean blamed;
     private int outvoted;
@@ -105,7 +133,7 @@ final class HashAudit extends Duty {
         return verdict;
     }
 
-    /** When a round last came to a result, by the wall clock; 0 if none has. Thread-safe. */
+    /** When a pass last ended well or a difference was seen, by the wall clock; 0 if never. Thread-safe. */
     long comparedMillis() {
         return comparedMillis;
     }
@@ -178,7 +206,10 @@ final class HashAudit extends Duty {
     @Override
     protected void round() {
         boolean disputed = !verdict.isSound() && !verdict.dissenters().isEmpty();
-        Round begun = new Round(member.database().store(), member.health().isSuspect() || disputed);
+        MvccStore store = member.database().store();
+        if (pass == null || !pass.isOf(store))
+            pass = new AuditPass(store, member.published().kv().revision());
+        Round begun = new Round(store, member.health().isSuspect(), disputed, pass.next());
         round = begun;
         Consumer<HashVerdict> ended = await(this::end);
         PeerRole.ask(member, calls, roles -> {
@@ -189,9 +220,6 @@ final class HashAudit extends Duty {
 
     private void compare(Round begun, Consumer<HashVerdict> then) {
         keptBytes = readKeptBytes();
-        long began = member.clock().nanoTime();
-        KeysHash keys = ownHash();
-        long ownNanos = member.clock().nanoTime() - began;
         List<Member> present = member.membership().members().stream()
                 .filter(each -> begun.roles.containsKey(each.id()))
                 .toList();
@@ -199,27 +227,53 @@ final class HashAudit extends Duty {
         List<Member> etcd = present.stream()
                 .filter(each -> begun.asksEtcd && begun.isEtcd(each))
                 .toList();
-        HashPoll poll =
-                HashPoll.audit(member, calls, member.database().backend().sizeInUseBytes());
+        long bytes = member.database().backend().sizeInUseBytes();
+        if (bytes > WHOLE_BYTES_MAX && !begun.suspect && etcd.isEmpty()) {
+            compareSlice(begun, ours, then);
+            return;
+        }
+        long began = member.clock().nanoTime();
+        KeysHash keys = KeysHash.of(Check.present(scan(() -> member.database().rehash(0, () -> true))));
+        long ownNanos = member.clock().nanoTime() - began;
+        HashPoll poll = HashPoll.audit(member, calls, bytes);
         poll.ask(ours, keys.revision(), first -> {
             long asked = member.clock().nanoTime();
             poll.askInTurn(etcd, keys.revision(), first, peers -> {
                 begun.scanNanos = Math.max(ownNanos, member.clock().nanoTime() - asked);
-                // No peer can be ahead of a member that has caught up after that peer's answer.
-                member.raft()
-                        .readBarrier(
-                                () -> then.accept(judge(begun, keys, peers)), why -> then.accept(HashVerdict.NONE));
+                judgeLater(begun, keys, peers, then);
             });
         });
     }
 
-    private KeysHash ownHash() {
+    private void compareSlice(Round begun, List<Member> ours, Consumer<HashVerdict> then) {
+        long began = member.clock().nanoTime();
+        HashSlice slice = scan(() -> member.database().hashSlice(0, begun.from));
+        begun.scanNanos = member.clock().nanoTime() - began;
+        begun.reached = slice == null ? begun.from : slice.next();
+        if (slice == null) {
+            then.accept(HashVerdict.NONE);
+            return;
+        }
+        KeysHash keys = KeysHash.of(slice.hash());
+        long asked = member.clock().nanoTime();
+        HashPoll.audit(member, calls, 0).askSlice(ours, keys.revision(), begun.from, peers -> {
+            begun.scanNanos = Math.max(asked - began, member.clock().nanoTime() - asked);
+            judgeLater(begun, keys, peers, then);
+        });
+    }
+
+    private static <T> @Nullable T scan(Supplier<@Nullable T> hashing) {
         try {
-            return KeysHash.of(Check.present(member.database().rehash(0, () -> true)));
+            return hashing.get();
         } catch (RuntimeException failed) {
             if (failed instanceof MemberClosed || StoreDamage.in(failed) != null) throw failed;
             throw new StoreDamage.BadRecord(failed); // a scan depends on nothing but the stored bytes
         }
+    }
+
+    /** No peer can be ahead of a member that has caught up after that peer's answer. */
+    private void judgeLater(Round begun, KeysHash keys, List<PeerHash> peers, Consumer<HashVerdict> then) {
+        member.raft().readBarrier(() -> then.accept(judge(begun, keys, peers)), why -> then.accept(HashVerdict.NONE));
     }
 
     private HashVerdict judge(Round begun, KeysHash keys, List<PeerHash> peers) {
@@ -245,19 +299,29 @@ final class HashAudit extends Duty {
             repeatIn(member.setup().timing().electionNanos());
             return;
         }
-        verdict = found;
-        if (found.kind() == Kind.CONFIRMED) member.database().origin().confirmed();
-        if (found.kind() != Kind.UNCLEAR) {
-            outvoted = found.kind() == Kind.OUTVOTED ? outvoted + 1 : 0;
-            comparedMillis = member.clock().wallMillis();
+        if (ended.isSlice() && member.health().isSuspect()) { // a part must not clear the whole
+            repeatIn(0);
+            return;
         }
-        if (ended.unanimous) file.agreed();
-        long restNanos =
-                Math.min(member.database().backend().sizeInUseBytes() * UNCHANGED_NANOS_PER_BYTE, UNCHANGED_NANOS_MAX);
-        restsUntilNanos = member.clock().nanoTime() + (ended.unanimous ? restNanos : 0);
+        verdict = found;
+        if (found.kind() != Kind.UNCLEAR) outvoted = found.kind() == Kind.OUTVOTED ? outvoted + 1 : 0;
+        addToPass(found, ended);
         if (found.kind() == Kind.OUTVOTED) obstacle = obstacle(ended);
         if (!found.dissenters().isEmpty()) log(found);
         repeatIn(waitNanos(found, ended));
+    }
+
+    private void addToPass(HashVerdict found, Round ended) throws IOException {
+        AuditPass all = ended.isSlice() ? Check.present(pass) : new AuditPass(ended.store, 0);
+        if (outvoted == 0) all.take(found.kind(), ended.unanimous, ended.reached);
+        if (all.hasEnded()) pass = null;
+        if (all.isConfirmed()) member.database().origin().confirmed();
+        if (all.isSound() || !found.dissenters().isEmpty())
+            comparedMillis = member.clock().wallMillis();
+        if (all.isUnanimous()) file.agreed();
+        long restNanos =
+                Math.min(member.database().backend().sizeInUseBytes() * UNCHANGED_NANOS_PER_BYTE, UNCHANGED_NANOS_MAX);
+        restsUntilNanos = member.clock().nanoTime() + (all.isUnanimous() ? restNanos : 0);
     }
 
     /** Why the member cannot be repaired, and so had better serve on; empty if it can. */
@@ -274,6 +338,13 @@ final class HashAudit extends Duty {
         if (sparedEtcd && found.kind() == Kind.DISPUTED) return electionNanos;
         boolean unclear = found.kind() == Kind.UNCLEAR;
         if (outvoted == 1 && !unclear) return electionNanos;
+        if (ended.isSlice()) {
+            // A slice takes longer when requests keep the disk or the processors busy, and so does the rest.
+            long restNanos = SLICE_SHARE
+                    * Math.min(ended.scanNanos, SLICE_NANOS_MAX)
+                    * member.membership().members().size();
+            return Math.max(restNanos, pass != null && (found.isSound() || unclear) ? 0 : periodNanos);
+        }
         // A scan that took longer than any peer would wait has met a pause of the machine.
         long scanNanosMax =
                 HashPoll.timeoutNanos(member, member.database().backend().sizeInUseBytes());

@@ -1,0 +1,75 @@
+package io.binnacle.mvcc;
+
+import io.binnacle.api.kv.Compare;
+import io.binnacle.api.kv.DeleteRange;
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.base.Bytes;
+import io.binnacle.mvcc.index.IndexCursor;
+import io.binnacle.mvcc.index.KeyRange;
+import io.binnacle.mvcc.index.KeyRevision;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+
+/**
+ * The values that a request may read and that are not in memory, among its first {@value #KEYS_MAX} keys. Both branches
+ * of a transaction count. Finding them does not wait for the disk. The caller must hold the view throughout.
+ */
+public final class ColdValues {
+    /** Looking at this many takes about a millisecond. */
+    public static final int KEYS_MAX = 512;
+
+    private final MvccView view;
+    private final List<KeyRevision> found = new ArrayList<>();
+    private int keysLeft = KEYS_MAX;
+
+    public ColdValues(MvccView view, Op request) {
+        this.view = view;
+        Queue<Op> ops = new ArrayDeque<>(List.of(request));
+        while (!ops.isEmpty()) add(ops.remove(), ops);
+    }
+
+    public boolean isEmpty() {
+        return found.isEmpty();
+    }
+
+    /** Brings them into memory, and returns how many they were. Waits for the disk. */
+    public int load() {
+        found.forEach(new ViewReads(view)::load);
+        return found.size();
+    }
+
+    private void add(Op op, Queue<Op> nested) {
+        switch (op) {
+            case Range range -> {
+                boolean compacted = range.revision() > 0 && range.revision() < view.compactRevision();
+                if (range.countOnly() || range.keysOnly() || compacted) return;
+                boolean cut = range.limit() > 0 && RequestCheck.defaultOrdering(range) && !RequestCheck.filtered(range);
+                add(range.key(), range.rangeEnd(), range.revision(), cut ? range.limit() : KEYS_MAX, true);
+            }
+            case Put put -> add(put.key(), Bytes.EMPTY, 0, 1, put.prevKv() || put.ignoreValue() || put.ignoreLease());
+            case DeleteRange delete -> add(delete.key(), delete.rangeEnd(), 0, KEYS_MAX, delete.prevKv());
+            case Txn txn -> {
+                for (Compare each : txn.compares()) {
+                    add(each.key(), each.rangeEnd(), 0, KEYS_MAX, each.target() == CompareCheck.VALUE);
+                }
+                nested.addAll(txn.success());
+                nested.addAll(txn.failure());
+            }
+            case Op.None unused -> {}
+        }
+    }
+
+    /** Without {@code values}, only keys with a lease count, since the index does not say which lease they have. */
+    private void add(Bytes key, Bytes end, long revision, long limit, boolean values) {
+        IndexCursor keys = view.index().cursor(KeyRange.of(key, end), revision > 0 ? revision : view.revision());
+        for (long left = limit; left > 0 && keysLeft > 0 && keys.next(); left--, keysLeft--) {
+            KeyRevision each = keys.revision();
+            if ((values || each.leased()) && !view.backend().isCached(each.main(), each.sub())) found.add(each.copy());
+        }
+    }
+}
