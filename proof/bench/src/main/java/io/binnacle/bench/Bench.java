@@ -122,7 +122,7 @@ public final class Bench {
                 comparison.add(runOnce(a, run, scenario), ofB);
             } else {
                 Figures ofA = runOnce(a, run, scenario);
-                comparison.add(ofA, scenario.compares() ? runOnce(b, run, scenario) : ofA.blank());
+                comparison.add(ofA, scenario.compares() ? runOnce(b, run, scenario) : new Figures());
             }
         }
         StringBuilder body = new StringBuilder(scenario.about()).append(".\n\n").append(comparison.table());

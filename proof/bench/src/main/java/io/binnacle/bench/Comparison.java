@@ -52,34 +52,32 @@ final class Comparison {
     String table() {
         if (a.isEmpty()) return "";
         StringBuilder table = new StringBuilder(columns(nameOfA, nameOfB)).append("\n|---|---:|---:|---:|---|\n");
-        List<Figures.Figure> first = a.getFirst().all();
-        for (int figure = 0; figure < first.size(); figure++) {
-            double[] ofA = values(a, figure);
-            double[] ofB = values(b, figure);
+        for (Figures.Figure figure : a.getFirst().all()) {
+            double[] ofA = values(a, figure.name());
+            double[] ofB = values(b, figure.name());
             double[] ratios = new double[ofA.length];
             for (int run = 0; run < ratios.length; run++) ratios[run] = ofA[run] / ofB[run];
-            boolean moreIsBetter = first.get(figure).moreIsBetter();
             table.append(String.format(
                     Locale.ROOT,
                     "| %s | %s | %s | %s | %s |%n",
-                    first.get(figure).name(),
+                    figure.name(),
                     spread(ofA),
                     spread(ofB),
                     spread(ratios),
-                    better(ratios, moreIsBetter)));
+                    better(ratios, figure.moreIsBetter())));
         }
         return table.toString();
     }
 
-    /** Names a server only if it won every pair of runs. */
+    /** Names a server only if it won every pair of runs by more than 5%. */
     private String better(double[] ratios, boolean moreIsBetter) {
-        if (Arrays.stream(ratios).allMatch(ratio -> ratio > 1)) return moreIsBetter ? nameOfA : nameOfB;
-        if (Arrays.stream(ratios).allMatch(ratio -> ratio < 1)) return moreIsBetter ? nameOfB : nameOfA;
+        if (Arrays.stream(ratios).allMatch(ratio -> ratio > 1.05)) return moreIsBetter ? nameOfA : nameOfB;
+        if (Arrays.stream(ratios).allMatch(ratio -> ratio < 1 / 1.05)) return moreIsBetter ? nameOfB : nameOfA;
         return "–";
     }
 
-    private static double[] values(List<Figures> runs, int figure) {
-        return runs.stream().mapToDouble(run -> run.all().get(figure).value()).toArray();
+    private static double[] values(List<Figures> runs, String figure) {
+        return runs.stream().mapToDouble(run -> run.value(figure)).toArray();
     }
 
     private static String spread(double[] values) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
 
 /**
  * Sends requests at a fixed rate from a dedicated thread until closed. Latency is measured from when a request was due,
@@ -19,8 +20,7 @@ public final class PacedLoop implements AutoCloseable {
     private static final long RUN_SECONDS_MAX = 1_800;
 
     private final Connections connections;
-    private final Request request;
-    private final long keys;
+    private final LongFunction<Request> requests;
     private final long intervalNanos;
     private final Semaphore room = new Semaphore(OUTSTANDING_MAX);
     private final Thread thread;
@@ -47,10 +47,18 @@ public final class PacedLoop implements AutoCloseable {
         return new PacedLoop(Connections.balanced(ports), request, keys, perSecond);
     }
 
+    /** Starts immediately, and sends these servers in turn the request for each number from 0 on. */
+    public PacedLoop(List<Integer> ports, LongFunction<Request> requests, int perSecond) {
+        this(Connections.paced(ports), requests, perSecond);
+    }
+
     private PacedLoop(Connections connections, Request request, long keys, int perSecond) {
+        this(connections, number -> request.at(number % keys), perSecond);
+    }
+
+    private PacedLoop(Connections connections, LongFunction<Request> requests, int perSecond) {
         this.connections = connections;
-        this.request = request;
-        this.keys = keys;
+        this.requests = requests;
         intervalNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
         thread = Thread.ofPlatform().name("pace").daemon().start(this::pace);
     }
@@ -68,7 +76,8 @@ public final class PacedLoop implements AutoCloseable {
             for (long early; (early = dueNanos - System.nanoTime()) > 0 && !closed; ) LockSupport.parkNanos(early);
             room.acquireUninterruptibly(); // cannot hang: stopping a stalled server ends its calls
             Phase mine = current();
-            connections.of(number).call(request.method(), request.message(number % keys), (status, _) -> {
+            Request request = requests.apply(number);
+            connections.of(number).call(request.method(), request.message(), (status, _) -> {
                 mine.ended(status, dueNanos);
                 room.release();
             });

@@ -175,7 +175,8 @@ public final class Request {
         return new Range(key, end, 0, 0, 0, 0, serializable, false, countOnly, 0, 0, 0, 0);
     }
 
-    private static Bytes key(String prefix, long number) {
+    /** The key with this number. */
+    public static Bytes key(String prefix, long number) {
         return Bytes.utf8(prefix + String.format("%0" + DIGITS + "d", number));
     }
 

@@ -6,6 +6,7 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.wire.Http1;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,7 @@ public final class MeasuredServer implements AutoCloseable {
     /** This flag is set to 8 GiB unless the command has it. */
     public static final String QUOTA = "--quota-backend-bytes";
 
-    private static final long START_SECONDS_MAX = 120;
+    private static final long START_SECONDS_MAX = 1_800;
     private static final Duration STOP_MAX = Duration.ofMinutes(1);
     private static final long POLL_NANOS = 2_000_000;
 
@@ -52,7 +53,7 @@ public final class MeasuredServer implements AutoCloseable {
      *
      * @param command the program and leading arguments of an etcd-compatible server
      * @param directory receives {@code data} and {@code server.log}; may hold {@code data} from an earlier run
-     * @throws IOException if it does not serve within two minutes
+     * @throws IOException if it does not serve within half an hour
      */
     public static MeasuredServer start(List<String> command, Path directory) throws IOException {
         return start(_ -> command, List.of(directory), false).getFirst();
@@ -96,13 +97,37 @@ public final class MeasuredServer implements AutoCloseable {
      * Restarts the member on the same directory and ports, and waits until it serves. Call after closing this process.
      */
     public MeasuredServer again() throws IOException {
-        MeasuredServer next = new MeasuredServer(process.command(), process.setup());
+        return again(List.of(this)).getFirst();
+    }
+
+    /** The same for several members at once, with further flags. */
+    public static List<MeasuredServer> again(List<MeasuredServer> stopped, String... more) throws IOException {
+        List<MeasuredServer> members = new ArrayList<>();
         try {
-            next.awaitServing();
-            return next;
+            for (MeasuredServer old : stopped) {
+                List<String> flags = new ArrayList<>(old.process.setup().flags());
+                flags.addAll(List.of(more));
+                members.add(new MeasuredServer(
+                        old.process.command(), old.process.setup().withFlags(flags)));
+            }
+            for (MeasuredServer member : members) member.awaitServing();
+            return members;
         } catch (IOException failed) {
-            next.close();
+            members.forEach(MeasuredServer::close);
             throw failed;
+        }
+    }
+
+    public boolean hasLogged(String text) throws IOException {
+        return Files.readString(log, StandardCharsets.ISO_8859_1).contains(text);
+    }
+
+    /** Looks into the log once a second. */
+    public void awaitLog(String text, long secondsMax) throws IOException {
+        for (long seconds = 0; !hasLogged(text); seconds++) {
+            if (seconds == secondsMax || process.awaitExit(Duration.ofSeconds(1)) != null) {
+                throw new IOException("no \"" + text + "\"; tail of " + log + ":\n" + tail());
+            }
         }
     }
 
@@ -117,7 +142,7 @@ public final class MeasuredServer implements AutoCloseable {
             } catch (IOException notYet) {
                 if (process.exit() != null) break;
             }
-            LockSupport.parkNanos(POLL_NANOS);
+            LockSupport.parkNanos(Math.max(POLL_NANOS, (System.nanoTime() - startNanos) / 1000));
         }
         throw new IOException("the server is not serving; tail of " + log + ":\n" + tail());
     }
@@ -142,6 +167,19 @@ public final class MeasuredServer implements AutoCloseable {
 
     public int clientPort() {
         return process.setup().clientPort();
+    }
+
+    public Path dataDir() {
+        return process.setup().dataDir();
+    }
+
+    public String peerUrl() {
+        return process.setup().peerUrl();
+    }
+
+    /** The bytes that the process has had to fetch from the disk. */
+    public long diskReadBytes() throws IOException {
+        return ProcReading.diskReadBytes(process.pid());
     }
 
     /** Scrapes {@code /metrics}. */

@@ -54,6 +54,10 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
         return value(Files.readString(Path.of("/proc", Long.toString(pid), "status")), "VmHWM:") << 10;
     }
 
+    static long diskReadBytes(long pid) throws IOException {
+        return value(Files.readString(Path.of("/proc", Long.toString(pid), "io")), "read_bytes:");
+    }
+
     static long cpuNanos(long pid) throws IOException {
         String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1); // starts at field 3, the state

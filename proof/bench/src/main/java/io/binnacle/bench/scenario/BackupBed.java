@@ -28,8 +28,7 @@ final class BackupBed {
     private static final long RESIDENT_BYTES_MAX = 256_000_000;
     private static final long BUILD_SECONDS_MAX = 900;
 
-    private final String launcher =
-            Path.of(System.getProperty("bench.root", "."), "bin/etcdbrctl").toString();
+    private final String launcher = Bed.program("bin/etcdbrctl");
     private final Bed bed;
     private final Figures figures;
     private final Path directory;
@@ -49,8 +48,8 @@ final class BackupBed {
     }
 
     /** Starts a backup with the default settings, except that nothing depends on the time of day. */
-    WatchedProcess backUp(MeasuredServer server) throws IOException {
-        return backUp(server, false, NEVER);
+    WatchedProcess backUp(MeasuredServer server, String... more) throws IOException {
+        return backUp(server, false, NEVER, more);
     }
 
     /**
@@ -58,16 +57,17 @@ final class BackupBed {
      *
      * @param gentle whether it gives way to the server wherever it can
      */
-    WatchedProcess backUp(MeasuredServer server, boolean gentle, Duration basePeriod) throws IOException {
-        return start(
-                gentle ? IDLE : NICE,
-                "snapshot",
+    WatchedProcess backUp(MeasuredServer server, boolean gentle, Duration basePeriod, String... more)
+            throws IOException {
+        List<String> flags = new ArrayList<>(List.of(
                 gentle ? GENTLE_LIMIT : "--etcd-snapshot-limit=0",
                 "--endpoints=http://127.0.0.1:" + server.clientPort(),
                 "--delta-snapshot-period=" + (bed.scale().isQuick() ? "1s" : "20s"),
                 "--schedule=@every " + basePeriod.toSeconds() + "s",
                 "--verification-schedule=@every 24h",
-                "--defragmentation-schedule=@every 24h");
+                "--defragmentation-schedule=@every 24h"));
+        flags.addAll(List.of(more));
+        return start(gentle ? IDLE : NICE, "snapshot", flags.toArray(String[]::new));
     }
 
     /** Keeps one core busy at idle priority, to show what any neighbour costs. Ends with this process at the latest. */

@@ -48,6 +48,16 @@ public record Bed(
         }
     }
 
+    /** The path of one of the repository's programs. */
+    static String program(String relative) {
+        return Path.of(System.getProperty("bench.root", "."), relative).toString();
+    }
+
+    /** The same directory with another server. */
+    Bed with(List<String> other) {
+        return new Bed(other, directory, scale, etcdBenchmark);
+    }
+
     /** Starts the server on an empty directory. */
     MeasuredServer fresh() throws IOException {
         return MeasuredServer.start(command, emptyRun());

@@ -44,11 +44,13 @@ public final class Figures {
         return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
     }
 
-    /** The same names without values, for a server that did not run. */
-    public Figures blank() {
-        Figures blank = new Figures();
-        for (Figure figure : figures) blank.figures.add(new Figure(figure.name(), figure.moreIsBetter(), Double.NaN));
-        return blank;
+    /** The measurement of this name; NaN if there is none. */
+    public double value(String name) {
+        return figures.stream()
+                .filter(each -> each.name().equals(name))
+                .mapToDouble(Figure::value)
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
     /** The figures, in the order they were added. */

@@ -24,7 +24,7 @@ public final class Scenarios {
 
     /** Returns all scenarios. */
     public static List<Scenario> all() {
-        return Stream.of(throughput(), etcdBenchmark(), oneMember(), threeMembers(), backups())
+        return Stream.of(throughput(), etcdBenchmark(), oneMember(), threeMembers(), backups(), large())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -148,7 +148,11 @@ public final class Scenarios {
     }
 
     private static List<Scenario> backups() {
-        return List.of(new BackupRestore(), new BackupLarge(), new BackupBeside(false), new BackupBeside(true));
+        return List.of(new BackupRestore(), new BackupBeside(false), new BackupBeside(true));
+    }
+
+    private static List<Scenario> large() {
+        return List.of(new LargeCluster(), new LargeMember(10), new LargeMember(30));
     }
 
     static EtcdBenchmark benchmark(Bed bed, Method method, String... arguments) throws IOException {

@@ -16,6 +16,7 @@ final class ServerState {
     private static final int DB_SIZE = 3 << 3;
     private static final int MEMBER = 2 << 3;
     private static final int LEADER = 4 << 3;
+    private static final int TERM = 6 << 3;
     private static final int HASH = 2 << 3;
     private static final long SECONDS_MAX = 600;
 
@@ -33,7 +34,19 @@ final class ServerState {
 
     /** The HashKV of the whole history. */
     static long hash(MeasuredServer server) throws IOException, InterruptedException {
-        return varint(new ProtoReader(Bytes.of(answer(server, Request.empty(Method.HASH_KV)))), HASH);
+        return hash(server, 0);
+    }
+
+    static long hash(MeasuredServer server, long revision) throws IOException, InterruptedException {
+        return varint(new ProtoReader(Bytes.of(answer(server, Request.ofNumbers(Method.HASH_KV, revision)))), HASH);
+    }
+
+    static long term(MeasuredServer server) throws IOException, InterruptedException {
+        return varint(new ProtoReader(Bytes.of(answer(server, Request.empty(Method.STATUS)))), TERM);
+    }
+
+    static long memberId(MeasuredServer server) throws IOException, InterruptedException {
+        return varint(new ProtoReader(header(new ProtoReader(Bytes.of(answer(server, Request.probe()))))), MEMBER);
     }
 
     /** Whether the server is its cluster's leader. */
