@@ -6,11 +6,14 @@ import static io.binnacle.base.text.ReportText.printable;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.base.TimeLimit;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.ReportText;
 import io.binnacle.cli.status.ClusterCommands;
 import io.binnacle.cli.status.PastedFlags;
 import io.binnacle.client.Code;
 import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
@@ -26,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * {@code member replace}: polls the cluster and takes each step that {@link MemberReplacement} names. Not thread-safe.
@@ -44,14 +48,16 @@ public final class ReplaceCommand {
     private final Invocation call;
     private final Surveyor surveyor;
     private final MemberReplacement replacement;
+    private final long waitNanos;
     private final long beganNanos = System.nanoTime();
     private long lastUnblockedNanos = beganNanos;
     private String lastPrinted = "";
 
-    private ReplaceCommand(Invocation call, Surveyor surveyor, MemberReplacement replacement) {
+    private ReplaceCommand(Invocation call, Surveyor surveyor, MemberReplacement replacement, long waitNanos) {
         this.call = call;
         this.surveyor = surveyor;
         this.replacement = replacement;
+        this.waitNanos = waitNanos;
     }
 
     /** The command, for a root that has etcdctl's connection flags. */
@@ -68,7 +74,11 @@ public final class ReplaceCommand {
                 .flags(
                         Flag.string("peer-urls", "the successor's peer URLs, if they are new"),
                         Flag.bool("learner", "leave the successor a learner"),
-                        Flag.of(FlagType.DURATION, "wait", "30m", "how long to wait for the successor"))
+                        Flag.of(
+                                FlagType.DURATION,
+                                "wait",
+                                "30m",
+                                "how long to wait for the successor; unless given, it grows with the database"))
                 .exactly(1)
                 .runs(ReplaceCommand::run);
     }
@@ -82,11 +92,21 @@ public final class ReplaceCommand {
         ClusterStatus status = surveyor.status();
         MemberReplacement replacement =
                 MemberReplacement.of(status, word, urls, call.flags().bool("learner"));
-        ReplaceCommand command = new ReplaceCommand(call, surveyor, replacement);
+        ReplaceCommand command = new ReplaceCommand(call, surveyor, replacement, waitNanos(call, status));
         while (!command.advance(status)) { // bounded by --wait and BLOCKED_NANOS_MAX
             Thread.sleep(POLL_INTERVAL);
             status = surveyor.status();
         }
+    }
+
+    /** The successor passes over the database twice: to receive it, and to load it. */
+    private static long waitNanos(Invocation call, ClusterStatus status) {
+        long bytes = status.members().stream()
+                .flatMap(each -> Stream.ofNullable(each.sample()))
+                .mapToLong(MemberReport::fileBytes)
+                .max()
+                .orElse(0);
+        return new TimeLimit(call.flags().nanos("wait"), call.flags().given("wait")).nanosFor(2 * bytes);
     }
 
     /** Takes one step, and returns whether the successor is in place. */
@@ -187,9 +207,8 @@ public final class ReplaceCommand {
     private void await(String... lines) throws CommandFailure {
         say(lines);
         lastUnblockedNanos = System.nanoTime();
-        if (lastUnblockedNanos - beganNanos >= call.flags().nanos("wait")) {
-            throw unfinished(replacement.name() + " is not ready after --wait="
-                    + call.flags().text("wait"));
+        if (lastUnblockedNanos - beganNanos >= waitNanos) {
+            throw unfinished(replacement.name() + " is not ready after --wait=" + GoDuration.format(waitNanos));
         }
     }
 
