@@ -26,4 +26,9 @@ public interface HttpBody {
     }
 
     void end();
+
+    /** How long the sender may be silent from now on, where that is longer than the server allows. */
+    default long patienceNanos() {
+        return 0;
+    }
 }

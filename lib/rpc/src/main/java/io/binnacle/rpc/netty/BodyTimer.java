@@ -10,7 +10,7 @@ final class BodyTimer {
     private final Runnable silent;
     private boolean awaited;
     private boolean scheduled;
-    private long sinceNanos;
+    private long dueNanos;
 
     /** Calls {@code silent} when no data has arrived for the given time; 0 disables the timeout. */
     BodyTimer(NettyLoop loop, long patienceNanos, Runnable silent) {
@@ -19,11 +19,15 @@ final class BodyTimer {
         this.silent = silent;
     }
 
-    /** Sets whether more of the body is expected. Call when data arrives or the state changes. */
-    void await(boolean more) {
+    /**
+     * Sets whether more of the body is expected. Call when data arrives or the state changes.
+     *
+     * @param askedNanos the reader's own patience, which counts if it is longer
+     */
+    void await(boolean more, long askedNanos) {
         awaited = more && patienceNanos > 0;
         if (!awaited) return;
-        sinceNanos = loop.nanoTime();
+        dueNanos = loop.nanoTime() + Math.max(patienceNanos, askedNanos);
         if (!scheduled) look(patienceNanos);
     }
 
@@ -34,9 +38,9 @@ final class BodyTimer {
                 .schedule(
                         () -> {
                             scheduled = false;
-                            long left = patienceNanos - (loop.nanoTime() - sinceNanos);
+                            long left = dueNanos - loop.nanoTime();
                             if (awaited && left > 0) {
-                                look(left);
+                                look(Math.min(left, patienceNanos));
                             } else if (awaited) {
                                 silent.run();
                             }

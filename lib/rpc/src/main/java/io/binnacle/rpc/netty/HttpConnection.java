@@ -146,7 +146,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         if (ahead.isEmpty()) countAhead(0);
         NettyExchange present = exchange;
         boolean open = !closing && !upgraded;
-        bodyTimer.await(open && !bodyEnded && ahead.isEmpty() && (present == null || present.wantsBody()));
+        bodyTimer.await(
+                open && !bodyEnded && ahead.isEmpty() && (present == null || present.wantsBody()),
+                present == null ? 0 : present.patienceNanos());
         // Once a pipelined request is queued, stop reading until it is handled.
         gate.wanted(closing || (!paused && ahead.isEmpty()));
         if (open && inputShut && ahead.isEmpty()) inputOver();

@@ -194,6 +194,11 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         connection.bodyWanted(pause);
     }
 
+    /** See {@link HttpBody#patienceNanos}. */
+    long patienceNanos() {
+        return body == null ? 0 : body.patienceNanos();
+    }
+
     /** Whether this exchange is ready for the next chunk of the body. */
     boolean wantsBody() {
         return body != null && !paused;

@@ -41,6 +41,7 @@ class HttpFlowTest {
                 exchange.onClosed(() -> left.complete(exchange.ended()));
                 exchange.readAll(1000, body -> exchange.respond(200, Metadata.EMPTY, body), exchange::abort);
             })
+            .exact("/patient", HttpFlowTest::readPatiently)
             .exact("/paused", HttpFlowTest::takeSlowly)
             .build();
 
@@ -148,6 +149,31 @@ class HttpFlowTest {
                     .endsWith("error reading body\n");
             assertThat(left.get(5, TimeUnit.SECONDS)).isFalse();
         }
+    }
+
+    @Test
+    void aReaderMayWaitLongerThanTheServerButNotForEver() throws IOException {
+        try (TestServer server = impatient();
+                HttpConversation talk = new HttpConversation(server)) {
+            long began = System.nanoTime();
+            assertThat(talk.send(post("/patient", "ab")).rest()).endsWith("error reading body\n");
+            assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(3 * PATIENCE_NANOS);
+        }
+    }
+
+    private static void readPatiently(HttpExchange exchange) {
+        exchange.read(new HttpBody() {
+            @Override
+            public void chunk(Bytes bytes) {}
+
+            @Override
+            public void end() {}
+
+            @Override
+            public long patienceNanos() {
+                return 3 * PATIENCE_NANOS;
+            }
+        });
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.binnacle.member.peer;
 
 import io.binnacle.base.Check;
 import io.binnacle.base.text.HumanBytes;
+import io.binnacle.base.text.LongWork;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.raft.Message;
@@ -40,6 +41,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
     private final HttpTarget target;
     private final long total;
     private final long begunNanos;
+    private final LongWork progress;
     private @Nullable HttpClientCall call;
     private long offset; // of the chunk being read or waiting to be sent
     private @Nullable ByteBuffer next;
@@ -59,6 +61,9 @@ final class SnapshotPost implements PostAnswer.Outcome {
         this.target = link.urls().pick();
         this.total = database.length();
         this.begunNanos = loop.nanoTime();
+        this.progress = new LongWork(
+                loop::nanoTime,
+                text -> withTransfer(LOG.atInfo()).addKeyValue("progress", text).log("still sending the database"));
         for (int at = 0; at < 2; at++) free.add(ByteBuffer.allocateDirect((int) Math.min(PIECE_BYTES, total)));
     }
 
@@ -131,6 +136,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
                         * piece.remaining()
                         / link.limits().snapshotBytesPerSecond();
         offset += piece.remaining();
+        progress.reached(offset, total);
         next = null;
         to.write(piece, () -> {
             free.add(piece);

@@ -3,6 +3,7 @@ package io.binnacle.member.peer;
 import io.binnacle.base.Check;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
+import io.binnacle.io.GradualShrink;
 import io.binnacle.io.Offload;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,17 +22,14 @@ final class SnapshotReceipt {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceipt.class);
     private static final int WAITING_BYTES_HIGH = 4 << 20; // unwritten bytes that trigger backpressure
     private static final int WAITING_BYTES_LOW = 1 << 20;
-    /**
-     * Bytes between background syncs, so that neither the final sync nor WAL syncs have to wait for an entire large
-     * database. A smaller database arrives sooner without them and is read while it is being flushed.
-     */
-    private static final long SYNC_BYTES = 512L << 20;
-    /** Maximum unsynced bytes before writing waits for a sync. */
-    private static final long UNSYNCED_BYTES_MAX = 2 * SYNC_BYTES;
+    /** A database up to this size is synced only at its end, and read meanwhile. */
+    private static final long SMALL_BYTES = 64 << 20;
+    /** Beyond that size, the bytes between syncs. A long sync would hold up the log's syncs, and the sender. */
+    private static final long SYNC_BYTES = 8 << 20;
 
     /** A progress listener, called on the offload thread. */
     interface Watcher {
-        /** All data has been written, but the file is not durable yet. */
+        /** All of a small database has been written, but the file is not durable yet. */
         void written(Path temporaryFile);
 
         /** Backpressure has cleared, so more chunks may be queued. */
@@ -58,10 +56,7 @@ final class SnapshotReceipt {
     private boolean abandoned;
     private @Nullable DiskFile file; // owned by the running task, as are the fields below
     private long length;
-    private volatile long synced; // offset synced so far; written by the syncing thread
-    private volatile boolean syncing; // a background sync is running
-    // background sync failure; a later sync may succeed despite the lost data
-    private volatile @Nullable IOException lost;
+    private long synced;
     private boolean over;
 
     SnapshotReceipt(Disk disk, Path temporary, Path target, Offload offload, Watcher watcher, Runnable released) {
@@ -146,7 +141,6 @@ final class SnapshotReceipt {
     }
 
     private void append(ByteBuffer piece) throws IOException {
-        checkSynced();
         DiskFile to = file;
         if (to == null) {
             to = disk.open(temporary, Disk.Open.CREATE_OR_TRUNCATE);
@@ -155,31 +149,9 @@ final class SnapshotReceipt {
         int bytes = piece.remaining();
         to.write(length, piece);
         length += bytes;
-        long unsynced = length - synced;
-        if (unsynced >= UNSYNCED_BYTES_MAX) {
+        if (length > SMALL_BYTES && length - synced >= SYNC_BYTES) {
             to.datasync();
             synced = length;
-        } else if (unsynced >= SYNC_BYTES && !syncing) {
-            syncing = true;
-            long upTo = length;
-            offload.run(() -> syncBeside(upTo));
-        }
-    }
-
-    private void checkSynced() throws IOException {
-        IOException failed = lost;
-        if (failed != null) throw failed;
-    }
-
-    /** Uses a separate file handle, since one handle must not be synced and written concurrently. */
-    private void syncBeside(long upTo) {
-        try (DiskFile same = disk.open(temporary, Disk.Open.WRITE)) {
-            same.datasync();
-            synced = Math.max(synced, upTo);
-        } catch (IOException failed) {
-            lost = failed;
-        } finally {
-            syncing = false;
         }
     }
 
@@ -187,9 +159,8 @@ final class SnapshotReceipt {
         // empty database; the next reader reports it
         if (file == null) file = disk.open(temporary, Disk.Open.CREATE_OR_TRUNCATE);
         DiskFile whole = Check.present(file);
-        watcher.written(temporary);
+        if (length <= SMALL_BYTES) watcher.written(temporary);
         whole.sync();
-        checkSynced();
         whole.close();
         file = null;
         disk.rename(temporary, target);
@@ -208,7 +179,11 @@ final class SnapshotReceipt {
         try {
             if (file != null) file.close();
             file = null;
-            if (disk.exists(temporary)) disk.delete(temporary);
+            if (length > SMALL_BYTES) {
+                GradualShrink.delete(disk, temporary); // a small one may have a reader, and must not shrink
+            } else if (disk.exists(temporary)) {
+                disk.delete(temporary);
+            }
         } catch (IOException left) {
             LOG.atWarn()
                     .addKeyValue("path", temporary.toString())

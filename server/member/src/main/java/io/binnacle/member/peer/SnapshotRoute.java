@@ -3,6 +3,7 @@ package io.binnacle.member.peer;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.text.HumanBytes;
+import io.binnacle.base.text.LongWork;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.HttpBody;
@@ -52,7 +53,9 @@ final class SnapshotRoute implements HttpHandler {
         private final String from;
         private final long begunNanos;
         private final SnapshotEnvelope envelope = new SnapshotEnvelope();
+        private final LongWork progress;
         private @Nullable SnapshotReceipt receipt;
+        private long databaseBytes;
         private long heardNanos;
         private boolean paused;
         private boolean bodyEnded;
@@ -63,6 +66,9 @@ final class SnapshotRoute implements HttpHandler {
             this.from = Objects.requireNonNullElse(exchange.headers().get("X-Server-From"), "0");
             this.begunNanos = exchange.loop().nanoTime();
             this.heardNanos = begunNanos;
+            this.progress = new LongWork(
+                    exchange.loop()::nanoTime,
+                    text -> withIds(LOG.atInfo()).addKeyValue("progress", text).log("still receiving the database"));
         }
 
         @Override
@@ -79,8 +85,10 @@ final class SnapshotRoute implements HttpHandler {
                 release.run();
             } else if (receipt == null) {
                 HttpBody.super.chunk(bytes, release); // the message is kept, so it is copied
-            } else if (receipt.write(bytes, release)) {
-                pause(true);
+            } else {
+                databaseBytes += bytes.remaining();
+                progress.reached(databaseBytes, 0);
+                if (receipt.write(bytes, release)) pause(true);
             }
         }
 
@@ -170,14 +178,20 @@ final class SnapshotRoute implements HttpHandler {
             }
         }
 
+        /** A transfer that has run for long is costly to repeat, so its sender may pause for longer. */
+        @Override
+        public long patienceNanos() {
+            PeerLimits limits = around.limits();
+            return Math.max(limits.silenceNanos(), Math.min(heardNanos - begunNanos, limits.snapshotStallNanos()));
+        }
+
         private void lookLater() {
             var unused = exchange.loop().schedule(this::look, LOOK_NANOS);
         }
 
         private void look() {
             if (over || bodyEnded) return;
-            if (!paused
-                    && exchange.loop().nanoTime() - heardNanos > around.limits().silenceNanos()) {
+            if (!paused && exchange.loop().nanoTime() - heardNanos > patienceNanos()) {
                 left();
                 exchange.abort();
             } else {

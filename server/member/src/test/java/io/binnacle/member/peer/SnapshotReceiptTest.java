@@ -3,6 +3,10 @@ package io.binnacle.member.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Check;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.ForwardingDisk;
+import io.binnacle.io.ForwardingFile;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -78,6 +82,30 @@ class SnapshotReceiptTest implements SnapshotReceipt.Watcher {
         for (int at = 0; at < written.length; at += 4096) {
             assertThat(written[at]).isEqualTo((byte) ((at >> 20) % 6));
         }
+    }
+
+    @Test
+    void aLargeDatabaseIsSyncedAsItArrives() {
+        List<Long> syncedMib = new ArrayList<>();
+        Disk disk = new ForwardingDisk(SystemDisk.unsynced()) {
+            @Override
+            public DiskFile open(Path path, Open how) throws IOException {
+                return new ForwardingFile(super.open(path, how)) {
+                    @Override
+                    public void datasync() throws IOException {
+                        syncedMib.add(size() >> 20);
+                    }
+                };
+            }
+        };
+        SnapshotReceipt receipt = Check.present(new SnapshotFolder(disk, folder, Runnable::run).begin(7, this));
+        ByteBuffer piece = ByteBuffer.allocateDirect(1 << 20);
+
+        for (int mib = 0; mib < 85; mib++) receipt.write(piece.clear(), () -> {});
+        receipt.complete();
+
+        assertThat(syncedMib).containsExactly(65L, 73L, 81L);
+        assertThat(heard).containsExactly((85 << 20) + " null");
     }
 
     @Test
