@@ -1,5 +1,6 @@
 package io.binnacle.member.log;
 
+import io.binnacle.base.TimeLimit;
 import io.binnacle.io.Clock;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.raft.MemoryStorage;
@@ -18,7 +19,7 @@ public final class KeptLog {
 
     /** Maximum obsolete entries to accumulate before trimming. */
     private static final long TRIM_ENTRIES_MAX = 100;
-    /** How long a member may go without progress after receiving its snapshot. */
+    /** How long a member may go without progress after receiving its snapshot, unless it may still be loading it. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /**
@@ -56,6 +57,10 @@ public final class KeptLog {
         /** Once the total bytes ever appended exceed this, the log is no longer retained for this member. */
         private long bytesMax;
 
+        private long databaseBytes;
+        /** Until then it may be loading the database, and take no entries even if it had caught up. */
+        private long loadedNanos;
+
         private long match;
         private long progressNanos;
         private volatile boolean outgrown;
@@ -68,10 +73,11 @@ public final class KeptLog {
          */
         private boolean isDone(long now, long keepFrom, long nowNanos) {
             if (sending > 0) return false;
-            if (now == RaftNode.NO_MATCH || now >= keepFrom) return true;
+            if (now == RaftNode.NO_MATCH) return true;
             if (now > match) progressNanos = nowNanos;
             match = now;
-            return nowNanos - progressNanos >= GRACE_NANOS;
+            if (nowNanos - loadedNanos < 0) return false;
+            return now >= keepFrom || nowNanos - progressNanos >= GRACE_NANOS;
         }
 
         /** Whether the entries after the snapshot are no longer retained, making the snapshot useless. Thread-safe. */
@@ -101,6 +107,7 @@ public final class KeptLog {
     public Latecomer sending(long member, long databaseBytes) {
         Latecomer latecomer = latecomers.computeIfAbsent(member, unused -> new Latecomer());
         latecomer.bytesMax = log.appendedBytes() + bytesMin + 2 * databaseBytes;
+        latecomer.databaseBytes = databaseBytes;
         return latecomer;
     }
 
@@ -111,6 +118,7 @@ public final class KeptLog {
         latecomer.sending--;
         latecomer.match = 0;
         latecomer.progressNanos = clock.nanoTime();
+        latecomer.loadedNanos = latecomer.progressNanos + TimeLimit.passNanos(latecomer.databaseBytes);
         if (latecomer.sending == 0 && !delivered) latecomers.remove(member);
     }
 
@@ -154,7 +162,7 @@ public final class KeptLog {
         boolean needed = false;
         for (Latecomer latecomer : latecomers.values()) {
             if (log.appendedBytes() > latecomer.bytesMax) latecomer.outgrown = true;
-            needed |= !latecomer.outgrown;
+            needed |= !latecomer.outgrown && (latecomer.sending > 0 || latecomer.match < keepFrom);
         }
         return needed;
     }

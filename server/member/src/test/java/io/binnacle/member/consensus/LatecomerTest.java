@@ -79,6 +79,26 @@ class LatecomerTest {
     }
 
     @Test
+    void alsoWhileItLoadsALargeDatabaseEvenIfItHadCaughtUp() {
+        kept.wanted(LATE);
+        kept.sending(LATE, 10_000_000_000L);
+        write(200);
+        kept.ended(LATE, true);
+        long match = raft.lastIndex();
+        raft.step(Message.indexed(MessageType.APP_RESP, 1, LATE, raft.term(), match));
+        kept.trim();
+
+        write(200);
+        time.advance(TimeUnit.MINUTES.toNanos(10));
+        kept.trim();
+        assertThat(kept.firstIndex()).isBetween(150L, match);
+
+        time.advance(TimeUnit.HOURS.toNanos(1));
+        kept.trim();
+        assertThat(kept.firstIndex()).isGreaterThan(match);
+    }
+
+    @Test
     void notForOneThatHasStopped() {
         kept.wanted(LATE);
         write(200);
