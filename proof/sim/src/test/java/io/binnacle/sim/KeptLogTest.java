@@ -85,6 +85,52 @@ class KeptLogTest {
     }
 
     @Test
+    void aTransferEndsWithTheTermOfItsSender() throws Exception {
+        script.found(3);
+        Host leader = script.leader();
+        Host away = script.others(leader).getFirst();
+        away.kill(false);
+        write(leader, 30);
+        List<SnapshotSource> transfers = new ArrayList<>();
+        script.net.overrides.beforeSnapshot = (source, _) -> transfers.add(source);
+        script.start(away);
+        script.until("a transfer", () -> !transfers.isEmpty());
+
+        script.lead(script.others(leader, away).getFirst());
+        script.run(SECOND);
+
+        assertThatThrownBy(() -> transfers.getFirst().read(0, ByteBuffer.allocate(100)))
+                .hasMessageContaining("the term has ended");
+    }
+
+    @Test
+    void aMemberThatLoadsForLongTakesOnlyTheEntriesThatFitItsMemory() throws Exception {
+        script.keepLog(50, 20, 40_000);
+        script.found(3);
+        Host leader = script.leader();
+        Host away = script.others(leader).getFirst();
+        away.kill(false);
+        write(leader, 30);
+        List<Runnable> held = new ArrayList<>();
+        script.net.overrides.beforeSnapshot = (_, transfer) -> held.add(transfer);
+        script.start(away);
+        script.until("a transfer", () -> !held.isEmpty());
+        long snapshot = script.core.applied(leader);
+        script.core.stall(away, "apply", 20 * SECOND);
+        script.net.overrides.beforeSnapshot = (_, transfer) -> transfer.run();
+        held.forEach(Runnable::run);
+        script.run(SECOND);
+
+        write(leader, 60);
+
+        assertThat(script.member(away).raft().admission().lastIndex() - snapshot)
+                .isBetween(10L, 250L);
+        script.run(20 * SECOND);
+        script.core.settle();
+        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
+    }
+
+    @Test
     void entriesStayInMemoryOnlyWhileAFollowerLacksThem() throws Exception {
         script.keepLog(10_000, 5000, 256 << 20);
         script.found(3);

@@ -107,6 +107,27 @@ class SlowDiskTest {
     }
 
     @Test
+    void aSlowLeaderHandsOverOnlyOnceItHasSentItsSnapshot() throws Exception {
+        script.keepLog(50, 20, 40_000);
+        restartAll(Mode.FULL);
+        script.puts(leader, "k", 150);
+        List<Runnable> held = new ArrayList<>();
+        script.net.overrides.beforeSnapshot = (_, transfer) -> held.add(transfer);
+        script.run(6 * SECOND); // members must have been connected for five seconds
+        script.api.addMember(leader, 4, true);
+        script.join();
+        script.until("a transfer", () -> !held.isEmpty());
+
+        slow(leader, SLOW);
+        write(follower, 6 * SECOND);
+        assertThat(script.core.actions(leader)).isEmpty();
+
+        held.forEach(Runnable::run);
+        write(follower, 6 * SECOND);
+        assertThat(script.core.actions(leader)).contains("hand-over-slow");
+    }
+
+    @Test
     void withoutAutopilotASlowOrStalledLeaderKeepsItsOfficeAndItsClients() throws Exception {
         restartAll(Mode.OFF);
 

@@ -81,11 +81,8 @@ final class Consensus implements Agent {
     private final Queue<AppliedBatch> appliedBatches = new MpscVarHandleArrayQueue<>(ApplyLoop.BATCHES_MAX);
     /** Batches waiting for space in the apply loop's queue. Bounded by the core's limit on unapplied bytes. */
     private final ArrayDeque<Message> toApply = new ArrayDeque<>();
-    /**
-     * The stored snapshot that the apply loop is installing, and the batches stored after it. They are acknowledged to
-     * the core when the install completes.
-     */
-    private final ArrayDeque<Message> installing = new ArrayDeque<>();
+    /** These are acknowledged to the core when the install completes. */
+    private final InstallBacklog installing;
 
     /** Batches handed to the apply loop and not yet taken from {@link #appliedBatches}. */
     private int applying;
@@ -140,6 +137,7 @@ final class Consensus implements Agent {
         this.pace = new Pace(clock, setup.timing(), raft.id());
         this.timeoutNanos = setup.timing().requestTimeoutNanos();
         this.applyLagMax = limits.applyLag();
+        this.installing = new InstallBacklog(setup.log().logBytesMax());
         this.committed = raft.committed();
         publishLeadership();
     }
@@ -288,7 +286,7 @@ final class Consensus implements Agent {
         // A member publishes itself once it has applied a leader's entry, and must have stored one by then.
         raft.applyUnstable(slow && log.term(log.lastIndex()) > 1);
         if (slow) {
-            slowLeader.look();
+            slowLeader.look(transfers.open() > 0);
         } else {
             slowLeader.forget();
         }
@@ -328,8 +326,8 @@ final class Consensus implements Agent {
             // the acknowledged data is durable even if a snapshot is not yet installed
             outbound.send(batch.responses());
             if (batch.snapshot() != null) {
+                if (installing.isEmpty()) apply(batch);
                 installing.add(batch);
-                if (installing.size() == 1) apply(batch);
             } else if (!installing.isEmpty()) {
                 installing.add(batch);
             } else {
@@ -352,9 +350,8 @@ final class Consensus implements Agent {
      * next snapshot.
      */
     private void installed() {
-        acknowledge(installing.remove());
-        while (!installing.isEmpty() && installing.peek().snapshot() == null) acknowledge(installing.remove());
-        if (!installing.isEmpty()) apply(installing.peek());
+        Message next = installing.installed(this::acknowledge);
+        if (next != null) apply(next);
         peers.replace(apply.published().membership());
         publishLeadership();
     }
@@ -400,7 +397,7 @@ final class Consensus implements Agent {
         int work = 0;
         for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
             leader.heard(next);
-            if (departure.passes(next)) admission.step(next);
+            if (departure.passes(next) && installing.admits(next)) admission.step(next);
         }
         for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) {
             raft.reportUnreachable(id);

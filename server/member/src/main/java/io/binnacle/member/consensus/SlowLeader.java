@@ -86,8 +86,12 @@ final class SlowLeader {
         this.restUntilNanos = clock.nanoTime();
     }
 
-    /** Judges the open race. */
-    void look() {
+    /**
+     * Judges the open race. While a snapshot is sent, only a stall counts: that slows any leader's disk, and the next
+     * leader would have to send it again.
+     */
+    void look(boolean sendsSnapshot) {
+        if (sendsSnapshot) losses = 0;
         if (raft.role() != Role.LEADER || raft.term() != term) {
             term = raft.term();
             forget();

@@ -53,6 +53,8 @@ final class SnapshotTransfers {
     private final Queue<Prepared> prepared = new ConcurrentLinkedQueue<>(); // bounded by the open transfers
     private final AtomicInteger open = new AtomicInteger();
     private volatile boolean closed;
+    /** The core's term, for the threads that read a database. */
+    private volatile long term;
 
     SnapshotTransfers(
             RaftNode raft,
@@ -114,6 +116,7 @@ final class SnapshotTransfers {
     }
 
     int doWork() {
+        if (open.get() > 0) term = raft.term();
         int work = 0;
         for (Prepared next = prepared.poll(); next != null; next = prepared.poll()) {
             send(next);
@@ -136,7 +139,9 @@ final class SnapshotTransfers {
                 .addKeyValue("remote-peer-id", Member.hex(to))
                 .addKeyValue("bytes", checkpoint.lengthBytes())
                 .log("sending database snapshot");
-        transport.sendSnapshot(next.message(), new Pinned(checkpoint, kept.sending(to, checkpoint.lengthBytes())));
+        KeptLog.Latecomer receiver = kept.sending(to, checkpoint.lengthBytes());
+        transport.sendSnapshot(
+                next.message(), new Pinned(checkpoint, receiver, next.message().term()));
     }
 
     /** Called when the transport finishes a transfer. */
@@ -167,12 +172,14 @@ final class SnapshotTransfers {
     private final class Pinned implements SnapshotSource {
         private final Checkpoint checkpoint;
         private final KeptLog.Latecomer receiver;
+        private final long sentTerm;
         private final long beganNanos = clock.nanoTime();
         private final AtomicBoolean over = new AtomicBoolean();
 
-        Pinned(Checkpoint checkpoint, KeptLog.Latecomer receiver) {
+        Pinned(Checkpoint checkpoint, KeptLog.Latecomer receiver, long sentTerm) {
             this.checkpoint = checkpoint;
             this.receiver = receiver;
+            this.sentTerm = sentTerm;
         }
 
         @Override
@@ -182,6 +189,7 @@ final class SnapshotTransfers {
 
         @Override
         public void read(long offset, ByteBuffer target) throws IOException {
+            if (term > sentTerm) throw new IOException("the term has ended, so the receiver would ignore it");
             if (receiver.outgrown()) {
                 throw new IOException("writes during the transfer exceeded the size of a new snapshot");
             }
