@@ -3,13 +3,16 @@ package io.binnacle.member.autopilot.repair;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.TimeLimit;
 import io.binnacle.base.text.HumanBytes;
+import io.binnacle.base.text.LongWork;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
+import io.binnacle.io.GradualShrink;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.cluster.PeerCalls;
@@ -32,8 +35,11 @@ import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One attempt to get a database from one peer. Each step is offloaded, and begins the next.
@@ -47,9 +53,12 @@ import java.util.stream.Stream;
  * </ol>
  */
 final class DatabaseFetch {
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseFetch.class);
 
     /** Syncing as it goes keeps one long sync from holding up the log. */
     private static final long SYNC_BYTES = 16 << 20;
+
+    private static final long PATIENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
     /** How an attempt has ended. */
     sealed interface Outcome {}
@@ -70,6 +79,7 @@ final class DatabaseFetch {
     private final Member donor;
     private final Path file;
     private final Consumer<Outcome> ended;
+    private final LongWork progress;
 
     private volatile Metadata headers;
 
@@ -81,6 +91,12 @@ final class DatabaseFetch {
         this.world = world;
         this.calls = calls;
         this.donor = donor;
+        this.progress = new LongWork(
+                member.clock()::nanoTime,
+                text -> LOG.atInfo()
+                        .addKeyValue("remote-peer-id", Member.hex(donor.id()))
+                        .addKeyValue("progress", text)
+                        .log("still fetching a database"));
         this.file = member.setup().storage().dataDir().resolve(DataLayout.FETCHED);
         this.headers = PeerGuard.headers(member.clusterId()).and(Metadata.of(HashHttp.MEMBER, Member.hex(member.id())));
     }
@@ -91,7 +107,7 @@ final class DatabaseFetch {
     }
 
     void begin() {
-        ask("POST", DatabaseDonor.OFFER, Metadata.EMPTY, answer -> poll(DatabaseOffer.parse(answer.body())));
+        ask("POST", DatabaseDonor.OFFER, Metadata.EMPTY, 0, answer -> poll(DatabaseOffer.parse(answer.body())));
     }
 
     /** Why a database of this size must not be fetched; empty if it may. The log needs room for two more segments. */
@@ -124,9 +140,10 @@ final class DatabaseFetch {
     }
 
     private void askPart(DatabaseOffer offer, KeysHash wanted, long offset) {
-        ask("GET", DatabaseDonor.PART, Metadata.of(DatabaseDonor.OFFSET, Long.toString(offset)), answer -> {
+        ask("GET", DatabaseDonor.PART, Metadata.of(DatabaseDonor.OFFSET, Long.toString(offset)), offset, answer -> {
             long end = store(answer, offset, offer.lengthBytes());
             if (end < offer.lengthBytes()) {
+                progress.reached(end, offer.lengthBytes());
                 askPart(offer, wanted, end);
                 return;
             }
@@ -182,8 +199,10 @@ final class DatabaseFetch {
         }
     }
 
-    private void ask(String method, String path, Metadata more, Step<Answered> then) {
-        long timeoutNanos = member.setup().timing().requestTimeoutNanos();
+    /** The more has been fetched, the longer the donor may pause: the next attempt would begin with nothing. */
+    private void ask(String method, String path, Metadata more, long fetchedBytes, Step<Answered> then) {
+        long timeoutNanos = member.setup().timing().requestTimeoutNanos()
+                + Math.min(TimeLimit.passNanos(fetchedBytes), PATIENCE_NANOS_MAX);
         calls.call(
                 donor.peerUrls(),
                 method,
@@ -220,7 +239,7 @@ final class DatabaseFetch {
         release();
         String left = "";
         try {
-            if (!abandoned && world.disk().exists(file)) world.disk().delete(file);
+            if (!abandoned) GradualShrink.delete(world.disk(), file);
         } catch (IOException failed) {
             left = "; " + failed.getMessage();
         }
