@@ -345,7 +345,7 @@ public final class Archive implements Closeable {
         long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, base.taken());
         Item item = put(
                 new Item(timeline, name, 0, rawBytes, null, "", settings.writer(), 0, nanos, nanos),
-                out -> BaseStream.pack(base.file(), base.hasTrailer(), settings.codec(), out),
+                out -> BaseStream.pack(base.file(), base.hasTrailer(), settings.codec(), out, base.notes()),
                 facts(timeline, base.revision(), base.taken(), observed, true),
                 condition);
         if (item != null) journal().leaveDamageBehind();

@@ -2,6 +2,7 @@ package io.binnacle.archive;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.function.Consumer;
 
 /**
  * A snapshot to store as a base.
@@ -11,5 +12,12 @@ import java.time.Instant;
  * @param revision as read from the file
  * @param taken the moment it shows
  * @param isFinal whether it is the last before the cluster moves
+ * @param notes is told how far a long upload has come
  */
-public record BaseFile(Path file, boolean hasTrailer, long revision, Instant taken, boolean isFinal) {}
+public record BaseFile(
+        Path file, boolean hasTrailer, long revision, Instant taken, boolean isFinal, Consumer<String> notes) {
+    /** One that is stored in silence. */
+    public BaseFile(Path file, boolean hasTrailer, long revision, Instant taken, boolean isFinal) {
+        this(file, hasTrailer, revision, taken, isFinal, unused -> {});
+    }
+}

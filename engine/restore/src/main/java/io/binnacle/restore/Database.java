@@ -10,6 +10,7 @@ import io.binnacle.backend.MetaKeys;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.text.LongWork;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
 import io.binnacle.bolt.BoltFile;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** One committed state of an etcd database, for reading. Work that sorts keys spills into a scratch directory. */
 public final class Database implements Closeable {
     private static final int COPY_BYTES = 1 << 18;
+    private static final int PROGRESS_RECORDS = 64;
 
     /** Receives leases. */
     @FunctionalInterface
@@ -59,6 +62,7 @@ public final class Database implements Closeable {
     private final Path path;
     private final BoltFile file;
     private final BoltSnapshot state;
+    private Consumer<String> notes = unused -> {};
 
     /** Takes ownership of the file. */
     Database(Path path, BoltFile file) {
@@ -70,6 +74,11 @@ public final class Database implements Closeable {
     /** Opens a database or snapshot file that no member is using. A snapshot's checksum is not verified. */
     public static Database open(Path path) throws IOException {
         return new Database(path, BoltAccess.open(path, BoltOptions.defaults().withReadOnly(true)));
+    }
+
+    /** Sets who is told how far a long pass over the records has come. Call before any other use. */
+    public void reportTo(Consumer<String> listener) {
+        notes = listener;
     }
 
     public DatabaseFacts facts() throws IOException {
@@ -321,6 +330,8 @@ public final class Database implements Closeable {
     void records(long revision, RecordVisitor visitor) throws IOException {
         BoltAccess.run(path, () -> {
             BoltCursor cursor = BoltAccess.bucket(state, Bucket.KEY).pass();
+            LongWork work = new LongWork(System::nanoTime, text -> notes.accept("still reading the records: " + text));
+            long readBytes = 0;
             int ordinal = 0;
             for (boolean more = cursor.first(); more; more = cursor.next()) {
                 Bytes key = cursor.key();
@@ -328,6 +339,8 @@ public final class Database implements Closeable {
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
                 visitor.record(ordinal, key, cursor.value());
                 ordinal = Math.incrementExact(ordinal);
+                readBytes += key.length() + cursor.valueLength();
+                if (ordinal % PROGRESS_RECORDS == 0) work.reached(readBytes, state.lengthBytes());
             }
         });
     }

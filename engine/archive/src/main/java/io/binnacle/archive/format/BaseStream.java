@@ -1,12 +1,14 @@
 package io.binnacle.archive.format;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.text.LongWork;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /** The content of a base: a bbolt file followed by its SHA-256, as etcd's Snapshot call sends it. */
 public final class BaseStream {
@@ -17,7 +19,9 @@ public final class BaseStream {
     private BaseStream() {}
 
     /** Compresses a file into {@code out} and closes that. An existing trailer is checked; otherwise one is added. */
-    public static void pack(Path file, boolean hasTrailer, Codec codec, OutputStream out) throws IOException {
+    public static void pack(Path file, boolean hasTrailer, Codec codec, OutputStream out, Consumer<String> notes)
+            throws IOException {
+        LongWork work = new LongWork(System::nanoTime, text -> notes.accept("still storing the snapshot: " + text));
         long left = Files.size(file) - (hasTrailer ? Sha256.BYTES : 0);
         if (left <= 0 || left % SECTOR_BYTES != 0) throw new IOException("the snapshot " + file + " is incomplete");
         try (InputStream in = Files.newInputStream(file);
@@ -29,6 +33,7 @@ public final class BaseStream {
                 if (read < 0) throw new IOException("the snapshot " + file + " shrank while it was read");
                 database.write(block, 0, read);
                 left -= read;
+                work.reached(database.bytes(), database.bytes() + left);
             }
             byte[] trailer = database.finish().encoded().toByteArray();
             if (hasTrailer && !Arrays.equals(trailer, in.readNBytes(Sha256.BYTES))) {

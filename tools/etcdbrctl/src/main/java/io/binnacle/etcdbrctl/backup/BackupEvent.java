@@ -64,6 +64,9 @@ public sealed interface BackupEvent {
     /** Something that is no failure, but that the operator should know. */
     record Warning(String text) implements BackupEvent {}
 
+    /** How far long work has come. */
+    record Progress(String text) implements BackupEvent {}
+
     /** A trial restore passed. */
     record Verified(long revision) implements BackupEvent {}
 
@@ -94,6 +97,7 @@ public sealed interface BackupEvent {
             case Audited audit ->
                 "the newest state in the store " + (audit.restorable ? "can" : "cannot") + " be restored";
             case Warning warning -> warning.text;
+            case Progress progress -> progress.text;
             case Verified verified -> "verified that revision " + verified.revision + " can be restored";
             case Pruned pruned -> "deleted old backups: " + pruned.fulls + " full, " + pruned.deltas + " delta";
             case Synced synced ->

@@ -5,6 +5,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.text.LongWork;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.io.GradualOutput;
 import io.binnacle.io.GradualShrink;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,7 @@ final class Base implements Closeable {
             Instant taken = fetch(context, member, path);
             try (Database database = Database.open(path)) {
                 DatabaseFacts facts = database.facts();
-                file = new BaseFile(path, true, facts.revision(), taken, isFinal);
+                file = new BaseFile(path, true, facts.revision(), taken, isFinal, context::progress);
                 compactRevision = Math.max(0, facts.compactRevision());
                 digest = Digest.of(database, facts.revision());
                 relation = confirm(presumed, database);
@@ -79,12 +81,17 @@ final class Base implements Closeable {
     private static Instant fetch(Context context, MemberConnection member, Path path)
             throws IOException, InterruptedException {
         AtomicReference<@Nullable Instant> taken = new AtomicReference<>();
+        LongWork work =
+                new LongWork(context::nanoTime, text -> context.progress("still fetching the snapshot: " + text));
+        AtomicLong fetchedBytes = new AtomicLong();
         try (GradualOutput out =
                 new GradualOutput(FileChannel.open(path, StandardOpenOption.WRITE), GradualOutput.STEP_BYTES)) {
-            member.snapshot(part -> {
+            member.snapshot((part, remainingBytes) -> {
                 taken.compareAndSet(null, context.now());
                 context.settings().baseLimit().await(part.remaining());
+                long doneBytes = fetchedBytes.addAndGet(part.remaining());
                 out.write(part);
+                work.reached(doneBytes, doneBytes + remainingBytes);
             });
         } catch (IOException e) {
             throw new IOException("fetching a snapshot into " + path.getParent() + ": " + Log.describe(e), e);

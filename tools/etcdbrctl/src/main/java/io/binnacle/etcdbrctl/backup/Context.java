@@ -109,6 +109,10 @@ record Context(
         listener.on(event);
     }
 
+    void progress(String text) {
+        report(new BackupEvent.Progress(text));
+    }
+
     /** Reports the failure of an attempt that began at this {@link #nanoTime}, unless stopping caused it. */
     void failed(BackupEvent.Duty duty, IOException cause, long beganNanos) throws InterruptedException {
         if (Thread.interrupted()) throw new InterruptedException();

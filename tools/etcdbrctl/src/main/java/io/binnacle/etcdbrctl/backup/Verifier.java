@@ -87,7 +87,8 @@ final class Verifier implements Routine.Step {
         String failure;
         try {
             Plan plan = context.archive().plan(target, base.timeline(), Set.of());
-            Verification.Result verdict = new Verification(context.archive(), context.scratch()).replay(plan);
+            Verification.Result verdict =
+                    new Verification(context.archive(), context.scratch(), context::progress).replay(plan);
             if (Thread.interrupted()) throw new InterruptedException(); // a closed file may have looked like damage
             if (!verdict.sound() && replaced(base)) return "";
             context.archive().verified(plan, verdict.failure());

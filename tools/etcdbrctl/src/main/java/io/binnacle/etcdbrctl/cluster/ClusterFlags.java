@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.cluster;
 
+import io.binnacle.base.TimeLimit;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.etcd.TlsSettings;
@@ -40,8 +41,12 @@ public final class ClusterFlags {
                     FlagType.DURATION,
                     "etcd-snapshot-timeout",
                     "15m0s",
-                    "how long a member may take to send a snapshot"),
-            Flag.of(FlagType.DURATION, "etcd-defrag-timeout", "8m0s", "how long a member may take to defragment")
+                    "how long a member may take to send a snapshot; unless given, how long it may pause"),
+            Flag.of(
+                    FlagType.DURATION,
+                    "etcd-defrag-timeout",
+                    "8m0s",
+                    "how long a member may take to defragment; unless given, it grows with the database")
         };
     }
 
@@ -64,8 +69,8 @@ public final class ClusterFlags {
                 service.isEmpty() ? endpoints : service,
                 new ClientIdentity(call, tls),
                 callNanos,
-                snapshotNanos,
-                timeout(flags, "defrag"));
+                new TimeLimit(snapshotNanos, flags.given("etcd-snapshot-timeout")),
+                new TimeLimit(timeout(flags, "defrag"), flags.given("etcd-defrag-timeout")));
     }
 
     private static long timeout(FlagValues flags, String kind) throws CommandFailure {

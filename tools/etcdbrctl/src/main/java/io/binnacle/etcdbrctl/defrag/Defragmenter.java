@@ -37,7 +37,7 @@ public final class Defragmenter {
     private static final int ATTEMPTS_MAX = 10;
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
-    private record Voter(long id, Calls calls, boolean leads) {}
+    private record Voter(long id, Calls calls, boolean leads, long databaseBytes) {}
 
     private final Schedule schedule;
     private final ClusterConnection cluster;
@@ -107,7 +107,8 @@ public final class Defragmenter {
                                 .build());
                 monitor.log().info("Moved the leadership away from " + url);
             }
-            Calls patient = new Calls(cluster, next.calls.urls(), cluster.defragNanos());
+            Calls patient =
+                    new Calls(cluster, next.calls.urls(), cluster.defragLimit().nanosFor(next.databaseBytes));
             monitor.metrics()
                     .timed(
                             Metric.DEFRAGMENTATION_DURATION_SECONDS,
@@ -133,7 +134,7 @@ public final class Defragmenter {
                 throw new IOException("member " + id + " advertises " + urls + ", where another member responds");
             }
             if (status.getLeader() == 0) throw new IOException("member " + id + " has no leader");
-            voters.add(new Voter(member.getID(), calls, status.getLeader() == member.getID()));
+            voters.add(new Voter(member.getID(), calls, status.getLeader() == member.getID(), status.getDbSize()));
         }
         return voters;
     }

@@ -288,7 +288,7 @@ public final class Initializer {
     }
 
     private void restore(Archive source) throws IOException, InterruptedException {
-        progress = new RestoreProgress();
+        progress = RestoreProgress.logged(log::info);
         Restore restore = new Restore(source, settings, progress, log::warn);
         Restore.Result restored = metrics.timed(Metric.RESTORATION_DURATION_SECONDS, restore::latest, "single_node")
                 .orElseThrow(() -> refusal("the backup in " + source.location() + " is gone", "See etcdbrctl status"));

@@ -84,6 +84,7 @@ public final class BackupReport implements BackupListener {
                     BackupEvent.Verified _,
                     BackupEvent.BaseNeeded _,
                     BackupEvent.Synced _,
+                    BackupEvent.Progress _,
                     BackupEvent.Crashed _,
                     BackupEvent.Warning _ -> {}
         }

@@ -148,8 +148,9 @@ public final class CompactCommand {
 
     private DatabaseFacts fold(Plan plan, Scratch scratch, Path database) throws IOException {
         PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), true);
-        try (Replayed past =
-                new PlanReplayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn).reach(moment, plan)) {
+        try (Replayed past = new PlanReplayer(
+                        archive, scratch.path(), mode, RestoreProgress.logged(log::info), log::warn)
+                .reach(moment, plan)) {
             // Afterwards the history that the cluster hashed is gone, and a wrong base could never be found out.
             Verification.Result verdict = Verification.judge(past.plan(), past.database(), scratch.path());
             if (!verdict.sound()) throw new IOException(verdict.failure());

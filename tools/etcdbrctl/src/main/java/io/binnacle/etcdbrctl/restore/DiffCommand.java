@@ -121,7 +121,12 @@ public final class DiffCommand {
     }
 
     private PlanReplayer replayer(Path directory) {
-        return new PlanReplayer(archive, directory, PlanReplayer.Mode.LOOK, new RestoreProgress(), Log.of(call)::warn);
+        return new PlanReplayer(
+                archive,
+                directory,
+                PlanReplayer.Mode.LOOK,
+                RestoreProgress.logged(Log.of(call)::info),
+                Log.of(call)::warn);
     }
 
     private void print(OrderedPairs from, OrderedPairs to) throws IOException, CommandFailure {

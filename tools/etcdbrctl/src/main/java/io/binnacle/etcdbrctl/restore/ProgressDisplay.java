@@ -6,6 +6,7 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.ProgressBar;
+import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.RestoreProgress;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ final class ProgressDisplay implements Consumer<RestoreProgress> {
 
     private final Console console;
     private final String mode;
+    private final Log log;
     private RestoreProgress.Phase phase = RestoreProgress.Phase.WAITING;
     private @Nullable ProgressBar bar;
     private long shownBytes;
@@ -29,6 +31,7 @@ final class ProgressDisplay implements Consumer<RestoreProgress> {
 
     ProgressDisplay(Invocation call) throws CommandFailure {
         console = call.console();
+        log = Log.of(call);
         mode = call.flags().string(FLAG.name());
         if (!FLAG.candidates().contains(mode)) {
             throw Options.invalid("--progress must be auto, always, never or json");
@@ -45,6 +48,11 @@ final class ProgressDisplay implements Consumer<RestoreProgress> {
             shownNanos = System.nanoTime();
             console.err().line(progress.json()).flush();
         }
+    }
+
+    /** Logs a line about a long step, where no terminal can show the bar. */
+    void note(String line) {
+        if (mode.equals("auto") && !console.terminal()) log.info(line);
     }
 
     private void draw(RestoreProgress progress, boolean began) {

@@ -141,7 +141,8 @@ public final class PutBackCommand {
                     : new RestorePoint(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
             // To delete the newer keys means the whole moment before the deletion.
             ArchivedDeletion undone = given(Consent.DELETE_NEWER) ? null : deletion;
-            try (Replayed past = new PlanReplayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn)
+            try (Replayed past = new PlanReplayer(
+                                    archive, scratch.path(), mode, RestoreProgress.logged(log::info), log::warn)
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
                     PutBack writes = new PutBack(safeguards(past, undone), UnaryOperator.identity(), scratch.path())) {
                 try (OrderedPairs old = past.pairs(prefixes.keys(), scratch.path())) {

@@ -55,7 +55,8 @@ public final class RestoreCommand {
         settings = RestoreFlags.read(call.flags(), call.console());
         moment = RestorePoint.read(call.flags());
         summary = new CommandResult(call);
-        progress = new RestoreProgress(new ProgressDisplay(call));
+        ProgressDisplay display = new ProgressDisplay(call);
+        progress = new RestoreProgress(display, display::note);
         restore = new Restore(archive, settings, call.flags().bool("all-members"), progress, log::warn);
     }
 

@@ -47,11 +47,17 @@ public final class Verification {
 
     private final Archive archive;
     private final Path scratchParent;
+    private final Consumer<String> notes;
 
-    /** The scratch directory is made in {@code scratchParent}, which needs room for the database. */
-    public Verification(Archive archive, Path scratchParent) {
+    /**
+     * The scratch directory is made in {@code scratchParent}, which needs room for the database.
+     *
+     * @param notes is told how far a long step has come
+     */
+    public Verification(Archive archive, Path scratchParent, Consumer<String> notes) {
         this.archive = archive.alone();
         this.scratchParent = scratchParent;
+        this.notes = notes;
     }
 
     /**
@@ -67,7 +73,7 @@ public final class Verification {
     Result replay(Plan plan, PlanReplayer.Mode mode, Consumer<String> warnings) throws IOException {
         try (Scratch scratch = Scratch.in(scratchParent);
                 Closeable _ = scratch::emptyGradually;
-                Replayed past = new PlanReplayer(archive, scratch.path(), mode, new RestoreProgress(), warnings)
+                Replayed past = new PlanReplayer(archive, scratch.path(), mode, RestoreProgress.logged(notes), warnings)
                         .exactly(plan)) {
             return judge(plan, past.database(), scratch.path());
         } catch (DamagedObject e) {

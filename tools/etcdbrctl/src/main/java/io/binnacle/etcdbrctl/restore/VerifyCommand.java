@@ -80,8 +80,8 @@ public final class VerifyCommand {
         damaged.forEach((item, why) -> (superseded.test(item) ? past : faults).add(why));
         past.removeAll(faults);
         try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
-            PlanReplayer replayer =
-                    new PlanReplayer(archive, scratch.path(), PlanReplayer.Mode.LOOK, new RestoreProgress(), log::warn);
+            PlanReplayer replayer = new PlanReplayer(
+                    archive, scratch.path(), PlanReplayer.Mode.LOOK, RestoreProgress.logged(log::info), log::warn);
             Plan plan = replayer.locate(moment, moment.planTarget(archive));
             plan.warnings().forEach(log::warn);
             summary.put("timeline", plan.timeline())
@@ -140,7 +140,7 @@ public final class VerifyCommand {
 
     private void replay(Plan plan, Path scratch) throws IOException {
         Verification.Result verdict =
-                new Verification(archive, scratch).replay(plan, PlanReplayer.Mode.PINNED, log::warn);
+                new Verification(archive, scratch, log::info).replay(plan, PlanReplayer.Mode.PINNED, log::warn);
         faults.addAll(verdict.faults());
         summary.put("hashCompared", verdict.hashCompared());
         if (verdict.hashCompared()) summary.put("hashRevision", verdict.hashRevision());

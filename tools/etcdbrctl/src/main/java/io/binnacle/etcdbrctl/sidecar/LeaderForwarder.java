@@ -20,6 +20,9 @@ final class LeaderForwarder {
     /** Two sidecars that each take the other for the leader must not pass a request back and forth. */
     private static final String FORWARDED = "x-etcdbrctl-forwarded";
 
+    /** A full snapshot is fetched, hashed by two members, and stored. */
+    private static final int SNAPSHOT_PASSES = 4;
+
     private final ClusterConnection cluster;
     private final ServerSettings settings;
     private final Log log;
@@ -61,8 +64,8 @@ final class LeaderForwarder {
             headers.merge("x-forwarded-for", request.from().getHostAddress(), (before, last) -> before + ", " + last);
             String query = request.target().getRawQuery();
             URI url = URI.create(origin + request.target().getRawPath() + (query == null ? "" : "?" + query));
-            return client.send(
-                    request.method(), url, headers, request.body(), Duration.ofNanos(cluster.snapshotNanos()));
+            long nanos = cluster.snapshotLimit().nanosFor(SNAPSHOT_PASSES * status.getDbSize());
+            return client.send(request.method(), url, headers, request.body(), Duration.ofNanos(nanos));
         }
     }
 

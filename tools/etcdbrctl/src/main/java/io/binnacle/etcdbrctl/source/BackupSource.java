@@ -29,6 +29,6 @@ public interface BackupSource {
     /** The timeout of an ordinary call. */
     long callNanos();
 
-    /** The timeout for fetching a snapshot. */
+    /** The timeout for a step that may move much data. */
     long snapshotNanos();
 }

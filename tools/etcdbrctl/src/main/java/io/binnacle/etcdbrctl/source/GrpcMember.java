@@ -17,10 +17,13 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
+import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.archive.format.Sha256;
 import io.binnacle.archive.journal.LiveHash;
+import io.binnacle.base.TimeLimit;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
@@ -186,11 +189,13 @@ final class GrpcMember implements MemberConnection {
 
     @Override
     public @Nullable LiveHash hash(long revision) throws IOException, InterruptedException {
+        long databaseBytes =
+                ask(Rpc.status(), StatusRequest.getDefaultInstance()).getDbSize();
         try {
             HashKVResponse hash = client.unary(
                     Rpc.hashKv(),
                     HashKVRequest.newBuilder().setRevision(revision).build(),
-                    cluster.snapshotNanos());
+                    cluster.snapshotLimit().nanosFor(databaseBytes));
             requireSameRun();
             if (compactRevision() >= revision) return null;
             return new LiveHash(revision, hash.getCompactRevision(), Integer.toUnsignedLong(hash.getHash()));
@@ -202,21 +207,32 @@ final class GrpcMember implements MemberConnection {
 
     @Override
     public void snapshot(Sink sink) throws IOException, InterruptedException {
+        long nanos = cluster.snapshotLimit().fixed() ? cluster.snapshotLimit().nanos() : Client.FOREVER;
         try (Client.Stream<SnapshotRequest, SnapshotResponse> stream =
-                client.stream(Rpc.snapshot(), false, cluster.callNanos(), cluster.snapshotNanos())) {
+                client.stream(Rpc.snapshot(), false, cluster.callNanos(), nanos)) {
             stream.send(SnapshotRequest.getDefaultInstance());
             stream.halfClose();
-            SnapshotResponse part = stream.next();
+            SnapshotResponse part = nextPart(stream);
             requireSameRun();
-            for (; part != null; part = stream.next()) sink.write(part.getBlob().asReadOnlyByteBuffer());
+            for (; part != null; part = nextPart(stream)) {
+                sink.write(part.getBlob().asReadOnlyByteBuffer(), part.getRemainingBytes());
+            }
         } catch (RpcFailure e) {
-            if (e.code() != Code.DEADLINE_EXCEEDED) throw explained(e);
+            if (e.code() != Code.DEADLINE_EXCEEDED || nanos == Client.FOREVER) throw explained(e);
             throw new IOException(
                     cluster.explain(e)
                             + "; a large database or a low --etcd-snapshot-limit needs a longer"
                             + " --etcd-snapshot-timeout",
                     e);
         }
+    }
+
+    private @Nullable SnapshotResponse nextPart(Client.Stream<SnapshotRequest, SnapshotResponse> stream)
+            throws IOException, RpcFailure, InterruptedException {
+        TimeLimit limit = cluster.snapshotLimit();
+        if (limit.fixed() || stream.await(limit.nanos())) return stream.next();
+        throw new IOException(
+                "etcd at " + url() + " has sent nothing for " + GoDuration.format(limit.nanos()) + "; check its disk");
     }
 
     private <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request) throws IOException {

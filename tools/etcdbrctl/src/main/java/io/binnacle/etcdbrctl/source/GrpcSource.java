@@ -44,6 +44,6 @@ public record GrpcSource(ClusterConnection cluster) implements BackupSource {
 
     @Override
     public long snapshotNanos() {
-        return cluster.snapshotNanos();
+        return cluster.snapshotLimit().nanos();
     }
 }

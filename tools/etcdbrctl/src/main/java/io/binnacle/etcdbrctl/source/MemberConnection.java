@@ -22,7 +22,7 @@ public interface MemberConnection extends AutoCloseable {
     @FunctionalInterface
     interface Sink {
         /** Takes the next part. The state in the snapshot existed before the first call. */
-        void write(ByteBuffer part) throws IOException;
+        void write(ByteBuffer part, long remainingBytes) throws IOException;
     }
 
     String url();

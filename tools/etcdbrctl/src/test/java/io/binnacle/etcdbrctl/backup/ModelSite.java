@@ -158,7 +158,7 @@ final class ModelSite implements BackupSource {
             try (Database database = database()) {
                 database.writeSnapshot(bytes);
             }
-            sink.write(ByteBuffer.wrap(bytes.toByteArray()));
+            sink.write(ByteBuffer.wrap(bytes.toByteArray()), 0);
         }
 
         private Database database() throws IOException {

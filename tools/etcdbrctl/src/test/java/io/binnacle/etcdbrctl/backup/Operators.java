@@ -330,7 +330,8 @@ final class Operators {
         if (emptied) return;
         for (Plan tried : List.of(plan, archive.plan(new Target.Base(plan.base().path()), plan.timeline(), Set.of()))) {
             archive.verified(
-                    tried, new Verification(archive, world.temp).replay(tried).failure());
+                    tried,
+                    new Verification(archive, world.temp, _ -> {}).replay(tried).failure());
         }
     }
 }

@@ -31,6 +31,14 @@ final class ClusterFlagsTest {
     }
 
     @Test
+    void onlyALimitThatIsGivenHoldsAtEverySize() throws CommandFailure {
+        assertThat(read("--etcd-snapshot-timeout=15m").snapshotLimit().fixed()).isTrue();
+        assertThat(read("--etcd-snapshot-timeout=15m").defragLimit().fixed()).isFalse();
+        assertThat(read("--etcd-defrag-timeout=8m").snapshotLimit().fixed()).isFalse();
+        assertThat(read("--etcd-defrag-timeout=8m").defragLimit().fixed()).isTrue();
+    }
+
+    @Test
     void twoDifferentUsersAreRefused() {
         assertThatThrownBy(() -> read("--user=a:p --etcd-username=b")).hasMessageContaining("differ");
     }

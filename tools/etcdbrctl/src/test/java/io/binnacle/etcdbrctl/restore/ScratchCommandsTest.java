@@ -97,7 +97,7 @@ final class ScratchCommandsTest {
         assertThat(site.run("verify").failure()).contains("Full-00000000-00000136", "page");
         FaultyStore away = new FaultyStore(site.store());
         away.inject(FaultyStore.Fault.AWAY);
-        Verification verification = new Verification(new Archive(away, Archive.Settings.plain()), site.root);
+        Verification verification = new Verification(new Archive(away, Archive.Settings.plain()), site.root, _ -> {});
         assertThatThrownBy(() -> verification.replay(plan)).isInstanceOf(IOException.class);
     }
 
@@ -128,7 +128,7 @@ final class ScratchCommandsTest {
         long before = storedFiles();
         Archive archive = new Archive(site.store(), new Archive.Settings(Codec.GZIP, () -> Keyring.NONE, "", clock));
         Verification.Result result =
-                new Verification(archive, site.root).replay(plan, PlanReplayer.Mode.PINNED, Assertions::fail);
+                new Verification(archive, site.root, _ -> {}).replay(plan, PlanReplayer.Mode.PINNED, Assertions::fail);
         assertThat(result.faults()).isEmpty();
         return storedFiles() - before;
     }

@@ -1,5 +1,6 @@
 package io.binnacle.toolkit.cluster;
 
+import io.binnacle.base.TimeLimit;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
@@ -14,16 +15,16 @@ import java.util.List;
  * @param serviceEndpoints the URLs for calls that any member may serve
  * @param identity how this program and the members recognize each other
  * @param callNanos the timeout of an ordinary call
- * @param snapshotNanos the timeout for fetching a snapshot
- * @param defragNanos the timeout for defragmenting one member
+ * @param snapshotLimit for fetching or hashing a database
+ * @param defragLimit for defragmenting one member
  */
 public record ClusterConnection(
         List<String> endpoints,
         List<String> serviceEndpoints,
         Identity identity,
         long callNanos,
-        long snapshotNanos,
-        long defragNanos) {
+        TimeLimit snapshotLimit,
+        TimeLimit defragLimit) {
     /** What a program's own flags decide. Each new client asks again, so that files can rotate. */
     public interface Identity {
         ClientConfig config(List<String> urls, long callNanos) throws RpcFailure;
@@ -39,7 +40,7 @@ public record ClusterConnection(
 
     /** A connection with one timeout for every call. */
     public ClusterConnection(List<String> endpoints, Identity identity, long nanos) {
-        this(endpoints, endpoints, identity, nanos, nanos, nanos);
+        this(endpoints, endpoints, identity, nanos, new TimeLimit(nanos, true), new TimeLimit(nanos, true));
     }
 
     public ClientConfig config() throws RpcFailure {
@@ -79,7 +80,7 @@ public record ClusterConnection(
 
     /** A copy whose endpoints are one member's URL. */
     public ClusterConnection at(String url) {
-        return new ClusterConnection(List.of(url), serviceEndpoints, identity, callNanos, snapshotNanos, defragNanos);
+        return new ClusterConnection(List.of(url), serviceEndpoints, identity, callNanos, snapshotLimit, defragLimit);
     }
 
     /** Says where a call failed, why, and what to do. */

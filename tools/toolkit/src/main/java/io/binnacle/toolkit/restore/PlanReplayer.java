@@ -9,9 +9,11 @@ import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.text.LongWork;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.restore.Database;
 import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.restore.Replay;
 import io.binnacle.toolkit.cli.Log;
@@ -127,8 +129,10 @@ public final class PlanReplayer {
                 if (replay.revision() < plan.revision()) {
                     throw new DamagedObject(plan.base().path(), "it ends at revision " + replay.revision(), null);
                 }
+                Database database = replay.finish();
+                database.reportTo(progress::note);
                 // A base of etcd-backup-restore may hold more than its name says.
-                return new Replayed(plan, latest ? replay.revision() : plan.revision(), time, replay.finish());
+                return new Replayed(plan, latest ? replay.revision() : plan.revision(), time, database);
             }
         }
     }
@@ -144,9 +148,10 @@ public final class PlanReplayer {
         if (!disk.exists(file)) {
             progress.begin(RestoreProgress.Phase.BASE, base.storedBytes(), plan.revision());
             Path part = directory.resolve("base");
+            LongWork work = longWork("reading the full snapshot");
             archive.reader().readBase(base, part, mode.skipHashCheck(), bytes -> {
                 pin.renew();
-                progress.add(bytes);
+                advance(work, bytes);
             });
             try (DiskFile written = disk.open(part, Disk.Open.WRITE)) {
                 written.sync();
@@ -180,6 +185,7 @@ public final class PlanReplayer {
                 RestoreProgress.Phase.DELTAS,
                 deltas.stream().mapToLong(Item::storedBytes).sum(),
                 plan.revision());
+        LongWork work = longWork("replaying the changes");
         try (Prefetch prefetch = new Prefetch(archive.reader(), deltas, directory, mode.fetchers())) {
             for (Item delta : deltas) {
                 try (DeltaReader reader = prefetch.next()) {
@@ -193,9 +199,18 @@ public final class PlanReplayer {
                 replay.confirm();
                 pin.renew();
                 progress.reached(Math.min(replay.revision(), plan.revision()));
-                progress.add(delta.storedBytes());
+                advance(work, delta.storedBytes());
             }
         }
         return time;
+    }
+
+    private LongWork longWork(String doing) {
+        return new LongWork(System::nanoTime, text -> progress.note("still " + doing + ": " + text));
+    }
+
+    private void advance(LongWork work, long bytes) {
+        progress.add(bytes);
+        work.reached(progress.doneBytes(), progress.totalBytes());
     }
 }

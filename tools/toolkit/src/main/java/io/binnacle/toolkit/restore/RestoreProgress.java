@@ -22,6 +22,7 @@ public final class RestoreProgress {
     }
 
     private final Consumer<RestoreProgress> listener;
+    private final Consumer<String> notes;
     private Phase phase = Phase.WAITING;
     private long beganNanos = System.nanoTime();
     private long doneBytes;
@@ -36,7 +37,22 @@ public final class RestoreProgress {
 
     /** The listener is called on the restoring thread after each step, however small. */
     public RestoreProgress(Consumer<RestoreProgress> listener) {
+        this(listener, _ -> {});
+    }
+
+    /** {@code notes} gets a line for the log now and then while a step takes long. */
+    public RestoreProgress(Consumer<RestoreProgress> listener, Consumer<String> notes) {
         this.listener = listener;
+        this.notes = notes;
+    }
+
+    /** Progress that is polled, and logged while a step takes long. */
+    public static RestoreProgress logged(Consumer<String> notes) {
+        return new RestoreProgress(_ -> {}, notes);
+    }
+
+    void note(String line) {
+        notes.accept(line);
     }
 
     public void begin(Phase next, long bytes, long target) {

@@ -42,7 +42,7 @@ public final class WebServer implements AutoCloseable {
                         "jdk.httpserver.maxConnections", "256",
                         "sun.net.httpserver.maxReqHeaderSize", "32768",
                         "sun.net.httpserver.maxReqTime", "30",
-                        "sun.net.httpserver.maxRspTime", "7200",
+                        "sun.net.httpserver.maxRspTime", "86400",
                         "sun.net.httpserver.nodelay", "true")
                 .forEach(System.getProperties()::putIfAbsent);
     }
