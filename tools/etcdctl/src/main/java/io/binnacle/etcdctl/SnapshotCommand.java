@@ -1,11 +1,11 @@
 package io.binnacle.etcdctl;
 
-import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.base.FileFault;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.HumanBytes;
+import io.binnacle.base.text.LongWork;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
@@ -13,8 +13,8 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.ProgressBar;
+import io.binnacle.io.GradualOutput;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotCommand {
     private static final int BLOCK_BYTES = 512;
     private static final int SUM_BYTES = 32;
+    /** One sync of a whole large snapshot would stall a member on the same disk. */
+    private static final int SYNC_BYTES = 32 << 20;
 
     private final Session session;
     private final Invocation call;
@@ -103,14 +105,7 @@ final class SnapshotCommand {
             opened = true;
             String version = part == null ? "" : part.getVersion();
             log.line("info", "fetching snapshot", "endpoint", endpoint);
-            long total = part == null ? 0 : part.getBlob().size() + part.getRemainingBytes();
-            ProgressBar progress =
-                    new ProgressBar(call.console(), call.flags().string("progress"), "saving", total, System::nanoTime);
-            for (; part != null; part = stream.next()) {
-                write(file, part.getBlob());
-                progress.add(part.getBlob().size());
-            }
-            progress.end();
+            if (part != null) copy(part, stream, new GradualOutput(file, SYNC_BYTES));
             clientLog.line("info", "completed snapshot read; closing");
             log.line(
                     "info",
@@ -159,9 +154,19 @@ final class SnapshotCommand {
         }
     }
 
-    private static void write(FileChannel file, ByteString blob) throws IOException {
-        ByteBuffer bytes = blob.asReadOnlyByteBuffer();
-        while (bytes.hasRemaining()) file.write(bytes);
+    private void copy(SnapshotResponse first, Client.Stream<SnapshotRequest, SnapshotResponse> rest, GradualOutput out)
+            throws IOException, RpcFailure, InterruptedException {
+        long total = first.getBlob().size() + first.getRemainingBytes();
+        String mode = call.flags().string("progress");
+        ProgressBar bar = new ProgressBar(call.console(), mode, "saving", total, System::nanoTime);
+        LongWork work = new LongWork(System::nanoTime, text -> log.line("info", "still saving", "progress", text));
+        boolean logs = mode.equals("auto") && !bar.drawn();
+        for (SnapshotResponse part = first; part != null; part = rest.next()) {
+            out.write(part.getBlob().asReadOnlyByteBuffer());
+            bar.add(part.getBlob().size());
+            if (logs) work.reached(total - part.getRemainingBytes(), total);
+        }
+        bar.end();
     }
 
     private void remove(Path part) {
