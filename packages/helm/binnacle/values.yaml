@@ -115,7 +115,8 @@ tolerations: []
 priorityClassName: ""
 terminationGracePeriodSeconds: 70 # leaving the cluster may take 50
 
-startupProbe: {enabled: true, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 300}
+# Six hours: a large store takes long to load, and a restart would only begin again. A start that fails exits.
+startupProbe: {enabled: true, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 10800}
 livenessProbe: {enabled: true, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
 readinessProbe: {enabled: true, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 3}
 
