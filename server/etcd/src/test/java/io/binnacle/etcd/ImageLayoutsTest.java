@@ -76,6 +76,7 @@ final class ImageLayoutsTest {
     void bitnamisConfigurationFileAndItsRelativePathsCount() throws Exception {
         Files.writeString(make("opt/bitnami/etcd/conf").resolve("etcd.yaml"), "name: a\nwal-dir: log\n");
         make("opt/bitnami/etcd/a.etcd/member");
+        make("log"); // of the same name, but not beside the store
         Path log = make("opt/bitnami/etcd/log");
         var found = Etcd.configure(
                         Flags.parse(EtcdFlags.all(), List.of()),

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,17 +71,22 @@ public record ImageLayouts(Path root, Path workingDirectory, Map<String, String>
         }
         Path chosen = !stores.isEmpty() ? stores.getFirst() : named.isAbsolute() ? named : mounted(places, bitnami);
         flags.replace(DATA_DIR, chosen.toString());
-        locateLog(flags);
+        Path storeBase = bases().stream()
+                .filter(base -> base.resolve(named).equals(chosen))
+                .findFirst()
+                .orElse(workingDirectory);
+        locateLog(flags, chosen.equals(bitnami) ? root.resolve(BITNAMI_HOME) : storeBase);
     }
 
-    private void locateLog(Flags flags) {
+    /** The other bases count only if the store's has no log, since an absolute path or a mount reveals no base. */
+    private void locateLog(Flags flags, Path storeBase) {
         String given = flags.text("wal-dir", "");
         if (given.isEmpty()) return;
-        for (Path base : bases()) {
-            if (!Files.isDirectory(base.resolve(given))) continue;
-            flags.replace("wal-dir", base.resolve(given).toString());
-            return;
-        }
+        Stream.concat(Stream.of(storeBase), bases().stream())
+                .map(base -> base.resolve(given))
+                .filter(Files::isDirectory)
+                .findFirst()
+                .ifPresent(log -> flags.replace("wal-dir", log.toString()));
     }
 
     /** What a relative path may have been relative to. */
