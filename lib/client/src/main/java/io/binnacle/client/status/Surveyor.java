@@ -95,7 +95,7 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
                 || (status.healthyVoters() == 0 && config.credentials().login())) return refused;
         readable.sort(Comparator.comparing(MemberStatus::state).thenComparing(each -> each.id() == status.leader()));
         try (Client client = open(readable.getFirst().endpoint())) {
-            if (config.credentials().login()) client.login(nanos);
+            login(client);
             return PrefixScan.of(client, nanos, refused);
         } catch (RpcFailure unreadable) {
             return refused;
@@ -122,6 +122,11 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
     /** A client of one member, which has neither connected nor logged in. */
     public Client open(String endpoint) throws CommandFailure {
         return Client.open(config.at(List.of(endpoint)), transport(endpoint), (method, attempt, failure, peer) -> {});
+    }
+
+    /** Logs a client in, if a user is configured. */
+    public void login(Client client) throws RpcFailure {
+        if (config.credentials().login()) client.login(nanos);
     }
 
     /** How to reach one member. Each call reads the TLS files again. */

@@ -142,7 +142,7 @@ public final class ReplaceCommand {
 
         long nanos = surveyor.nanos();
         try (Client client = voter(surveyor, status)) {
-            login(surveyor, client);
+            surveyor.login(client);
             switch (change) {
                 case Step.Remove(MemberStatus old) -> {
                     // The cluster is about to forget the URLs, so they are printed first.
@@ -188,10 +188,6 @@ public final class ReplaceCommand {
                 .findFirst()
                 .orElseThrow()
                 .endpoint());
-    }
-
-    static void login(Surveyor surveyor, Client client) throws RpcFailure {
-        if (surveyor.config().credentials().login()) client.login(surveyor.nanos());
     }
 
     private static String advice(RpcFailure failed, ClusterStatus status) {

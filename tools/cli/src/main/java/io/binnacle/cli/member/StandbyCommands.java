@@ -59,7 +59,7 @@ public final class StandbyCommands {
         if (obstacle != null) throw failure(obstacle);
         if (!plan.isAdded(status)) {
             try (Client client = ReplaceCommand.voter(surveyor, status)) {
-                ReplaceCommand.login(surveyor, client);
+                surveyor.login(client);
                 client.unary(
                         Rpc.memberAdd(),
                         MemberAddRequest.newBuilder()
@@ -96,7 +96,7 @@ public final class StandbyCommands {
                             : removable.stream().map(MemberStatus::label).collect(Collectors.joining(", "))));
         }
         try (Client client = ReplaceCommand.voter(surveyor, status)) {
-            ReplaceCommand.login(surveyor, client);
+            surveyor.login(client);
             client.unary(
                     Rpc.memberRemove(),
                     MemberRemoveRequest.newBuilder()
