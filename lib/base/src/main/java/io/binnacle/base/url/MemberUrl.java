@@ -61,6 +61,18 @@ public record MemberUrl(String text, String scheme, String host, String port, St
         }
     }
 
+    /** What precedes the port in a URL of any scheme, for comparing hosts. Text without a host stands for itself. */
+    public static String hostOf(String url) {
+        try {
+            String address = UrlParts.of(url).address();
+            if (address.isEmpty()) return url;
+            int colon = portColon(address);
+            return colon < 0 ? address : address.substring(0, colon);
+        } catch (Invalid noUrl) {
+            return url;
+        }
+    }
+
     /** The URLs as a member stores them, sorted. */
     public static List<String> sorted(List<String> given) throws Invalid {
         List<String> texts = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.binnacle.member.setup;
 
+import io.binnacle.base.url.MemberUrl;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -26,20 +27,20 @@ public record Pod(String statefulSet, int ordinal, String peerUrl, String restor
 
     /** The ordinal of the pod whose host these URLs name, in full or in short, if it is of this StatefulSet. */
     public OptionalInt ordinalAt(List<String> urls) {
+        List<String> hosts = urls.stream().map(MemberUrl::hostOf).toList();
+        String domain = MemberUrl.hostOf(peerUrl).substring(name(ordinal).length());
         return IntStream.range(0, REPLICAS_MAX)
-                .filter(other -> urls.stream().anyMatch(url -> namesHost(url, peerUrl(other))))
+                .filter(other -> hosts.stream().anyMatch(host -> abbreviates(host, name(other) + domain)))
                 .findFirst();
     }
 
     /** Whether a URL has the host of another, or a short form that only the pod's own search domains complete. */
     public static boolean namesHost(String url, String full) {
-        return (host(full) + ".").startsWith(host(url) + ".");
+        return abbreviates(MemberUrl.hostOf(url), MemberUrl.hostOf(full));
     }
 
-    private static String host(String url) {
-        String address = url.substring(url.lastIndexOf('/') + 1);
-        int port = address.lastIndexOf(':');
-        return port < 0 ? address : address.substring(0, port);
+    private static boolean abbreviates(String host, String full) {
+        return (full + ".").startsWith(host + ".");
     }
 
     /** Whether a URL agrees with this pod's own on TLS. */
