@@ -31,20 +31,6 @@ public record MemberStatus(
         peerUrls = List.copyOf(peerUrls);
     }
 
-    /** Of a member that is no standby. */
-    public MemberStatus(
-            long id,
-            String name,
-            boolean learner,
-            List<String> peerUrls,
-            String endpoint,
-            State state,
-            String error,
-            @Nullable MemberReport sample,
-            @Nullable MemberMetrics vitals) {
-        this(id, name, Role.of(learner, false), peerUrls, endpoint, state, error, sample, vitals, null);
-    }
-
     /** What a member is for. */
     public enum Role {
         VOTER,

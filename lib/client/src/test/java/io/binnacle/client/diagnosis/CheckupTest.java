@@ -6,6 +6,7 @@ import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Space;
 import io.binnacle.api.status.Space.Prefix;
 import io.binnacle.client.diagnosis.MemberReport.Server;
+import io.binnacle.client.diagnosis.MemberStatus.Role;
 import io.binnacle.client.diagnosis.MemberStatus.State;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,13 +79,14 @@ class CheckupTest {
             return new MemberStatus(
                     id,
                     "m" + id,
-                    learner,
+                    Role.of(learner, false),
                     List.of(),
                     "h" + id + ":1",
                     state,
                     "",
                     silent ? null : sample,
-                    silent ? null : vitals);
+                    silent ? null : vitals,
+                    null);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.status.Certificate;
 import io.binnacle.client.diagnosis.ClusterStatus.Alarm;
 import io.binnacle.client.diagnosis.MemberReport.Server;
+import io.binnacle.client.diagnosis.MemberStatus.Role;
 import io.binnacle.client.diagnosis.MemberStatus.State;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,7 @@ class ClusterStatusTest {
     }
 
     private static MemberStatus voter(long id, State state, MemberReport sample) {
-        return new MemberStatus(id, "m" + id, false, List.of(), "", state, "", sample, null);
+        return new MemberStatus(id, "m" + id, Role.VOTER, List.of(), "", state, "", sample, null, null);
     }
 
     private static ClusterStatus cluster(MemberStatus... members) {
@@ -55,7 +56,8 @@ class ClusterStatusTest {
         for (String state : states.split(" ", -1)) {
             members.add(voter(members.size() + 1, State.valueOf(state), sample(1, 9, 9)));
         }
-        members.add(new MemberStatus(99, "learner", true, List.of(), "", State.HEALTHY, "", sample(1, 9, 9), null));
+        members.add(new MemberStatus(
+                99, "learner", Role.LEARNER, List.of(), "", State.HEALTHY, "", sample(1, 9, 9), null, null));
         ClusterStatus status = cluster(members.toArray(MemberStatus[]::new));
 
         assertThat(status.tolerance()).hasValue(tolerance);

@@ -7,6 +7,7 @@ import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.MemberMetrics;
 import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.MemberStatus.Role;
 import io.binnacle.client.diagnosis.MemberStatus.State;
 import io.binnacle.command.CommandFailure;
 import java.time.Instant;
@@ -67,13 +68,14 @@ class MemberReplacementTest {
             members.add(new MemberStatus(
                     id,
                     parts[0],
-                    traits.contains("l"),
+                    Role.of(traits.contains("l"), false),
                     List.of(parts[1]),
                     "",
                     state,
                     "",
                     silent ? null : sample,
-                    silent ? null : vitals));
+                    silent ? null : vitals,
+                    null));
         }
         return new ClusterStatus(Instant.EPOCH, 7, true, members, List.of(), List.of(), List.of());
     }

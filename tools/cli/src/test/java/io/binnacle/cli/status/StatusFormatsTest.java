@@ -12,6 +12,7 @@ import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.HealthFinding;
 import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.MemberStatus.Role;
 import io.binnacle.client.diagnosis.MemberStatus.State;
 import io.binnacle.client.status.StatusJson;
 import java.time.Duration;
@@ -28,9 +29,18 @@ class StatusFormatsTest {
             0xc1,
             true,
             List.of(
-                    new MemberStatus(-1, "a", false, List.of(), "a:1", State.HEALTHY, "", SAMPLE, null),
+                    new MemberStatus(-1, "a", Role.VOTER, List.of(), "a:1", State.HEALTHY, "", SAMPLE, null, null),
                     new MemberStatus(
-                            0xb, "b\u001b", true, List.of(), "b:1", State.UNREACHABLE, "timed out", null, null)),
+                            0xb,
+                            "b\u001b",
+                            Role.LEARNER,
+                            List.of(),
+                            "b:1",
+                            State.UNREACHABLE,
+                            "timed out",
+                            null,
+                            null,
+                            null)),
             List.of(new ClusterStatus.Alarm(0, "7")),
             List.of(new Certificate("CN=a", Instant.EPOCH, Instant.parse("2031-01-01T00:00:00Z"), List.of("a", "b"))),
             List.of());
@@ -63,7 +73,7 @@ class StatusFormatsTest {
         MemberReport acted =
                 SAMPLE.with(new AutopilotStatus("self", Duration.ofMinutes(5), List.of(taken), Space.UNKNOWN));
         List<MemberStatus> members =
-                List.of(new MemberStatus(-1, "a", false, List.of(), "a:1", State.HEALTHY, "", acted, null));
+                List.of(new MemberStatus(-1, "a", Role.VOTER, List.of(), "a:1", State.HEALTHY, "", acted, null, null));
         ClusterStatus status = new ClusterStatus(NOW, 0xc1, true, members, List.of(), List.of(), List.of());
 
         assertThat(StatusText.of(status)).contains("│ 2030-01-01T00:00:00Z │      a │ hand-over │   slow │");
