@@ -11,7 +11,7 @@ final class EarlySync implements AutoCloseable {
     private static final long BYTES = 64 << 20;
 
     private final DiskFile file;
-    private final Beside syncs = new Beside("early-sync");
+    private final BackgroundWorker syncs = new BackgroundWorker("early-sync");
     private long begun;
 
     /**

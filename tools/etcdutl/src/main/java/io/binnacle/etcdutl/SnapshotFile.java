@@ -67,7 +67,7 @@ final class SnapshotFile implements AutoCloseable {
         MessageDigest digest = sha256();
         try (DiskFile copy = disk.open(target, Disk.Open.CREATE_NEW);
                 EarlySync early = new EarlySync(disk.open(target, Disk.Open.WRITE));
-                Beside sums = new Beside("sum")) {
+                BackgroundWorker sums = new BackgroundWorker("sum")) {
             ByteBuffer piece = ByteBuffer.allocate(COPY_BYTES);
             ByteBuffer summed = ByteBuffer.allocate(COPY_BYTES);
             long content = contentBytes();

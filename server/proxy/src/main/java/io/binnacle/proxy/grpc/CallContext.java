@@ -22,7 +22,7 @@ final class CallContext {
 
     private final Map<String, String> metadata;
     private final long deadline;
-    private @Nullable Onward onward; // guarded by this
+    private @Nullable UpstreamCall upstreamCall; // guarded by this
     private boolean gone; // guarded by this
 
     /** The deadline is on the {@link System#nanoTime} clock. */
@@ -73,14 +73,14 @@ final class CallContext {
     }
 
     /** Sets the current upstream call, which is cancelled if the caller leaves. */
-    synchronized void waitsFor(Onward call) {
-        onward = call;
+    synchronized void waitsFor(UpstreamCall call) {
+        upstreamCall = call;
         if (gone) call.cancel();
     }
 
     /** Marks the caller as gone. The upstream call is cancelled on another thread, since that may block. */
     synchronized void leave() {
         gone = true;
-        if (onward != null) Threads.virtual("cancel", LOG::error).start(onward::cancel);
+        if (upstreamCall != null) Threads.virtual("cancel", LOG::error).start(upstreamCall::cancel);
     }
 }

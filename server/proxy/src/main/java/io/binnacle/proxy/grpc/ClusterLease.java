@@ -30,7 +30,7 @@ record ClusterLease(Upstream upstream, long id, long revision) {
 
     /** Renews the lease and returns its TTL in seconds, or 0 if it has expired. */
     long renew() throws Refused, InterruptedException {
-        Onward call = upstream.open(SERVICE + "LeaseKeepAlive", CallContext.self(ASK_SECONDS_MAX));
+        UpstreamCall call = upstream.open(SERVICE + "LeaseKeepAlive", CallContext.self(ASK_SECONDS_MAX));
         try {
             call.send(Upstream.encoded(LeaseKeepAliveRequest.newBuilder().setID(id)), false);
             Bytes reply = call.take();

@@ -34,7 +34,7 @@ final class Feed implements Runnable {
     private final WatchGroup group;
     private final CallContext caller;
     private boolean heard; // the current member has responded; feed thread only
-    private volatile @Nullable Onward present;
+    private volatile @Nullable UpstreamCall present;
     final Set<Watcher> watchers = new LinkedHashSet<>();
     /** The first revision not yet processed; 0 until the member has chosen a start revision. */
     long next;
@@ -98,11 +98,11 @@ final class Feed implements Runnable {
      * sending may block.
      */
     void ask() {
-        Onward call = present;
+        UpstreamCall call = present;
         if (call != null) Threads.virtual("progress", LOG::error).start(() -> ask(call));
     }
 
-    private static void ask(Onward call) {
+    private static void ask(UpstreamCall call) {
         try {
             call.send(PROGRESS, false);
         } catch (Refused refused) {
@@ -156,7 +156,7 @@ final class Feed implements Runnable {
 
     /** Reads from one member. Returns the stream's final status, or null if no watchers remain. */
     private @Nullable Status follow() throws InterruptedException {
-        Onward call;
+        UpstreamCall call;
         try {
             call = upstreamCall();
         } catch (Refused refused) {
@@ -183,8 +183,8 @@ final class Feed implements Runnable {
         }
     }
 
-    private Onward upstreamCall() throws Refused, InterruptedException {
-        Onward call = group.upstream().open(WATCH, caller);
+    private UpstreamCall upstreamCall() throws Refused, InterruptedException {
+        UpstreamCall call = group.upstream().open(WATCH, caller);
         WatchRequest request = WatchRequest.newBuilder()
                 .setCreateRequest(group.kind().range().toBuilder().setStartRevision(group.next(this)))
                 .build();

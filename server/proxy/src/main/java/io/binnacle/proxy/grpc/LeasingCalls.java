@@ -97,7 +97,7 @@ final class LeasingCalls {
      * @throws Refused on failure, including cancellation by the caller
      */
     void awaitRemoval(Bytes mark, long revision, CallContext caller) throws Refused, InterruptedException {
-        Onward call = watch(
+        UpstreamCall call = watch(
                 WatchCreateRequest.newBuilder()
                         .setKey(Keyspace.string(mark))
                         .setStartRevision(revision)
@@ -116,7 +116,7 @@ final class LeasingCalls {
     }
 
     /** Watches all marks, starting at a revision. */
-    Onward watchMarks(long revision, CallContext caller) throws Refused, InterruptedException {
+    UpstreamCall watchMarks(long revision, CallContext caller) throws Refused, InterruptedException {
         return watch(
                 WatchCreateRequest.newBuilder()
                         .setKey(Keyspace.string(prefix))
@@ -125,8 +125,8 @@ final class LeasingCalls {
                 caller);
     }
 
-    private Onward watch(WatchCreateRequest.Builder request, CallContext caller) throws Refused, InterruptedException {
-        Onward call = upstream.open(WATCH, caller);
+    private UpstreamCall watch(WatchCreateRequest.Builder request, CallContext caller) throws Refused, InterruptedException {
+        UpstreamCall call = upstream.open(WATCH, caller);
         call.send(Upstream.encoded(WatchRequest.newBuilder().setCreateRequest(keys.outer(request.build()))), false);
         return call;
     }

@@ -109,7 +109,7 @@ final class LeasingSession {
     /** Watches through one member. Returns the revision to resume from. */
     private long follow(long from) throws Refused, InterruptedException {
         long next = from;
-        Onward call = calls.watchMarks(from, watching);
+        UpstreamCall call = calls.watchMarks(from, watching);
         try {
             for (Bytes message = call.take(); message != null; message = call.take()) {
                 WatchResponse response = calls.heard(message);

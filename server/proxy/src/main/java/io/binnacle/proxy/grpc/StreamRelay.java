@@ -83,14 +83,14 @@ final class StreamRelay implements CallReceiver {
     private void sendAll() {
         boolean begun = false;
         try {
-            Onward onward = upstream.open(call.path(), caller);
-            Threads.virtual("relay-replies", LOG::error).start(() -> receiveAll(onward));
+            UpstreamCall upstreamCall = upstream.open(call.path(), caller);
+            Threads.virtual("relay-replies", LOG::error).start(() -> receiveAll(upstreamCall));
             begun = true;
             for (Optional<Bytes> next = requests.take(); next.isPresent(); next = requests.take()) {
-                onward.send(next.get(), false);
+                upstreamCall.send(next.get(), false);
                 if (clientStreams) call.loop().execute(() -> call.request(1));
             }
-            onward.halfClose();
+            upstreamCall.halfClose();
         } catch (Refused refused) {
             outbox.finish(refused.status());
             caller.leave();
@@ -107,13 +107,13 @@ final class StreamRelay implements CallReceiver {
         }
     }
 
-    private void receiveAll(Onward onward) {
+    private void receiveAll(UpstreamCall upstreamCall) {
         try {
-            for (Bytes message = onward.take(); message != null; message = onward.take()) {
+            for (Bytes message = upstreamCall.take(); message != null; message = upstreamCall.take()) {
                 outbox.send(message);
                 outbox.awaitRoom();
             }
-            outbox.finish(onward.end());
+            outbox.finish(upstreamCall.end());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } finally {

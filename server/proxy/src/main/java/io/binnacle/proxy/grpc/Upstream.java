@@ -71,7 +71,7 @@ public final class Upstream implements AutoCloseable {
      *
      * @throws Refused if connecting times out or the caller stops waiting
      */
-    Onward open(String path, CallContext caller) throws Refused, InterruptedException {
+    UpstreamCall open(String path, CallContext caller) throws Refused, InterruptedException {
         long patience = System.nanoTime() + CONNECT_NANOS_MAX;
         boolean bounded = caller.deadline() != CallContext.FOREVER && caller.deadline() - patience < 0;
         long until = bounded ? caller.deadline() : patience;
@@ -79,9 +79,9 @@ public final class Upstream implements AutoCloseable {
             long look = System.nanoTime() + LOOK_NANOS;
             Call call = channel.start(path, caller.metadata(), caller.deadline(), look - until < 0 ? look : until);
             if (call != null) {
-                Onward onward = new Onward(call, sendBytesMax);
-                caller.waitsFor(onward);
-                return onward;
+                UpstreamCall upstreamCall = new UpstreamCall(call, sendBytesMax);
+                caller.waitsFor(upstreamCall);
+                return upstreamCall;
             }
             if (System.nanoTime() - until >= 0) {
                 throw new Refused(
@@ -100,7 +100,7 @@ public final class Upstream implements AutoCloseable {
      */
     Bytes ask(String path, boolean readOnly, Bytes request, CallContext caller) throws Refused, InterruptedException {
         for (int attempt = 1; ; attempt++) {
-            Onward call = open(path, caller);
+            UpstreamCall call = open(path, caller);
             call.send(request, true);
             Bytes reply = call.take();
             if (reply != null && call.take() != null) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one background task at a time for a single owning thread. A failure is reported once, by the next call that
  * waits.
  */
-final class Beside implements AutoCloseable {
+final class BackgroundWorker implements AutoCloseable {
 
     @FunctionalInterface
     interface Work {
@@ -22,7 +22,7 @@ final class Beside implements AutoCloseable {
     private final ExecutorService thread;
     private @Nullable Future<?> last;
 
-    Beside(String name) {
+    BackgroundWorker(String name) {
         thread = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().name(name).daemon().factory());
     }

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-class BesideTest {
+class BackgroundWorkerTest {
 
     @Test
     void whatFailedIsToldOnceAndNotCoveredByItsOwnEnd() {
         assertThatThrownBy(() -> {
-                    try (Beside syncs = new Beside("syncs")) {
+                    try (BackgroundWorker syncs = new BackgroundWorker("syncs")) {
                         syncs.begin(() -> {
                             throw new IOException("the disk lost a page");
                         });
@@ -28,7 +28,7 @@ class BesideTest {
     @Test
     void theEndWaitsAndFailsIfTheLastWorkDid() {
         assertThatThrownBy(() -> {
-                    try (Beside syncs = new Beside("syncs")) {
+                    try (BackgroundWorker syncs = new BackgroundWorker("syncs")) {
                         syncs.begin(() -> {
                             throw new IOException("the disk lost a page");
                         });
@@ -42,7 +42,7 @@ class BesideTest {
     void oneWorkFollowsTheOther() throws IOException {
         List<Integer> done = new ArrayList<>();
         CountDownLatch begun = new CountDownLatch(1);
-        try (Beside sums = new Beside("sums")) {
+        try (BackgroundWorker sums = new BackgroundWorker("sums")) {
             sums.begin(() -> awaitUninterrupted(begun));
             assertThat(sums.isBusy()).isTrue();
             begun.countDown();

@@ -7,12 +7,12 @@ import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /** An upstream call to a member. One thread reads the responses; any thread may send or cancel. */
-final class Onward {
+final class UpstreamCall {
 
     private final Call call;
     private final int sendBytesMax;
 
-    Onward(Call call, int sendBytesMax) {
+    UpstreamCall(Call call, int sendBytesMax) {
         this.call = call;
         this.sendBytesMax = sendBytesMax;
     }
