@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans to {@code remove} a prefix, to {@code copy} one {@code to} another, or to {@code import} a file's text. */
 public record BulkRoutes(Source source, Plans plans) {
-    /** Keeps the writes, as for an undo. */
+    /** Plans the writes, and keeps the plan until it is confirmed. */
     public PlanContract.UndoPlan plan(Query query) throws IOException {
         return plans.make(draft(query, Bytes.EMPTY), query, "adds", null);
     }
@@ -52,7 +52,7 @@ public record BulkRoutes(Source source, Plans plans) {
         }
     }
 
-    /** The wanted keys begin at {@code first}. */
+    /** Drafts the plan that a query asks for. Of the keys to write, it skips those before {@code first}. */
     private Plans.Draft draft(Query query, Bytes first) throws IOException {
         if (Stream.of("remove", "copy", "import").filter(query::has).count() != 1)
             throw Problem.invalid("give one of remove, copy and import");

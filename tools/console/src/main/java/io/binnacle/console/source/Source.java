@@ -104,7 +104,7 @@ public final class Source implements Closeable {
         return new Source(file.store(), file, older, archive, decoder, scratch, log);
     }
 
-    /** Starts to read all names and the latest changes. Until then, only single keys and ranges can be had. */
+    /** Starts to read all names and the latest changes. Until then, only single keys and ranges can be read. */
     public void follow() {
         start("mirror", () -> {
             switch (store) {
@@ -144,12 +144,12 @@ public final class Source implements Closeable {
         }));
     }
 
-    /** 0 for a file. */
+    /** Asks the cluster for its id. Returns 0 if the source is a file. */
     public long askClusterId() throws Problem {
         return store instanceof ClusterStore cluster ? cluster.header().getClusterId() : 0;
     }
 
-    /** 0 for a file, and while the cluster does not answer. */
+    /** The cluster's id, or 0 if the source is a file or the cluster does not answer. */
     public long clusterId() {
         try {
             return askClusterId();
@@ -166,7 +166,7 @@ public final class Source implements Closeable {
         throw new Problem(Problem.Kind.CONFLICT, "the backups are not of the cluster that answers now");
     }
 
-    /** The endpoints, or the file. */
+    /** The name to display: the cluster's endpoints, or the file's path. */
     public String name() {
         return file == null
                 ? Check.present(connection()).cluster().name()
@@ -187,17 +187,17 @@ public final class Source implements Closeable {
         return changes.decoder();
     }
 
-    /** Null for a file. */
+    /** The connection to the cluster, or null if the source is a file. */
     public @Nullable FailoverClient connection() {
         return store instanceof ClusterStore cluster ? cluster.connection() : null;
     }
 
-    /** Null for a cluster. */
+    /** What the database file says about itself, or null if the source is a cluster. */
     public @Nullable DatabaseFacts facts() {
         return file == null ? null : file.store().facts();
     }
 
-    /** Only for a file, which is checked once, in the background. */
+    /** Verifies the snapshot's checksum, once and in the background. The source must be a file. */
     public SnapshotHash hash() throws IOException {
         return hashes.await(
                 0,
@@ -206,17 +206,17 @@ public final class Source implements Closeable {
                 told -> SnapshotHash.check(Check.present(file).plain(), told));
     }
 
-    /** Null without a store of backups. */
+    /** The backups, or null if the console was given none. */
     public @Nullable Backups backups() {
         return backups;
     }
 
-    /** The snapshots, as far as they are checked. */
+    /** The snapshots that have been checked so far. Does not look for new files. */
     public Snapshots snapshots() {
         return snapshots;
     }
 
-    /** The snapshots, once new files are checked too. */
+    /** Looks for new files and checks them, then returns the snapshots. */
     public Snapshots checkedSnapshots() throws IOException {
         snapshots.look(store, backups == null ? List::of : backups::spans, WAIT_NANOS / 4);
         return snapshots;
@@ -256,7 +256,7 @@ public final class Source implements Closeable {
         }
     }
 
-    /** The store cannot tell what the revisions up to this one changed. */
+    /** The last revision whose changes the store cannot list; {@code Long.MAX_VALUE} if it does not answer. */
     public long compacted() throws IOException {
         Span held = held();
         return held == null ? Long.MAX_VALUE : held.first();
@@ -363,7 +363,7 @@ public final class Source implements Closeable {
         });
     }
 
-    /** About when a revision was made, or null if nothing tells. */
+    /** The approximate time of a revision, or null if it is unknown. */
     public @Nullable Instant time(long revision) {
         Instant time = archived.time(revision, true);
         if (time == null) time = mirror.journal().time(revision, bounds(revision) == null);
@@ -378,7 +378,7 @@ public final class Source implements Closeable {
         return mirror.clock().bounds(revision);
     }
 
-    /** Null once the latest changes have been read; else how far that has come. */
+    /** The progress of reading the changes up to {@code last}, or null once that has finished or stalled. */
     public @Nullable Progress reading(long last) throws IOException {
         ProgressMeter ofBackups = backups == null ? null : backups.reading();
         if (ofBackups != null) return ofBackups.read();
@@ -425,7 +425,7 @@ public final class Source implements Closeable {
         return edits;
     }
 
-    /** The large deletions of these revisions that {@link #edits} no longer has, in order. */
+    /** The large deletions from {@code first} to {@code last} that {@link #edits} no longer has, in order. */
     public List<Deletion> dropped(long first, long last) {
         Map<Long, Deletion> all = new TreeMap<>();
         mirror.journal().deletions().forEach(one -> all.put(one.first(), one));
