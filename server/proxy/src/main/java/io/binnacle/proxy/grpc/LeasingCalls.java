@@ -125,7 +125,8 @@ final class LeasingCalls {
                 caller);
     }
 
-    private UpstreamCall watch(WatchCreateRequest.Builder request, CallContext caller) throws Refused, InterruptedException {
+    private UpstreamCall watch(WatchCreateRequest.Builder request, CallContext caller)
+            throws Refused, InterruptedException {
         UpstreamCall call = upstream.open(WATCH, caller);
         call.send(Upstream.encoded(WatchRequest.newBuilder().setCreateRequest(keys.outer(request.build()))), false);
         return call;
