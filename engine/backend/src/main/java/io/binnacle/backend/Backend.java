@@ -155,8 +155,8 @@ public interface Backend extends AutoCloseable {
     }
 
     /**
-     * Reads all pairs of {@link Bucket#KEY} in order, while nothing is written. A file's free pages are found in the same
-     * pass, and count as used until then. The visitor must not keep a key or value, and may throw to end the pass.
+     * Reads all pairs of {@link Bucket#KEY} in order, while nothing is written. A file's free pages are found in the
+     * same pass, and count as used until then. The visitor must not keep a key or value, and may throw to end the pass.
      */
     default void load(BiConsumer<Bytes, Bytes> visitor) {
         BackendView view = view();

@@ -11,6 +11,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,18 @@ class PageSourceTest {
             case "mapped without reserve" -> new PageAccess.Mapped(0);
             default -> new PageAccess.Positional(64 * 1024, 4096);
         };
+    }
+
+    @Test
+    void theKernelIsNotAskedWhereAFilterOfSystemdMightKillForIt(@TempDir Path proc) throws IOException {
+        Path filtered = Files.writeString(proc.resolve("filtered"), "NoNewPrivs:\t1\nSeccomp:\t2\n");
+        Path free = Files.writeString(proc.resolve("free"), "NoNewPrivs:\t0\nSeccomp:\t0\n");
+        assertThat(Residency.mayAsk(Map.of("INVOCATION_ID", "1"), filtered)).isFalse();
+        assertThat(Residency.mayAsk(Map.of("INVOCATION_ID", "1"), free)).isTrue();
+        assertThat(Residency.mayAsk(Map.of("INVOCATION_ID", "1", "BINNACLE_MINCORE", "on"), filtered))
+                .isTrue();
+        assertThat(Residency.mayAsk(Map.of(), filtered)).as("in a container").isTrue();
+        assertThat(Residency.mayAsk(Map.of("BINNACLE_MINCORE", "off"), free)).isFalse();
     }
 
     /** Below {@code target}, since the temporary directory may be in memory. */

@@ -108,6 +108,10 @@ public final class OwnFlags {
                     "on",
                     "'off' runs without the cache that speeds up starts. In a checkout, 'now' builds it first."),
             new LauncherVariable("BINNACLE_AOT_DELAY_SECONDS", "5", "How long after a start a missing cache is built."),
+            new LauncherVariable(
+                    "BINNACLE_MINCORE",
+                    "auto",
+                    "Whether the system call mincore is safe to use: 'on', 'off' or 'auto'."),
             new LauncherVariable("JAVA_HOME", "", "In a checkout, the JDK to try first."));
 
     private OwnFlags() {}

@@ -1,6 +1,7 @@
 package io.binnacle.member.hashes;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.TimeLimit;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
@@ -22,8 +23,6 @@ import java.util.stream.Stream;
 
 /** Asks the other members, etcd's too, for the hash of their keys. Thread-safe; callbacks may run on any thread. */
 public final class HashPoll {
-    /** A hash shows no progress, so a peer gets the time that a busy disk needs for single pages: 2 MB a second. */
-    private static final long NANOS_PER_BYTE = 500;
 
     private final long self;
     private final PeerCalls calls;
@@ -49,7 +48,7 @@ public final class HashPoll {
 
     /** How long a peer may take to hash a database of this size. */
     public static long timeoutNanos(LocalMember member, long databaseBytes) {
-        return member.setup().timing().requestTimeoutNanos() + databaseBytes * NANOS_PER_BYTE;
+        return member.setup().timing().requestTimeoutNanos() + TimeLimit.passNanos(databaseBytes);
     }
 
     /** Asks all of these but this member at once, and passes on their answers in the order of their ids. */
