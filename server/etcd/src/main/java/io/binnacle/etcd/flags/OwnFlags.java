@@ -27,7 +27,7 @@ public final class OwnFlags {
         }
     }
 
-    /** A variable that the launcher reads before the JVM starts, and that therefore has no flag and no key. */
+    /** A variable that holds for the whole process and for the tools, and that therefore has no flag and no key. */
     public record LauncherVariable(String name, String initial, String help) {}
 
     /** The member's settings. */
