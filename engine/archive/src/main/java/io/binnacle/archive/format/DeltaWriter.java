@@ -24,6 +24,7 @@ public final class DeltaWriter implements Closeable {
     private static final int PIECE_BYTES = 3 << 13;
 
     private final FileChannel file;
+    private final Codec codec;
     private final MessageDigest digest = Sha256.digest();
     private OutputStream packed;
     private byte[] buffer = new byte[Codec.BUFFER_BYTES];
@@ -43,6 +44,7 @@ public final class DeltaWriter implements Closeable {
 
     /** Creates the file. On Unix it has no name, so even a killed process leaves nothing behind. */
     public DeltaWriter(Path directory, Codec codec) throws IOException {
+        this.codec = codec;
         codec.load();
         file = FileChannel.open(
                 Files.createTempFile(directory, "delta", null),
@@ -157,6 +159,23 @@ public final class DeltaWriter implements Closeable {
     public void writeTo(OutputStream out) throws IOException {
         finish();
         Channels.newInputStream(file.position(0)).transferTo(out);
+    }
+
+    /** Ends the delta and returns a new one with its changes after a revision. This one can then only be closed. */
+    public DeltaWriter after(long revision, Path directory) throws IOException {
+        finish();
+        ObjectName name = ObjectName.ofDelta(first, last, Instant.ofEpochSecond(second), codec);
+        DeltaWriter rest = new DeltaWriter(directory, codec);
+        try (Unpacker in = new Unpacker(name, null, Channels.newInputStream(file.position(0)), unused -> {})) {
+            DeltaReader reader = new DeltaReader(in.expand());
+            for (Change change; (change = reader.next()) != null; ) {
+                if (change.revision() > revision) rest.add(change);
+            }
+            return rest;
+        } catch (IOException failed) {
+            rest.close();
+            throw failed;
+        }
     }
 
     public long events() {

@@ -42,6 +42,13 @@ record Batch(
             @Nullable LiveHash hash,
             long ticket) {}
 
+    /** Without the changes that a base at this revision holds. The caller closes both batches. */
+    Batch after(long baseRevision, Context context) throws IOException {
+        if (delta == null || delta.first() > baseRevision) return this;
+        DeltaWriter rest = revision > baseRevision ? delta.after(baseRevision, context.scratch()) : null;
+        return new Batch(rest, revision, seen, mark);
+    }
+
     long rawBytes() {
         return delta == null ? 0 : delta.rawBytes();
     }

@@ -30,7 +30,7 @@ final class Capture implements Closeable {
     private final Context context;
     private final Spool spool;
     private final LeaseLedger leases;
-    private final long storedRevision;
+    private final long startRevision;
     // Guarded by this.
     private final EventTimes times = new EventTimes();
     private Digest digest = new Digest();
@@ -44,13 +44,13 @@ final class Capture implements Closeable {
     private Batch.@Nullable Mark mark;
     private boolean closed;
 
-    /** Captures what comes after {@code storedRevision}. */
-    Capture(Context context, Spool spool, LeaseLedger leases, long storedRevision) {
+    /** Captures what comes after {@code startRevision}. */
+    Capture(Context context, Spool spool, LeaseLedger leases, long startRevision) {
         this.context = context;
         this.spool = spool;
         this.leases = leases;
-        this.storedRevision = storedRevision;
-        this.revision = storedRevision;
+        this.startRevision = startRevision;
+        this.revision = startRevision;
     }
 
     /** Reads until the watch fails, is closed, or withholds revisions that the cluster has. */
@@ -71,7 +71,7 @@ final class Capture implements Closeable {
         // If the connection ends among fragments, the open delta is lost, so nothing older may be in it.
         if (response.fragment() && whole && delta != null) seal(LeaseLedger.Update.NONE, null);
         for (Change change : response.changes()) {
-            if (change.revision() <= storedRevision) continue;
+            if (change.revision() <= startRevision) continue;
             if (change.revision() != revision || whole) begin(change, arrivalNanos);
             write(new Change(change.delete(), change.pair(), revisionNanos));
             digest.add(change.pair());
@@ -165,6 +165,7 @@ final class Capture implements Closeable {
     /** Passes on what has arrived whole, which may be the last that anyone sees of the cluster, and ends the spool. */
     @Override
     public synchronized void close() throws IOException {
+        if (closed) return;
         try {
             if (whole && delta != null) seal(leases.grants(), null);
         } finally {

@@ -93,30 +93,29 @@ final class SessionRunner {
                 relation = new Relation.Begins(relation.timeline(), jump, true);
             }
             jump = "";
-            switch (relation) {
-                case Relation.Continues from -> follow(member, from, from.revision(), null);
-                case Relation.Break broken -> rebase(member, broken);
-            }
+            follow(member, relation);
         }
     }
 
-    private void rebase(MemberConnection member, Relation.Break relation) throws IOException, InterruptedException {
+    private Base fetchBase(MemberConnection member, Relation.Break relation) throws IOException, InterruptedException {
         duty = BackupEvent.Duty.BASE;
         context.report(BackupEvent.BaseNeeded.after(relation));
-        try (Base base = new Base(context, member, relation, false)) {
-            follow(member, relation, base.revision(), base);
-        }
+        Base base = new Base(context, member, relation, false);
+        duty = BackupEvent.Duty.WATCH;
+        return base;
     }
 
-    private void follow(MemberConnection member, Relation relation, long revision, @Nullable Base base)
-            throws IOException, InterruptedException {
-        duty = BackupEvent.Duty.WATCH;
-        Uploader uploader =
-                new Uploader(context, wakeups, relation, member.head().clusterId(), silence);
+    private void follow(MemberConnection member, Relation relation) throws IOException, InterruptedException {
+        MemberConnection.Head head = member.head(); // a base that is fetched later holds this revision
+        long revision = relation instanceof Relation.Continues from ? from.revision() : head.revision();
+        Uploader uploader = new Uploader(context, wakeups, relation, head.clusterId(), silence);
         WatchSession next = new WatchSession(context, wakeups, member, uploader, revision);
-        session = next;
         try {
-            next.run(base);
+            next.run(() -> {
+                Base base = relation instanceof Relation.Break broken ? fetchBase(member, broken) : null;
+                session = next;
+                return base;
+            });
         } finally {
             session = null;
             if (next.caughtUp()) {

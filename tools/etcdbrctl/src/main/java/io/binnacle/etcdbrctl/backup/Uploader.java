@@ -68,8 +68,10 @@ final class Uploader {
     /** Returns after the last batch, or when another writer got ahead. */
     void drain(Spool spool) throws IOException, InterruptedException {
         while (true) {
-            try (Batch batch = spool.take()) {
+            try (Batch captured = spool.take();
+                    Batch batch = captured == null ? null : captured.after(revision, context)) {
                 wakeups.session().wake();
+                if (batch != null && batch.delta() == null && batch.mark() == null) continue; // all in the base
                 if (batch == null || !persist(BackupEvent.Duty.DELTA, repeated -> store(batch, repeated))) return;
                 revision = batch.revision();
                 Batch.Mark mark = batch.mark();

@@ -28,10 +28,18 @@ final class WatchSession {
 
     private static final long REQUESTED_ASKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
+    /** What a session does first, while the changes already go to the spool. */
+    @FunctionalInterface
+    interface Opening {
+        /** Returns the base that the changes build on, which the session closes; null if they continue the store. */
+        @Nullable
+        Base open() throws IOException, InterruptedException;
+    }
+
     private final Context context;
     private final Wakeups wakeups;
     private final MemberConnection member;
-    private final long storedRevision;
+    private final long startRevision;
     private final Spool spool;
     private final LeaseLedger leases;
     private final Capture capture;
@@ -39,38 +47,46 @@ final class WatchSession {
     /** Completed by whoever ends the session first, with a failure or without. */
     private final CompletableFuture<Optional<IOException>> outcome = new CompletableFuture<>();
 
+    private volatile boolean opened;
     private long authState = -1;
     private long markedTicket;
 
-    WatchSession(Context context, Wakeups wakeups, MemberConnection member, Uploader uploader, long storedRevision) {
+    WatchSession(Context context, Wakeups wakeups, MemberConnection member, Uploader uploader, long startRevision) {
         this.context = context;
         this.wakeups = wakeups;
         this.member = member;
         this.uploader = uploader;
-        this.storedRevision = storedRevision;
+        this.startRevision = startRevision;
         this.spool = new Spool(context.scheduler(), context.settings().spoolBytesMax());
         this.leases = new LeaseLedger(wakeups.session()::wake);
-        this.capture = new Capture(context, spool, leases, storedRevision);
+        this.capture = new Capture(context, spool, leases, startRevision);
     }
 
     /**
      * Stores the base, if there is one, and the changes after it. What has arrived is stored even if the member fails.
+     * The watch comes first, because the cluster may compact a large base's revision before all of it has arrived.
      */
-    void run(@Nullable Base base) throws IOException, InterruptedException {
-        wakeups.hash().set(null); // it may be of another timeline
+    void run(Opening opening) throws IOException, InterruptedException {
+        // Older servers lose the deletions at the compact revision. Starting one revision early makes them refuse
+        // such a watch.
         try (spool;
-                Scheduler.Task storing = context.start("upload", () -> store(base))) {
-            // Older servers lose the deletions at the compact revision. Starting one revision early makes them refuse
-            // such a watch.
-            try (WatchFeed changes = member.watch(storedRevision);
-                    var _ = context.start("capture", () -> read(changes))) {
-                context.report(new BackupEvent.Following(member.url(), storedRevision));
-                pace();
-            } catch (IOException e) {
-                end(e);
+                WatchFeed changes = member.watch(startRevision);
+                Scheduler.Task reading = context.start("capture", () -> read(changes));
+                capture) {
+            Base base = opening.open();
+            opened = true;
+            wakeups.hash().set(null); // it may be of another timeline
+            try (Scheduler.Task storing = context.start("upload", () -> store(base))) {
+                try (changes;
+                        reading) {
+                    long revision = base == null ? startRevision : base.revision();
+                    context.report(new BackupEvent.Following(member.url(), revision));
+                    pace();
+                } catch (IOException e) {
+                    end(e);
+                }
+                storing.join(Long.MAX_VALUE);
             }
-            spool.end();
-            storing.join(Long.MAX_VALUE);
         }
         Optional<IOException> failure = outcome.join();
         if (failure.isPresent()) throw failure.get();
@@ -84,7 +100,7 @@ final class WatchSession {
     /** Stops reading from the member; for any thread. */
     void end(@Nullable IOException failure) {
         outcome.complete(Optional.ofNullable(failure));
-        member.close();
+        if (opened) member.close(); // a base that is on its way is worth having without the watch
         wakeups.session().wake();
     }
 
@@ -102,6 +118,10 @@ final class WatchSession {
                 try (base) {
                     base.askHash();
                     if (!uploader.begin(base)) return;
+                }
+                if (!spool.hasRoom()) {
+                    context.report(new BackupEvent.Warning("the spool filled up during the full snapshot; if a gap"
+                            + " follows, raise --delta-snapshot-spool-limit and --delta-snapshot-memory-limit"));
                 }
             }
             uploader.drain(spool);

@@ -4,6 +4,7 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.base.Check;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 import io.binnacle.etcdbrctl.source.BackupSource;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
@@ -37,6 +38,11 @@ final class ModelSite implements BackupSource {
     ModelCluster cluster;
     /** How far its writers' clock is off from that of the others. */
     Duration clockError = Duration.ZERO;
+
+    /** What happens between the call for a snapshot and the state that it shows. */
+    Scheduler.Work beforeSnapshot = () -> {};
+    /** What happens while a snapshot is on its way. */
+    Scheduler.Work duringSnapshot = () -> {};
 
     ModelSite(String name, ModelCluster cluster, SeededScheduler scheduler, Random random, Path temp) {
         this.name = name;
@@ -154,11 +160,14 @@ final class ModelSite implements BackupSource {
         @Override
         public void snapshot(Sink sink) throws IOException, InterruptedException {
             call();
+            beforeSnapshot.run();
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             try (Database database = database()) {
                 database.writeSnapshot(bytes);
             }
             sink.write(ByteBuffer.wrap(bytes.toByteArray()), 0);
+            duringSnapshot.run();
+            call();
         }
 
         private Database database() throws IOException {

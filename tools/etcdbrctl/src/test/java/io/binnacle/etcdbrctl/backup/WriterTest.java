@@ -18,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single accidents, played on the real writer in a {@link World}. */
@@ -127,6 +128,41 @@ class WriterTest {
             site.cluster.compactRevision = 6;
             backUp(world, site);
             assertThat(timelines(world)).hasSize(1);
+        });
+    }
+
+    /** Twenty writes take longer than a period, so a whole delta precedes the base. */
+    @ParameterizedTest
+    @CsvSource({"0, 3", "2, 0", "2, 3", "20, 20"})
+    void deltasFollowABaseWhoseRevisionIsCompactedBeforeItArrives(int before, int during) throws InterruptedException {
+        play((world, site) -> {
+            site.beforeSnapshot = () -> write(world, site, before);
+            site.duringSnapshot = () -> writeAndCompact(world, site, during);
+            assertThat(backUp(world, site).failures).isEmpty();
+
+            writeAndCompact(world, site, 3);
+            assertThat(backUp(world, site).failures).isEmpty();
+            assertThat(timelines(world).getFirst().bases()).hasSize(2);
+        });
+    }
+
+    private static void writeAndCompact(World world, ModelSite site, int revisions) throws InterruptedException {
+        write(world, site, revisions);
+        site.cluster.compactRevision = site.cluster.revision();
+    }
+
+    @Test
+    void aBaseIsStoredAlthoughTheWatchFailsWhileItIsFetched() throws InterruptedException {
+        play((world, site) -> {
+            site.duringSnapshot = () -> {
+                site.duringSnapshot = () -> {};
+                site.cluster.write("unseen");
+                site.cluster.write("compacted");
+                site.cluster.compactRevision = site.cluster.revision();
+                world.write(site);
+            };
+            backUp(world, site);
+            assertThat(timelines(world).getFirst().bases()).hasSize(2);
         });
     }
 
