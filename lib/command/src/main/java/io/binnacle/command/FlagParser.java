@@ -103,7 +103,7 @@ public final class FlagParser {
     }
 
     /** The non-flag arguments, as far as they can be identified before the command is resolved. */
-    public static List<String> withoutFlags(Command command, List<String> words) {
+    static List<String> withoutFlags(Command command, List<String> words) {
         List<String> plain = new ArrayList<>();
         int at = 0;
         while (at < words.size()) {

@@ -34,7 +34,7 @@ public final class NativeLine {
      * Splits a process's command line or environment into its NUL-terminated strings and returns at most the last
      * {@code count}.
      */
-    public static List<String> split(byte[] line, int count) {
+    private static List<String> split(byte[] line, int count) {
         List<String> words = new ArrayList<>();
         int from = 0;
         for (int at = 0; at < line.length; at++) {
