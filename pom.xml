@@ -105,6 +105,8 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <doclint>all</doclint>
     <test.args/>
+    <!-- Tells the tally which tests were asked for. -->
+    <test.scope>all</test.scope>
     <!-- Tests and the servers they start exit before the optimising compiler pays off. bin/prove, bin/cases and etcd's
          suites run the server with its production flags. bin/test repeats these options. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -440,7 +442,7 @@
             <printSummary>true</printSummary>
           </configuration>
         </plugin>
-        <!-- Tests that start processes are named *IT and run after the programs are packaged. -->
+        <!-- Tests that start processes are named *IT and run after the programs are packaged, with -Dtest.all. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
@@ -553,6 +555,20 @@
   </build>
 
   <profiles>
+    <!-- Keeps a plain "mvn verify" short. With -Dtest.all it runs the rest too. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>!test.all</name>
+        </property>
+      </activation>
+      <properties>
+        <test.scope>quick</test.scope>
+        <skipITs>true</skipITs>
+        <surefire.excludesFile>${maven.multiModuleProjectDirectory}/.ci/slow</surefire.excludesFile>
+      </properties>
+    </profile>
     <!-- Native calls need Java 25. Their classes are compiled first; the others load them only on such a JVM. -->
     <profile>
       <id>java25</id>

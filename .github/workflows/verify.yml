@@ -31,7 +31,7 @@ jobs:
             21
             25
           cache: maven
-      - run: mvn -B --no-transfer-progress --fail-at-end verify
+      - run: mvn -B --no-transfer-progress --fail-at-end verify -Dtest.all
       - run: samples/check
         if: ${{ !cancelled() }}
       - run: bin/lint layout

@@ -38,6 +38,7 @@
             <argument>${project.basedir}/../..</argument>
             <argument>${maven.build.timestamp}</argument>
             <argument>--at-exit</argument>
+            <argument>${test.scope}</argument>
           </arguments>
           <!-- The clean-up would destroy the group of the thread that prints. -->
           <cleanupDaemonThreads>false</cleanupDaemonThreads>

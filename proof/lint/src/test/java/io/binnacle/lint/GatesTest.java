@@ -14,8 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every test is run by {@code mvn verify} or by a part of {@code .ci/run --all}. There are only two ways not to run: a
- * gate such as {@code LongTest}, which names its part, and {@code Skip.absent}, which fails in CI.
+ * Every test is run by {@code mvn verify -Dtest.all} or by a part of {@code .ci/run --all}. There are only two ways not
+ * to run: a gate such as {@code LongTest}, which names its part, and {@code Skip.absent}, which fails in CI.
  */
 class GatesTest {
 
@@ -24,6 +24,7 @@ class GatesTest {
     private static final Pattern GATE = Pattern.compile("(?m)^(public )?@interface \\w+Test\\b");
     private static final Pattern OTHER_WAY = Pattern.compile("(?m)(^import (static )?|@)org\\.[\\w.]*\\."
             + "(Disabled|Tag|Assumptions|condition|ExecutionCondition|TestAbortedException)\\b");
+    private static final Pattern QUICK_PROFILE = Pattern.compile("(?s)<name>!test\\.all</name>.*?</profile>");
 
     private static List<Path> files = List.of();
     /** The texts of the test sources. */
@@ -45,10 +46,26 @@ class GatesTest {
                 .containsExactly("Skip");
         for (Path pom : files) {
             if (!pom.endsWith("pom.xml")) continue;
-            assertThat(text(pom))
+            assertThat(QUICK_PROFILE.matcher(text(pom)).replaceFirst(""))
                     .as("%s", pom)
-                    .doesNotContainPattern(
-                            "<(groups|excludedGroups|skipTests|skipITs)>|<(in|ex)clude>.*[a-z*](Test|IT)\\b");
+                    .doesNotContainPattern("<(groups|excludedGroups|skipTests|skipITs)>|(in|ex)cludesFile>")
+                    .doesNotContainPattern("<(in|ex)clude>.*[a-z*](Test|IT)\\b");
+        }
+    }
+
+    @Test
+    void ciRunsTheTestsThatAQuickBuildLeavesOut() throws IOException {
+        for (String file : List.of(".ci/run", ".github/workflows/verify.yml")) {
+            assertThat(text(Path.of(file))).as(file).containsPattern("mvn .* verify -Dtest\\.all");
+        }
+    }
+
+    @Test
+    void everyTestThatIsListedAsSlowExists() throws IOException {
+        for (String[] row : rows(".ci/slow", "\\*")) {
+            assertThat(SOURCES.keySet().stream().anyMatch(file -> file.toString().contains("/java/" + row[0])))
+                    .as("a test matches %s, in .ci/slow", row[0])
+                    .isTrue();
         }
     }
 

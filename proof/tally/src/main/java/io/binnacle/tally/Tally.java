@@ -23,6 +23,8 @@ import javax.xml.stream.XMLStreamReader;
  */
 public final class Tally {
     private static final int FAILURES_SHOWN_MAX = 20;
+    private static final String LEFT_OUT =
+            "Neither run nor counted: every *IT, and the tests in .ci/slow. To run them too: mvn verify -Dtest.all";
 
     private final Instant since;
     private final List<String> failed = new ArrayList<>();
@@ -43,15 +45,20 @@ public final class Tally {
 
     /**
      * Takes the repository's root and the start of the build. Exits with 1 unless some tests ran and none failed. With
-     * {@code --at-exit} it only arranges to count when this JVM ends.
+     * {@code --at-exit} it only arranges to count when this JVM ends, and then to say what a quick run left out.
      */
     public static void main(String[] arguments) {
-        boolean atExit = arguments.length == 3 && arguments[2].equals("--at-exit");
-        if (arguments.length != 2 && !atExit) throw new IllegalArgumentException("usage: ROOT SINCE [--at-exit]");
+        boolean atExit = arguments.length == 4 && arguments[2].equals("--at-exit");
+        if (arguments.length != 2 && !atExit) {
+            throw new IllegalArgumentException("usage: ROOT SINCE [--at-exit quick|all]");
+        }
         Path root = Path.of(arguments[0]);
         Instant since = Instant.parse(arguments[1]);
         if (atExit) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> print(root, since)));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                print(root, since);
+                if (arguments[3].equals("quick")) System.out.println(LEFT_OUT);
+            }));
         } else if (!print(root, since)) {
             System.exit(1);
         }
