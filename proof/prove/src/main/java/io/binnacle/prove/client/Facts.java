@@ -1,7 +1,8 @@
 package io.binnacle.prove.client;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGetResponse;
 import io.binnacle.api.etcdserverpb.AuthUserGetRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGetResponse;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
  * @param hashes HashKV by revision, above the compact revision
  * @param live every key with its metadata, as text
  * @param leases granted TTL in seconds and attached keys, by decimal lease id
- * @param users every user with its roles, and the roles themselves
+ * @param users every user with its roles, and every role with its permissions
  */
 public record Facts(
         long revision,
@@ -76,7 +77,6 @@ public record Facts(
     }
 
     private static List<String> users(EtcdClient client) {
-
         TreeMap<String, String> users = new TreeMap<>();
         for (String user : client.users().orThrow().getUsersList()) {
             AuthUserGetResponse one = client.call(
@@ -86,8 +86,19 @@ public record Facts(
                     .orThrow();
             users.put("user " + user, one.getRolesList().toString());
         }
-        AuthRoleListResponse roles = client.roles().orThrow();
-        roles.getRolesList().forEach(role -> users.put("role " + role, ""));
+        for (String role : client.roles().orThrow().getRolesList()) {
+            AuthRoleGetResponse one = client.call(
+                            "/etcdserverpb.Auth/RoleGet",
+                            AuthRoleGetRequest.newBuilder().setRole(role).build(),
+                            AuthRoleGetResponse.parser())
+                    .orThrow();
+            // Sorted, because etcd promises no order among the permissions that begin at one key.
+            List<String> permissions = one.getPermList().stream()
+                    .map(permission -> permission.toString().strip().replace('\n', ' '))
+                    .sorted()
+                    .toList();
+            users.put("role " + role, permissions.toString());
+        }
         return users.entrySet().stream().map(e -> e.getKey() + e.getValue()).toList();
     }
 
