@@ -6,16 +6,15 @@ import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.RequestHeader;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
@@ -23,14 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Round-trips bytes recorded from real members. */
 class RecordedBytesTest {
 
-    private static final Pattern RECORD = Pattern.compile(
-            "\"crc\": ?\\d+,\\s*\"data\": ?\"([0-9a-f]*)\",(?:(?!\"crc\").)*?\"off\":"
-                    + " ?\\d+,(?:(?!\"crc\").)*?\"type\": ?\"(entry|state|snapshot)\"",
-            Pattern.DOTALL);
-    private static final Pattern FRAME = Pattern.compile("\"hex\": ?\"([0-9a-f]+)\"");
-
     @Test
-    void everyRecordOf37MembersLogsIsWrittenByteForByte() throws IOException {
+    void everyRecordOf37MembersLogsIsWrittenByteForByte() throws IOException, BadJson {
         int records = 0;
         int changes = 0;
         try (Stream<Path> directories = Files.list(SharedFolder.file("golden/etcd/data"))) {
@@ -42,10 +35,11 @@ class RecordedBytesTest {
                         || !name.matches("(alarm|cluster|empty|history|pages|purged|segments|snaps)-3\\.7\\.1.*")) {
                     continue;
                 }
-                Matcher record = RECORD.matcher(Files.readString(wal));
-                while (record.find()) {
-                    Bytes data = bytes(record.group(1));
-                    switch (record.group(2)) {
+                for (Json record : recordedInFull(Files.readAllBytes(wal), "records", "data")) {
+                    String type = record.get("type").text();
+                    if (type.equals("metadata")) continue;
+                    Bytes data = bytes(record.get("data").text());
+                    switch (type) {
                         case "entry" -> {
                             Entry entry = Entry.decode(data);
                             assertThat(entry.encoded()).as("%s", name).isEqualTo(data);
@@ -86,17 +80,18 @@ class RecordedBytesTest {
     }
 
     @Test
-    void everyRecordedMessageBetween37MembersIsWrittenByteForByte() throws IOException {
+    void everyRecordedMessageBetween37MembersIsWrittenByteForByte() throws IOException, BadJson {
         int[] byType = new int[24];
         for (String name : List.of("cluster-3.7.1", "snapshot-received-3.7.1")) {
-            Matcher frame = FRAME.matcher(gunzip(SharedFolder.file("golden/etcd/peer/" + name + "/exchanges.json.gz")));
-            while (frame.find()) {
-                Bytes bytes = bytes(frame.group(1));
+            byte[] exchanges = gunzip(SharedFolder.file("golden/etcd/peer/" + name + "/exchanges.json.gz"));
+            for (Json frame : recordedInFull(exchanges, "frames", "hex")) {
+                String hex = frame.get("hex").text();
+                Bytes bytes = bytes(hex);
                 int lengthAt = bytes.at(0) == 2 ? 1 : 0; // on the append stream, a type byte precedes a full message
                 if (bytes.length() < lengthAt + 8 || length(bytes, lengthAt) != bytes.length() - lengthAt - 8) continue;
                 Bytes data = bytes.slice(lengthAt + 8, bytes.length());
                 Message message = Message.decode(data);
-                assertThat(message.encoded()).as("%s", frame.group(1)).isEqualTo(data);
+                assertThat(message.encoded()).as("%s", hex).isEqualTo(data);
                 byType[message.type()]++;
             }
         }
@@ -128,9 +123,17 @@ class RecordedBytesTest {
         return length;
     }
 
-    private static String gunzip(Path file) throws IOException {
+    /** The items of each element's {@code list} whose {@code field} holds their bytes, not just a summary. */
+    private static List<Json> recordedInFull(byte[] document, String list, String field) throws BadJson {
+        return Json.parse(Bytes.of(document)).elements().stream()
+                .flatMap(element -> element.get(list).elements().stream())
+                .filter(item -> item.get(field).kind() == Json.Kind.STRING)
+                .toList();
+    }
+
+    private static byte[] gunzip(Path file) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return in.readAllBytes();
         }
     }
 
