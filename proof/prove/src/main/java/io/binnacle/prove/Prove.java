@@ -11,8 +11,8 @@ import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -27,23 +27,17 @@ import java.util.concurrent.Executors;
 
 /**
  * The command behind {@code bin/prove}. Runs a proof at its full count, resuming where an earlier run of the same
- * commit stopped, and records the date, commit, seeds and verdict in the table in {@code docs/proof.md}. Progress
+ * commit stopped, and records its seeds and verdict in the table in {@code docs/proof.md}. Progress within a proof
  * is saved in a file under {@code proof/prove/target}, so many short runs can add up to a full count.
  */
 public final class Prove {
     private static final String USAGE = """
         usage: bin/prove [--ordinary-network] [NAME] [--server ours|slow|etcd] [--count N] [--seed N] [--part N]
                          [--parallel N] [--keep-going] [--resume COMMIT] [--no-record] [--rows ROW,…]
-                         [--processors N]
-          NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories),
-                fuzz (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
-                packages (15 parts: a release, then each package on a clean host and over etcd),
-                leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
-                rolling (4 swaps of all members), partition (10 rounds of cut networks),
-                kubernetes (seeds 1 to 5: stacked, move, external, figures, watch progress),
-                node [SCENARIO…] (kubeadm and the Helm chart under a real kubelet; with names it records nothing),
-                rotation (100 new certificates), extremes (1000000 requests), backup (1000 restored revisions),
-                incidents (20 of them on both servers), twins (200 scripts of mishaps beside etcd); without it, all
+                         [--processors N] [--minutes N]
+          NAME is one of the proofs below; docs/proof.md says what each claims and counts. Without it, all run that
+            have no verdict for this commit in docs/proof.md. "node SCENARIO…" plays only those, and records nothing
+          --minutes N begins no further part after N minutes; the next run on the same commit continues from there
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
           --server slow delays the syncs of each of our members by 0 to 60 ms, anew every second
@@ -51,11 +45,14 @@ public final class Prove {
           --rows 1,5a plays only these incidents. With it or with --server, incidents records nothing
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
-          --no-record leaves docs/proof.md alone. Without --part or --resume, it also starts from the beginning
+          --no-record leaves docs/proof.md alone. Without --part, --minutes or --resume, it also starts anew
           --keep-going runs the remaining parts after a failure
           --resume COMMIT skips the parts that held in the run begun on that commit; the record names all commits
+        The proofs, with their full counts:
         """;
 
+    private static final String PAGE = "docs/proof.md";
+    private static final String HOLDS = "holds";
     private static final int EXIT_SKIPPED = 77;
 
     private Prove() {}
@@ -72,10 +69,24 @@ public final class Prove {
             int parallel,
             OptionalInt processors,
             boolean keepGoing,
-            String begunOn) {
+            String begunOn,
+            Instant until) {
+        int countOf(Proof proof) {
+            return count == 0 ? proof.fullCount() : count;
+        }
+
+        /** The first cell of the proof's row in the table. */
+        String rowOf(Proof proof) {
+            return proof.word() + toRepeat();
+        }
+
+        boolean isTimeUp() {
+            return Instant.now().isAfter(until);
+        }
+
         /** Whether the run continues an earlier one, and a later one may continue it. */
         boolean resumes() {
-            return record || part != Integer.MAX_VALUE || !begunOn.equals("HEAD");
+            return record || part != Integer.MAX_VALUE || !begunOn.equals("HEAD") || !until.equals(Instant.MAX);
         }
 
         /** The server on the hardware of the part with this seed. */
@@ -106,6 +117,7 @@ public final class Prove {
             OptionalInt processors = OptionalInt.empty();
             boolean keepGoing = false;
             String begunOn = "HEAD";
+            Instant until = Instant.MAX;
             while (!words.isEmpty()) {
                 String word = words.pop();
                 switch (word) {
@@ -116,6 +128,7 @@ public final class Prove {
                     case "--part" -> part = Integer.parseInt(value(words));
                     case "--parallel" -> parallel = Integer.parseInt(value(words));
                     case "--processors" -> processors = OptionalInt.of(Integer.parseInt(value(words)));
+                    case "--minutes" -> until = Instant.now().plus(Duration.ofMinutes(Integer.parseInt(value(words))));
                     case "--keep-going" -> keepGoing = true;
                     case "--resume" -> begunOn = value(words);
                     case "--no-record" -> record = false;
@@ -128,7 +141,7 @@ public final class Prove {
             }
             if (!IncidentsProof.rows().containsAll(rows)) throw usage();
             return new Options(
-                    proofs, server, rows, record, seed, count, part, parallel, processors, keepGoing, begunOn);
+                    proofs, server, rows, record, seed, count, part, parallel, processors, keepGoing, begunOn, until);
         }
     }
 
@@ -149,7 +162,25 @@ public final class Prove {
             System.exit(2);
         }
         boolean proved = true;
+        boolean fillsTable = options.record && options.proofs.size() > 1;
+        if (fillsTable) {
+            RunTable table = readTable(options);
+            table.moveTo(commit(options.begunOn));
+            write(table);
+        }
         for (Proof proof : options.proofs) {
+            Optional<String> recorded = fillsTable
+                    ? readTable(options).verdict(options.rowOf(proof), options.seed, options.countOf(proof))
+                    : Optional.empty();
+            if (recorded.isPresent()) {
+                System.out.println(proof.word() + ", as recorded: " + recorded.orElseThrow());
+                proved &= recorded.orElseThrow().startsWith(HOLDS);
+                continue;
+            }
+            if (options.isTimeUp()) {
+                System.out.println(proof.word() + ": left to the next run");
+                continue;
+            }
             if (proof.needsRecordings() && Repository.shared().isEmpty()) {
                 System.out.println(proof.word() + ": skipped, since the folder of recorded data is absent");
                 if (options.proofs.size() == 1) System.exit(EXIT_SKIPPED);
@@ -178,37 +209,36 @@ public final class Prove {
 
     private static boolean run(Proof proof, ServerCommand server, Options options) throws IOException {
         String commit = commit("HEAD");
-        int count = options.count == 0 ? proof.fullCount() : options.count;
-        String name = "%s-%s-%s-%d-%d"
-                .formatted(proof.word(), server.name().replace(' ', '-'), commit(options.begunOn), options.seed, count);
+        int count = options.countOf(proof);
+        String name = "%s-%s-%d-%d"
+                .formatted(options.rowOf(proof).replace(" ", ""), commit(options.begunOn), options.seed, count);
         Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/prove"));
         Path file = folder.resolve(
                 options.resumes() ? name : name + "-" + ProcessHandle.current().pid());
         ProofProgress progress = new ProofProgress(file);
-        int before = progress.done();
         long started = System.nanoTime();
         boolean held = runParts(proof, server, options, progress, count, commit);
         if (!options.resumes()) Files.deleteIfExists(file);
         int done = progress.done();
         String verdict =
-                !held ? "REFUTED after " + done : done == count ? "holds" : "holds so far, " + done + " of " + count;
+                !held ? "REFUTED after " + done : done == count ? HOLDS : "holds so far, " + done + " of " + count;
         String commits = held ? progress.commits() : commit;
         System.out.println(proof.word() + " on " + server.name() + ", " + commits + ", seeds from " + options.seed
                 + ": " + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)");
-        boolean over = !held || (done == count && before < count);
-        if (options.record && over) {
-            String line = RunTable.line(
-                    LocalDate.now(ZoneOffset.UTC).toString(),
-                    proof.word(),
-                    server.name(),
-                    commits,
-                    options.seed,
-                    count,
-                    verdict);
-            Path page = Repository.root().resolve("docs/proof.md");
-            Files.writeString(page, RunTable.with(Files.readString(page), line));
+        if (options.record && (!held || done == count)) {
+            RunTable table = readTable(options);
+            table.put(options.rowOf(proof), options.seed, count, verdict, commits);
+            write(table);
         }
         return held;
+    }
+
+    private static RunTable readTable(Options options) throws IOException {
+        return new RunTable(Files.readString(Repository.root().resolve(PAGE)), commit(options.begunOn));
+    }
+
+    private static void write(RunTable table) throws IOException {
+        Files.writeString(Repository.root().resolve(PAGE), table.page());
     }
 
     private record Verdict(ProofProgress.Part part, Optional<String> wrong) {}
@@ -243,6 +273,7 @@ public final class Prove {
                             .formatted(proof.word(), seed, verdict.part.count(), options.toRepeat()));
                     if (!options.keepGoing) parts.clear();
                 }
+                if (options.isTimeUp()) parts.clear();
             }
             return held;
         } catch (ExecutionException e) {
@@ -255,8 +286,11 @@ public final class Prove {
         }
     }
 
+    /** The newest commit up to this one that changes more than the page, so that results can be committed midway. */
     private static String commit(String name) {
-        return ToolRun.of("git", "rev-parse", "--short=12", name).output().strip();
+        ToolRun git = ToolRun.of("git", "rev-list", "-1", "--abbrev-commit", "--abbrev=12", name, "--", ":!" + PAGE);
+        if (git.exit() != 0) throw new IllegalArgumentException("git finds no commit " + name + ": " + git.output());
+        return git.output().strip();
     }
 
     private static String value(Deque<String> words) {
@@ -266,6 +300,7 @@ public final class Prove {
 
     private static IllegalArgumentException usage() {
         System.err.print(USAGE);
+        for (Proof proof : Proof.values()) System.err.printf("  %-12s %7d%n", proof.word(), proof.fullCount());
         System.exit(2);
         return new IllegalArgumentException("unreachable: the process has ended");
     }

@@ -2,34 +2,60 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.prove.process.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
 class RunTableTest {
 
-    private static final String BEFORE = """
-        # Proofs
-
-        | date | proof | server | commit | seeds | count | verdict |
-        |---|---|---|---|---|---|---|
-        | 2026-01-01 | kill | binnacle | aaa | 1–300 | 300 | holds |
-        | 2026-01-01 | kill | etcd 3.7.3 | aaa | 1–300 | 300 | holds |
-        """;
+    private static final String ABOVE = "# Proofs\n\n| `swap` | a claim |\n\n## Results\n";
 
     @Test
-    void aNewRunTakesThePlaceOfTheLastOneOfItsProofAndServer() {
-        String line = RunTable.line("2026-01-02", "kill", "binnacle", "bbb", 7, 10, "REFUTED after 3");
-
-        String after = RunTable.with(BEFORE, line);
-
-        assertThat(line).isEqualTo("| 2026-01-02 | kill | binnacle | bbb | 7–16 | 10 | REFUTED after 3 |");
-        assertThat(after)
-                .isEqualTo(BEFORE.replace("| 2026-01-01 | kill | binnacle | aaa | 1–300 | 300 | holds |", line));
+    void aNewTableHasOneCommitAndARowForEveryProof() {
+        assertThat(pageOfAaa())
+                .startsWith(ABOVE + "\nCommit `aaa`.")
+                .contains("| `kill` | 1 | 300 | holds |\n", "| `swap` | – | – | not run |\n")
+                .doesNotContain("older");
+        for (Proof proof : Proof.values()) assertThat(pageOfAaa()).contains("| `" + proof.word() + "` |");
     }
 
     @Test
-    void theFirstRunOfAProofComesLast() {
-        String line = RunTable.line("2026-01-02", "swap", "binnacle", "bbb", 1, 2, "holds");
+    void aLaterSittingFindsOnlyTheVerdictsOfItsSeedAndCount() {
+        RunTable table = new RunTable(pageOfAaa(), "aaa");
+        table.moveTo("aaa");
 
-        assertThat(RunTable.with(BEFORE, line)).isEqualTo(BEFORE + line + "\n");
+        assertThat(table.verdict("kill", 1, 300)).contains("holds");
+        assertThat(table.verdict("kill", 1, 30)).isEmpty();
+        assertThat(table.verdict("swap", 1, 300)).isEmpty();
+    }
+
+    @Test
+    void aProofThatIsRunAgainAfterAFixNamesItsCommit() {
+        RunTable table = new RunTable(pageOfAaa(), "bbb");
+        table.put("kill", 1, 300, "holds", "bbb");
+
+        assertThat(table.page()).isEqualTo(pageOfAaa().replace("holds", "holds, run on bbb"));
+    }
+
+    @Test
+    void provingAnotherCommitDropsAllVerdicts() {
+        RunTable table = new RunTable(pageOfAaa(), "bbb");
+        table.moveTo("bbb");
+
+        assertThat(table.page()).contains("Commit `bbb`.").doesNotContain("holds", "aaa");
+    }
+
+    @Test
+    void theRealPageEndsWithTheSectionThatIsRewritten() throws IOException {
+        assertThat(Files.readAllLines(Repository.root().resolve("docs/proof.md")))
+                .filteredOn(line -> line.startsWith("#"))
+                .endsWith("## Results");
+    }
+
+    private static String pageOfAaa() {
+        RunTable table = new RunTable(ABOVE + "\n| `fuzz` | older |\n", "aaa");
+        table.put("kill", 1, 300, "holds", "aaa");
+        return table.page();
     }
 }
