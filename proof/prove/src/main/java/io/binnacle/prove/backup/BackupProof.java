@@ -28,7 +28,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Backs up one history through an {@link Ordeal} and restores random revisions of it. One more restore is killed and
+ * Backs up one history through an {@link BackupUnderFaults} and restores random revisions of it. One more restore is killed and
  * resumed. A server must find the original's keys, leases and users in that directory, and its own backups must go on
  * in a timeline that names its origin.
  */
@@ -69,11 +69,11 @@ public final class BackupProof {
     }
 
     private void prove(int count) throws IOException, InterruptedException, CommandFailure, StartFailure {
-        Ordeal.Outcome outcome;
+        BackupUnderFaults.Outcome outcome;
         List<RandomHistory.Moment> moments;
         try (Cluster cluster = Cluster.found(folder.directory(), List.of(source, other), SERVER_FLAGS);
                 RandomHistory history = new RandomHistory(cluster.address(0), random.nextLong())) {
-            outcome = new Ordeal(cluster, history, folder, random).run();
+            outcome = new BackupUnderFaults(cluster, history, folder, random).run();
             moments = new ArrayList<>(history.moments().values());
         }
         folder.requireHonest(1);

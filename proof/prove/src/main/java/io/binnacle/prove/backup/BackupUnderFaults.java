@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Backs up a random history of a cluster's first member while one thing after another goes wrong. Not thread-safe. */
-final class Ordeal {
+final class BackupUnderFaults {
     private static final Pattern SAVED = Pattern.compile("saved (v2/\\S+) ");
 
     private enum Episode {
@@ -49,7 +49,7 @@ final class Ordeal {
      */
     record Outcome(List<RandomHistory.Moment> landmarks, Facts facts) {}
 
-    Ordeal(Cluster cluster, RandomHistory history, BackupFolder folder, Random random) {
+    BackupUnderFaults(Cluster cluster, RandomHistory history, BackupFolder folder, Random random) {
         this.cluster = cluster;
         this.history = history;
         this.folder = folder;
