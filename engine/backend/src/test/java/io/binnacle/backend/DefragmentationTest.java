@@ -109,7 +109,7 @@ final class DefragmentationTest {
     }
 
     @Test
-    void itWaitsForAnOldViewAndThenGivesAllBack() throws Exception {
+    void aDefragmentationWaitsForAnOldViewAndThenGivesAllBack() throws Exception {
         fillSparsely();
         views.add(backend.view());
 

@@ -71,13 +71,13 @@ class WalDamageTest {
     }
 
     @Test
-    void norDoesOneOfALogThatEndsWithAnEntry() throws IOException {
+    void noBitFlipsUnnoticedInALogThatEndsWithAnEntry() throws IOException {
         create(history(), new HardState(0, 0, 0));
         everyBit(1);
     }
 
     @Test
-    void norOneOfALogOfSeveralSegments() throws IOException {
+    void noBitFlipsUnnoticedInALogOfSeveralSegments() throws IOException {
         List<List<Entry>> flushes = new ArrayList<>(history());
         for (long index = 9; index < 30; index++) {
             flushes.add(List.of(new Entry(0, true, 6, index, Bytes.utf8("long ".repeat(60)))));

@@ -117,7 +117,7 @@ final class ChannelTest {
     }
 
     @Test
-    void whoDoesNotTakeIsNotSentMoreThanTheWindow() throws Exception {
+    void aCallerThatDoesNotReadIsNotSentMoreThanTheWindow() throws Exception {
         AtomicInteger sent = new AtomicInteger();
         int messages = 200;
         byte[] message = ScriptedServer.framed(new byte[100_000]);
@@ -382,7 +382,7 @@ final class ChannelTest {
     }
 
     @Test
-    void whoLooksUpBetweenTimesIsToldThatThereIsNoConnectionYet() throws Exception {
+    void aCallerThatPollsIsToldThatThereIsNoConnectionYet() throws Exception {
         String nobody = "127.0.0.1:" + Ports.reserve();
         try (Channel channel = channel(nobody)) {
             assertThat(channel.start(PATH, Map.of(), Call.FOREVER, in(50))).isNull();
@@ -431,7 +431,7 @@ final class ChannelTest {
     }
 
     @Test
-    void whoIsToldThatItPingsTooOftenPingsHalfAsOften() throws Exception {
+    void aChannelThatIsToldThatItPingsTooOftenPingsHalfAsOften() throws Exception {
         AtomicInteger connections = new AtomicInteger();
         AtomicLong silentNanos = new AtomicLong();
         CountDownLatch pinged = new CountDownLatch(1);

@@ -22,7 +22,7 @@ class TurnsTest {
     }
 
     @Test
-    void soManyGoOnAtATimeAndTheRestFollowsInOrder() {
+    void aLimitedNumberOfTurnsRunAtATimeAndTheRestFollowInOrder() {
         for (int work = 0; work < 5; work++) assertThat(take(work)).isTrue();
         assertThat(begun).containsExactly(0, 1);
         assertThat(take(5)).as("one too many waits").isFalse();

@@ -47,7 +47,7 @@ class AdviceTest {
                 "\" are right, delete \" + file.path();",
                 "\" to start. Move its old data aside\","
             })
-    void suchAMessageIsRecognised(String line) {
+    void aMessageThatAsksForAShellCommandIsRecognised(String line) {
         assertThat(asksForShell(line)).isTrue();
     }
 

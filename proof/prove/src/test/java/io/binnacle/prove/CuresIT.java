@@ -110,7 +110,7 @@ final class CuresIT {
     @ParameterizedTest
     @ValueSource(strings = {"ours", "3.5", "3.6", "3.7"})
     @FullTest
-    void theSameWithTheServersOwnChecksAndALogin(String kind) throws Exception {
+    void replacementAndRecoveryWorkWithTheServersOwnChecksAndALogin(String kind) throws Exception {
         replaceAndRecover(server(kind), List.of("--bcrypt-cost=4"), " --user=root:a");
     }
 

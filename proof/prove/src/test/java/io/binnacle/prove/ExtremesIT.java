@@ -34,7 +34,7 @@ final class ExtremesIT {
     }
 
     @Test
-    void itsAuditLogHoldsNoValuePasswordOrToken(@TempDir Path temp) throws Exception {
+    void theAuditLogHoldsNoValuePasswordOrToken(@TempDir Path temp) throws Exception {
         Path log = temp.resolve("audit.log");
         ServerCommand server = Needs.ourServer().under("env", "BINNACLE_AUDIT=all", "BINNACLE_AUDIT_LOG=" + log);
 

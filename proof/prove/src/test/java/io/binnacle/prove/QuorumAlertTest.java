@@ -19,7 +19,7 @@ final class QuorumAlertTest {
     private static final String SIZE = "count by (job) (up{job=\"etcd\"})";
 
     @Test
-    void itFiresWhereOneMoreMemberLostLeavesNoQuorum() throws Exception {
+    void theAlertFiresWhereOneMoreMemberLostLeavesNoQuorum() throws Exception {
         List<String> rules = Files.readAllLines(Repository.root().resolve("packages/prometheus/etcd.rules.yaml"));
         String rule = rules.stream()
                 .filter(line -> line.contains("expr: " + LOST))

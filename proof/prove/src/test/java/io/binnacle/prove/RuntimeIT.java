@@ -86,7 +86,7 @@ final class RuntimeIT {
     /** The JVM is configured to fail if it cannot use its cache. */
     @Test
     @FullTest
-    void itsCachesHoldWhereverItIsMoved(@TempDir Path temp) throws Exception {
+    void theRuntimesCachesHoldWhereverItIsMoved(@TempDir Path temp) throws Exception {
         Needs.ourServer();
         build(temp.resolve("runtime"), Map.of("BINNACLE_AOT", "on")).output();
         Path moved = Files.move(temp.resolve("runtime"), temp.resolve("another place"));

@@ -43,7 +43,7 @@ final class SmallFollowerIT {
     }
 
     @Test
-    void itTakesASnapshotWhoseIndexDoesNotFitBesideItsOwn() throws Exception {
+    void aSmallFollowerTakesASnapshotWhoseIndexDoesNotFitBesideItsOwn() throws Exception {
         int keys = 66_000;
         try (Cluster cluster = found("--snapshot-count=10", "--snapshot-catchup-entries=10")) {
             fill(cluster.client(0), keys, 400, 0);
@@ -63,7 +63,7 @@ final class SmallFollowerIT {
     /** Each of these ends etcd 3.7.3 under the same limit. */
     @ParameterizedTest
     @CsvSource({"RANGE, 200000, 25", "TXN, 60000, 400", "REVOCATION, 130000, 25"})
-    void itAppliesALargeDeletionAndReplaysIt(Deletion deletion, int keys, int keyBytes) throws Exception {
+    void aSmallFollowerAppliesALargeDeletionAndReplaysIt(Deletion deletion, int keys, int keyBytes) throws Exception {
         try (Cluster cluster = found()) {
             EtcdClient client = cluster.client(0);
             client.grant(7, 3600).orThrow();

@@ -65,7 +65,7 @@ class DeposedLeaderTest {
     }
 
     @Test
-    void itsMembershipChangeIsRefusedButThatOfItsClientIsForwarded() throws Exception {
+    void aDeposedLeadersMembershipChangeIsRefusedButThatOfItsClientIsForwarded() throws Exception {
         Host old = found();
         long term = term(old);
         Host next = depose(old);
@@ -78,7 +78,7 @@ class DeposedLeaderTest {
     }
 
     @Test
-    void itsMembershipChangeIsRefusedEvenWhenItLeadsAgain() throws Exception {
+    void aDeposedLeadersMembershipChangeIsRefusedEvenWhenItLeadsAgain() throws Exception {
         Host old = found();
         long term = term(old);
         script.member(depose(old)).raft().transferLeadership(script.member(old).id());
@@ -89,7 +89,7 @@ class DeposedLeaderTest {
     }
 
     @Test
-    void itsChoiceOfASuccessorIsVoid() throws Exception {
+    void aDeposedLeadersChoiceOfASuccessorIsVoid() throws Exception {
         Host old = found();
         long term = term(old);
         Host next = depose(old);

@@ -36,7 +36,7 @@ class LearnersTest {
 
     /** Updating a learner's peer URLs must not promote it, a problem reported against etcd. */
     @Test
-    void oneThatMovesStaysALearner() throws Exception {
+    void aLearnerThatMovesStaysALearner() throws Exception {
         Host joined = join();
 
         // as encoded by a member update request

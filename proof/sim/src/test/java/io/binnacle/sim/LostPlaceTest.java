@@ -109,7 +109,7 @@ class LostPlaceTest {
     }
 
     @Test
-    void whoWaitsForALockWithAKeyThatWasMadeAnewDoesNotGetItBeforeOthers() {
+    void aClientThatWaitsForALockWithAKeyThatWasMadeAnewDoesNotGetItBeforeOthers() {
         answered(lock(1));
         Script.Pending<LockResponse> lost = lock(3);
         script.api.delete(host, "l/3", "");

@@ -102,7 +102,7 @@ class RemovedLeaderTest {
     }
 
     @Test
-    void itReadsNothingOldOnceTheOthersHaveGoneOn() throws Exception {
+    void aRemovedLeaderReadsNothingOldOnceTheOthersHaveGoneOn() throws Exception {
         for (int seed = 1; seed <= 8; seed++) {
             Script script = new Script(seed, 2, 10_000);
             script.run(6 * SECOND);

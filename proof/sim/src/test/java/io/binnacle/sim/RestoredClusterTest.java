@@ -28,7 +28,7 @@ class RestoredClusterTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0", "1, 1000", "3, 0", "3, 1000", "5, 0"})
-    void itHoldsWhatWasSavedAndCarriesOn(int members, long bump, @TempDir Path temp) throws IOException {
+    void aRestoredClusterHoldsWhatWasSavedAndCarriesOn(int members, long bump, @TempDir Path temp) throws IOException {
         long seed = Seed.value();
         SplittableRandom random = new SplittableRandom(seed + members + bump);
         Script old = new Script(seed, 3, 30);

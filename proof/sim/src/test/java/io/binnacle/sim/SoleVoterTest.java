@@ -20,7 +20,7 @@ class SoleVoterTest {
     private final Script script = Script.strict(seed);
 
     @Test
-    void whoIsLeftOfTwoReadsWhatTheOtherHadAcknowledged() throws Exception {
+    void aVoterThatIsLeftOfTwoReadsWhatTheOtherHadAcknowledged() throws Exception {
         script.net.overrides.latencyNanos = 5 * MILLI;
         script.found(2);
         script.core.settle();
@@ -58,7 +58,7 @@ class SoleVoterTest {
     }
 
     @Test
-    void whoPromotesALearnerReadsWhatThatOneHasAcknowledged() throws Exception {
+    void aVoterThatPromotesALearnerReadsWhatThatOneHasAcknowledged() throws Exception {
         script.found(1);
         Host alone = script.leader();
         long id = 0x2222;

@@ -47,7 +47,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void itScalesOnOldVolumesWithTheLeaderAmongThoseThatGo() throws IOException {
+    void theClusterScalesOnOldVolumesWithTheLeaderAmongThoseThatGo() throws IOException {
         for (int replicas : new int[] {1, 3, 5, 3, 1, 5, 1}) {
             scale(replicas);
             set.script.lead(set.pod(replicas - 1));

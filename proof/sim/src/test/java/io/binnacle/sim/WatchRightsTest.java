@@ -125,14 +125,14 @@ class WatchRightsTest {
     }
 
     @Test
-    void anotherPasswordEndsItAsItEndsTheToken() throws Exception {
+    void aNewPasswordEndsAWatchAsItEndsTheToken() throws Exception {
         endsWith(
                 Kind.AUTH_USER_CHANGE_PASSWORD,
                 AuthUserChangePasswordRequest.newBuilder().setName("ann").setHashedPassword("YW5vdGhlcg=="));
     }
 
     @Test
-    void oneOfKeysThatNobodyWritesIsEndedAtTheTimeOfItsNextReport() throws Exception {
+    void aForbiddenWatchOfKeysThatNobodyWritesIsEndedAtTheTimeOfItsNextReport() throws Exception {
         enable();
         Watching ann = watch(1, "ann");
 
@@ -143,7 +143,7 @@ class WatchRightsTest {
     }
 
     @Test
-    void whoWatchesWithoutANameIsEndedOnceNamesAreAskedFor() {
+    void anAnonymousWatchEndsOnceAuthenticationIsEnabled() {
         Watching nobody = watch(1, Metadata.EMPTY);
         put("a");
         script.until("it hears", () -> nobody.events().size() == 2);

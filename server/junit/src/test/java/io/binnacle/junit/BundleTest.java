@@ -21,7 +21,7 @@ class BundleTest {
     }
 
     @Test
-    void itHoldsNothingThatCanClashWithAUsersClassPath() throws Exception {
+    void theBundleHoldsNothingThatCanClashWithAUsersClassPath() throws Exception {
         try (ZipFile jar = new ZipFile(home(EtcdCluster.class).toFile())) {
             assertThat(jar.stream()
                             .filter(entry -> !entry.isDirectory())

@@ -72,7 +72,7 @@ class SafetyTest {
     }
 
     @Test
-    void itListensOnLoopbackAndPrintsALongTokenInTheFragment() {
+    void theConsoleListensOnLoopbackAndPrintsALongTokenInTheFragment() {
         assertThat(console.url()).matches("http://127\\.0\\.0\\.1:\\d+/#token=[\\w-]{43}");
         assertThat(console.log()).doesNotContain(console.token());
     }
@@ -230,7 +230,7 @@ class SafetyTest {
     }
 
     @Test
-    void itSpeaksTlsToThePagesAndToTheCluster() throws Exception {
+    void theConsoleSpeaksTlsToThePagesAndToTheCluster() throws Exception {
         try (EtcdCluster cluster = EtcdCluster.builder().withSsl(true).start()) {
             Path certificate = cluster.certificate();
             SSLContext trust = SSLContext.getInstance("TLS");

@@ -37,7 +37,7 @@ class TroubleTest {
     }
 
     @Test
-    void itGoesOnAtAnotherMemberAndShowsKeysAndTheCauseWithoutAQuorum() {
+    void theConsoleGoesOnAtAnotherMemberAndShowsKeysAndTheCauseWithoutAQuorum() {
         try (EtcdCluster cluster = EtcdCluster.builder().withNodes(3).start();
                 Writer writer = new Writer(cluster.clientEndpoints().getLast().toString())) {
             String all = endpoints(cluster);
@@ -61,7 +61,7 @@ class TroubleTest {
 
     @Test
     @LongTest
-    void itListsAnElectionAndLeavesAMemberThatIsCutOff() {
+    void theConsoleListsAnElectionAndLeavesAMemberThatIsCutOff() {
         try (EtcdCluster cluster = EtcdCluster.builder().withNodes(3).start();
                 Writer writer = new Writer(cluster.clientEndpoints().getLast().toString())) {
             cluster.members().get(1).makeLeader(); // before the console's first look, which it takes at its start
@@ -78,7 +78,7 @@ class TroubleTest {
     }
 
     @Test
-    void itStartsBeforeTheClusterAndBeginsAnewWhenAnotherAnswersThereWhichNoOldPlanMayWriteTo() throws IOException {
+    void theConsoleStartsBeforeItsClusterAndRefusesOldPlansOnceAnotherAnswers() throws IOException {
         String url = "http://127.0.0.1:" + Ports.reserve();
         try (RunningConsole console = RunningConsole.start("--endpoints", url, "--allow-writes")) {
             Map<String, String> plan = new HashMap<>();

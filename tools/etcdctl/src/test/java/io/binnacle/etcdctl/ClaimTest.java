@@ -81,7 +81,7 @@ class ClaimTest {
     }
 
     @Test
-    void itIsHeldOnceNoOlderOneIsThere() throws Exception {
+    void aClaimIsHeldOnceNoOlderOneIsThere() throws Exception {
         Claim[] claim = new Claim[1];
 
         assertThat(acquires(claim)).isTrue();
@@ -92,7 +92,7 @@ class ClaimTest {
     }
 
     @Test
-    void itWaitsOnWhereACompactionOvertakesItsWatch() throws Exception {
+    void aClaimWaitsOnWhereACompactionOvertakesItsWatch() throws Exception {
         overtaken = true;
 
         assertThat(acquires(new Claim[1])).isTrue();
@@ -101,7 +101,7 @@ class ClaimTest {
     }
 
     @Test
-    void itIsLostWithTheLeaseThatEndedWhileItWaited() throws Exception {
+    void aClaimIsLostWithTheLeaseThatEndedWhileItWaited() throws Exception {
         ownCreated = 0;
 
         assertThat(acquires(new Claim[1])).isFalse();

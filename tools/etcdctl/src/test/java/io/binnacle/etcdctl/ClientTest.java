@@ -48,7 +48,7 @@ class ClientTest {
     }
 
     @Test
-    void whoIsKnownByACertificateAsksAgain() throws Exception {
+    void aClientThatIsKnownByACertificateAsksAgain() throws Exception {
         put(Credentials.NOBODY);
 
         assertThat(calls).hasValue(3);

@@ -53,7 +53,7 @@ class WatcherTest {
     }
 
     @Test
-    void itGoesOnBehindTheLastEventSoThatNoneComesTwiceAndNoneIsMissing() throws Exception {
+    void aWatchResumesAfterTheLastEventSoThatNoneComesTwiceAndNoneIsMissing() throws Exception {
         List<Long> seen = new ArrayList<>();
         try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.watch(this::serve)));
                 Watcher watcher = Watcher.patient(

@@ -39,7 +39,7 @@ class BackgroundWorkerTest {
     }
 
     @Test
-    void oneWorkFollowsTheOther() throws IOException {
+    void tasksRunOneAfterAnother() throws IOException {
         List<Integer> done = new ArrayList<>();
         CountDownLatch begun = new CountDownLatch(1);
         try (BackgroundWorker sums = new BackgroundWorker("sums")) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LiveKeysTest {
 
     @Test
-    void itCountsWhatASetWouldHold() {
+    void theCountEqualsWhatASetWouldHold() {
         Random random = new Random(4);
         Set<Integer> expected = new HashSet<>();
         LiveKeys keys = new LiveKeys();

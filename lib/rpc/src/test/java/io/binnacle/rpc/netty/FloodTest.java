@@ -24,7 +24,7 @@ class FloodTest {
     private static final int REFUSED_STREAM = 7;
 
     @Test
-    void whoCancelsAtOnceTimeAndAgainIsToldToGoAndItsOpenCallsEndWell() throws IOException {
+    void aClientThatCancelsAtOnceTimeAndAgainIsToldToGoAndItsOpenCallsEndWell() throws IOException {
         try (TestServer server = new TestServer(ECHO, NEVER);
                 RawClient client = RawClient.open(server.port())) {
             client.begin(1, "/test.Test/Echo");
@@ -84,7 +84,7 @@ class FloodTest {
     }
 
     @Test
-    void whoCancelsStreamsThatWereAnsweredStays() throws IOException {
+    void aClientThatCancelsStreamsThatWereAnsweredStays() throws IOException {
         RpcMethod stream = new RpcMethod(
                 "test.Test",
                 "Stream",

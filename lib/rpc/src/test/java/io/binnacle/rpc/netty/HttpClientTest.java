@@ -215,7 +215,7 @@ class HttpClientTest {
     }
 
     @Test
-    void whoDoesNotReadIsNotFlooded() throws IOException {
+    void aCallerThatDoesNotReadIsNotFlooded() throws IOException {
         Collected answer = new Collected();
         CompletableFuture<HttpClientCall> opened = new CompletableFuture<>();
         loop.execute(() -> {

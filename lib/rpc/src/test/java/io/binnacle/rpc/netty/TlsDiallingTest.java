@@ -148,7 +148,7 @@ class TlsDiallingTest {
     }
 
     @Test
-    void whoIsRefusedHearsGosWordsForTheAlert() throws Exception {
+    void aClientThatIsRefusedHearsGosWordsForTheAlert() throws Exception {
         int port = serve("member", trusting(authority), List.of());
         store("strange", make("member", "secp256r1", List.of(), stranger));
 

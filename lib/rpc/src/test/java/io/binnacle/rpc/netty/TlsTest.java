@@ -386,7 +386,7 @@ class TlsTest {
     }
 
     @Test
-    void whoDoesNotEndItsHandshakeIsClosedAfterTenSeconds() throws Exception {
+    void aClientThatDoesNotEndItsHandshakeIsClosedAfterTenSeconds() throws Exception {
         TlsEncryption tls = new TlsEncryption(
                 settings(false, null, List.of()), TestServer.NO_NAMES, (at, name, chain, why) -> refused.add(why));
         EmbeddedChannel channel = new EmbeddedChannel(new WriteGate(BufferBudget.ofProcess(), 0));

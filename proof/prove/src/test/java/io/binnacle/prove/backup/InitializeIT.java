@@ -253,7 +253,7 @@ class InitializeIT {
     }
 
     @Test
-    void oneOfSeveralWithoutAQuorumStartsEmptyOnlyIfThereIsNoBackup() throws IOException {
+    void aMemberOfSeveralWithoutAQuorumStartsEmptyOnlyIfThereIsNoBackup() throws IOException {
         Pod pod = stopped("");
         Files.writeString(
                 pod.configFile(),

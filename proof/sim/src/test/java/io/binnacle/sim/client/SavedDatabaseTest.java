@@ -18,7 +18,7 @@ class SavedDatabaseTest {
     }
 
     @Test
-    void andTheDigestMustBeItsOwn() {
+    void aSnapshotsDigestMustMatchItsContents() {
         assertThatThrownBy(() -> SavedDatabase.hash(new byte[(64 << 10) + 32]))
                 .isInstanceOf(Violation.class)
                 .hasMessageContaining("does not match");

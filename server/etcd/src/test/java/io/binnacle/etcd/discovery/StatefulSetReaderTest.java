@@ -33,7 +33,7 @@ class StatefulSetReaderTest {
     }
 
     @Test
-    void oneThatIsBeingDeletedWantsNoPods() {
+    void aStatefulSetThatIsBeingDeletedWantsNoPods() {
         assertThat(read(200, "{'metadata': {'deletionTimestamp': '2026-01-01T00:00:00Z'}, 'spec': {'replicas': 1}}"))
                 .isEqualTo(new Scale.Known(0, 0));
     }

@@ -148,7 +148,7 @@ class LeasingKvTest {
 
     @LongTest
     @Test
-    void whoReadsSeesAllThatWasWrittenBeforeThroughAnyProxy() throws Exception {
+    void aReaderSeesAllThatWasWrittenBeforeThroughAnyProxy() throws Exception {
         SplittableRandom random = new SplittableRandom(Seed.value());
         try (ProxyUnderTest one = proxy();
                 ProxyUnderTest two = proxy();

@@ -82,7 +82,7 @@ class AuthStoreTest {
     }
 
     @Test
-    void whoMayNotIsToldWhyInTheOrderOfEtcd() {
+    void aRefusedUserIsToldWhyInTheOrderOfEtcd() {
         addRootAndEnable();
         user("u", read("a", "c"));
         AuthView view = state.auth.view();

@@ -62,7 +62,7 @@ class LeasesTest {
     }
 
     @Test
-    void whoStopsWaitingForTheEndOfALeaseIsForgotten() {
+    void aCallerThatStopsWaitingForTheEndOfALeaseIsForgotten() {
         grant(1, 10);
         List<String> called = new ArrayList<>();
         Runnable impatient = found(1).whenEnded(() -> called.add("impatient"));

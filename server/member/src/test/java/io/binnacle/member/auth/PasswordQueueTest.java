@@ -40,7 +40,7 @@ class PasswordQueueTest {
     }
 
     @Test
-    void whoHasFilledTheQueueMakesRoomForOthersButNotForHimself() {
+    void aClientThatHasFilledTheQueueMakesRoomForOthersButNotForItself() {
         Job last = job("a");
         for (int count = 1; count < JOBS_MAX; count++) queue.add(job("a"));
         queue.add(last);

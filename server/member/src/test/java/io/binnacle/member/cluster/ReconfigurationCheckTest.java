@@ -103,7 +103,7 @@ class ReconfigurationCheckTest {
     }
 
     @Test
-    void oneWhoIsAwayMayGoAndOneWhoIsThereMayNotWhileAnotherIsAway() {
+    void whileAMemberIsDownItMayBeRemovedButALiveOneMayNot() {
         voters(3);
         active.put(3L, Transport.INACTIVE);
 

@@ -35,7 +35,7 @@ class VersionRulesTest {
     }
 
     @Test
-    void itRisesWhenTheLastOldMemberIsNewAndNotBefore() {
+    void theClusterVersionRisesWhenTheLastOldMemberIsNewAndNotBefore() {
         assertThat(decided("3.6.0", NONE, "3.6.16")).isNull();
         assertThat(decided("3.6.0", NONE, null)).isNull();
         assertThat(decided("3.6.0", NONE, "3.7.4")).isEqualTo("3.7.0");
@@ -43,7 +43,7 @@ class VersionRulesTest {
     }
 
     @Test
-    void itNeverFallsUnasked() {
+    void theClusterVersionNeverFallsUnasked() {
         assertThat(decided("3.7.0", NONE, "3.6.16")).isNull();
     }
 

@@ -75,7 +75,7 @@ class ExpiredLeaseTest {
     }
 
     @Test
-    void whoKeepsItAliveIsToldAfterTheRequestTimeout() throws Exception {
+    void aKeepAliveOfAnExpiredLeaseIsAnsweredAfterTheRequestTimeout() throws Exception {
         LocalMember member = life.start();
         life.commit(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(2));
         life.alarm(AlarmRequest.AlarmAction.ACTIVATE, 1, AlarmType.CORRUPT);

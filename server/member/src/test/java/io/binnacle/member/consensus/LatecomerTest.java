@@ -61,7 +61,7 @@ class LatecomerTest {
     }
 
     @Test
-    void theLogIsKeptUntilItHasCaughtUpHoweverLongThatTakes() {
+    void theLogIsKeptUntilTheMemberHasCaughtUpHoweverLongThatTakes() {
         kept.wanted(LATE);
         write(200);
         kept.ended(LATE, true);
@@ -79,7 +79,7 @@ class LatecomerTest {
     }
 
     @Test
-    void alsoWhileItLoadsALargeDatabaseEvenIfItHadCaughtUp() {
+    void theLogIsKeptWhileAMemberLoadsALargeDatabaseEvenIfItHadCaughtUp() {
         kept.wanted(LATE);
         kept.sending(LATE, 10_000_000_000L);
         write(200);
@@ -99,7 +99,7 @@ class LatecomerTest {
     }
 
     @Test
-    void notForOneThatHasStopped() {
+    void theLogIsNotKeptForAMemberThatHasStopped() {
         kept.wanted(LATE);
         write(200);
         kept.ended(LATE, true);
@@ -113,7 +113,7 @@ class LatecomerTest {
     }
 
     @Test
-    void norBeyondWhatAnotherSnapshotWouldTake() {
+    void theLogIsNotKeptBeyondWhatAnotherSnapshotWouldTake() {
         kept.wanted(LATE);
         KeptLog.Latecomer latecomer = kept.sending(LATE, 10_000);
         write(600); // at least 100 bytes each

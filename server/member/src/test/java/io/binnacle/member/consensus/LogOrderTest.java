@@ -51,7 +51,7 @@ class LogOrderTest {
     }
 
     @Test
-    void itsFirstRecordsAreEtcdsToTheByte() throws Exception {
+    void theLogsFirstRecordsAreEtcdsToTheByte() throws Exception {
         List<Raw> ours = records(newMemberStopped());
 
         JsonNode theirs = SharedFolder.json(

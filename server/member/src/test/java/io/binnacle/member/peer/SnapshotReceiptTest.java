@@ -62,7 +62,7 @@ class SnapshotReceiptTest implements SnapshotReceipt.Watcher {
     }
 
     @Test
-    void whoSentTooMuchHearsOnceWhenThereIsRoomAgain() throws IOException {
+    void aSenderThatSentTooMuchHearsOnceWhenThereIsRoomAgain() throws IOException {
         SnapshotReceipt receipt = receipt();
         for (int round = 0; round < 2; round++) {
             for (int at = 0; at < 4; at++) assertThat(write(receipt, at)).isFalse();

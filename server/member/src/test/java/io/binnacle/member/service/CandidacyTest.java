@@ -85,7 +85,7 @@ class CandidacyTest {
     }
 
     @Test
-    void whoWaitsReadsAgainWhereACompactionCameBetweenReadingAndWatching() {
+    void aWaitingCandidateReadsAgainWhereACompactionCameBetweenReadingAndWatching() {
         InnerCalls calls = new InnerCalls(List.of(
                 method("KV", "Range", CallKind.UNARY, this::range),
                 method("Watch", "Watch", CallKind.BIDI, this::watch)));

@@ -60,7 +60,7 @@ class LargeRangeTest {
     }
 
     @Test
-    void othersAreAnsweredBeforeIt() throws Exception {
+    void otherRequestsAreAnsweredBeforeALargeRange() throws Exception {
         FakeExchange all = send("range", "{" + ALL + "}");
         sim.run(() -> !aside.isEmpty());
         assertThat(answer(send("range", "{" + ALL + ",\"limit\":\"5\"}")))
@@ -71,7 +71,7 @@ class LargeRangeTest {
     }
 
     @Test
-    void oneOfThePastCountsThemAll() throws Exception {
+    void aLimitedRangeAtAnOldRevisionCountsAllItsKeys() throws Exception {
         answer(send("put", "{\"key\":\"" + base64("k") + "\"}"));
         FakeExchange page = send("range", "{" + ALL + ",\"limit\":\"5\",\"revision\":\"2\"}");
         sim.run(() -> !aside.isEmpty());
@@ -80,7 +80,7 @@ class LargeRangeTest {
     }
 
     @Test
-    void whoHasLeftIsNotAnswered() throws Exception {
+    void aClientThatHasLeftIsNotAnswered() throws Exception {
         FakeExchange all = send("range", "{" + ALL + "}");
         sim.run(() -> !aside.isEmpty());
         all.leave();

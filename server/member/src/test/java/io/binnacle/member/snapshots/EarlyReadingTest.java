@@ -96,7 +96,7 @@ class EarlyReadingTest {
     }
 
     @Test
-    void whoComesTooSoonHearsWhenItIsRead() throws Exception {
+    void aCallerThatComesTooSoonHearsWhenItIsRead() throws Exception {
         early.begin(7, database("tmp1", 7));
         early.take(7, taken::add);
         assertThat(taken).isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class PackedIndexTest {
     @Test
-    void itAgreesWithASortedMapAndAnOlderIndexStaysAsItWas() throws Problem {
+    void theIndexAgreesWithASortedMapAndAnOlderIndexStaysAsItWas() throws Problem {
         Random random = Seed.random();
         NavigableMap<Bytes, Stat> model = new TreeMap<>();
         IndexBuilder builder = new IndexBuilder(PackedIndex.EMPTY);

@@ -31,7 +31,7 @@ class PrefixSizesTest {
     }
 
     @Test
-    void itCountsWhatAPlainSumDoesAndKeepsTheLargestOfManyPrefixes() {
+    void theSizesEqualAPlainSumAndKeepTheLargestOfManyPrefixes() {
         SplittableRandom random = new SplittableRandom(Seed.value());
         for (int step = 0; step < 5_000; step++) {
             StringBuilder key = new StringBuilder();
