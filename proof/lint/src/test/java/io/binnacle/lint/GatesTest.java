@@ -63,7 +63,8 @@ class GatesTest {
     @Test
     void everyTestThatIsListedAsSlowExists() throws IOException {
         for (String[] row : rows(".ci/slow", "\\*")) {
-            assertThat(SOURCES.keySet().stream().anyMatch(file -> file.toString().contains("/java/" + row[0])))
+            assertThat(SOURCES.keySet().stream()
+                            .anyMatch(file -> file.toString().contains("/java/" + row[0])))
                     .as("a test matches %s, in .ci/slow", row[0])
                     .isTrue();
         }

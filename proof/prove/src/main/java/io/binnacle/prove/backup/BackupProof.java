@@ -28,9 +28,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Backs up one history through an {@link BackupUnderFaults} and restores random revisions of it. One more restore is killed and
- * resumed. A server must find the original's keys, leases and users in that directory, and its own backups must go on
- * in a timeline that names its origin.
+ * Backs up one history through a {@link BackupUnderFaults} and restores random revisions of it. One more restore is
+ * killed and resumed. A server must find the original's keys, leases and users in that directory, and its own backups
+ * must go on in a timeline that names its origin.
  */
 public final class BackupProof {
     private static final List<String> SERVER_FLAGS =
