@@ -45,8 +45,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** The proofs, each with its full count and the size of the chunk that runs between progress updates. */
+/**
+ * The proofs, each with its full count and the size of the chunk that runs between progress updates. All full counts
+ * together must fit in twelve hours on two cores.
+ */
 enum Proof {
+    NODE(1, 1), // first, because it is the only chunk of over an hour, and must not begin late in a sitting
     TRANSCRIPTS(1, 1),
     CTL(1, 1),
     TOOLS(1, 1),
@@ -54,25 +58,24 @@ enum Proof {
     DAMAGE(1, 1),
     KILL(300, 10),
     DEFRAG(100, 5),
-    SWAP(200, 1),
-    FUZZ(1_000_000, 20_000),
-    EXTREMES(1_000_000, 10_000),
+    SWAP(100, 1),
+    FUZZ(200_000, 20_000),
+    EXTREMES(100_000, 10_000),
     FRAMES(1_000_000, 100_000),
-    SIM(10_000, 10_000), // one process, since each needs minutes of JIT warm-up
-    SOAK(60, 60),
+    SIM(5_000, 2_500), // few processes, since each needs minutes of JIT warm-up
+    SOAK(30, 30),
     MUTATIONS(1, 1),
     PACKAGES(PackagesProof.PARTS, 1),
     LEADER(100, 10),
-    MIXED(300, 1),
+    MIXED(150, 1),
     PEERS(8, 1),
     ROLLING(4, 1),
     PARTITION(10, 1),
     KUBERNETES(KubernetesProof.SCENARIOS, 1),
-    NODE(1, 1),
     INCIDENTS(1, 1),
-    TWINS(200, 1),
+    TWINS(100, 1),
     ROTATION(100, 100),
-    BACKUP(1_000, 100);
+    BACKUP(500, 100);
 
     private static final int DIFFERENCES_SHOWN_MAX = 20;
     private static final int PARTITIONED = 3;
