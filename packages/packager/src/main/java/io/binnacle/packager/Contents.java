@@ -16,7 +16,7 @@ final class Contents {
     private static final List<String> EXAMPLES =
             List.of("compose", "grafana", "kubernetes", "prometheus", "systemd", "tls");
 
-    private final Workshop shop;
+    private final Workspace workspace;
     private final Product product;
     private final Stamp stamp;
     private final Path directory;
@@ -25,15 +25,15 @@ final class Contents {
     private @Nullable Tree share;
 
     /** Without Debian's packages, it is for this host and trusts the certificate authorities of this JDK. */
-    Contents(Workshop shop, Product product, Optional<Debian> debian) throws IOException {
-        this.shop = shop;
+    Contents(Workspace workspace, Product product, Optional<Debian> debian) throws IOException {
+        this.workspace = workspace;
         this.product = product;
         String host = Stamp.hostArchitecture();
-        stamp = Stamp.of(shop, debian.map(Debian::architecture).orElse(host));
-        directory = shop.newPath();
+        stamp = Stamp.of(workspace, debian.map(Debian::architecture).orElse(host));
+        directory = workspace.newPath();
         List<String> refresh = new ArrayList<>(List.of("packages/.refresh"));
         for (Program program : product.programs()) refresh.add(program.module);
-        shop.run(refresh);
+        workspace.run(refresh);
 
         System.err.println("binnacle: assembling the runtime ...");
         List<String> build = new ArrayList<>(List.of("env", "BINNACLE_AOT=off", "packages/runtime/build"));
@@ -44,10 +44,10 @@ final class Contents {
         }
         if (!product.isServer()) build.add(product.name().replace("binnacle-", "--"));
         build.add(directory.toString());
-        shop.run(build);
+        workspace.run(build);
         Files.delete(directory.resolve(".made")); // packages/runtime/build must not take an installation for its own
 
-        Libraries libraries = new Libraries(shop.root());
+        Libraries libraries = new Libraries(workspace.root());
         for (Program program : product.programs()) {
             for (String jar : jars(program)) libraries.add(program, directory.resolve(jar));
         }
@@ -94,7 +94,8 @@ final class Contents {
             }
         }
         for (Program program : product.commands()) caches.copy(cache(program), directory.resolve(cache(program)));
-        shop.run(List.of("env", "BINNACLE_AOT=on", directory.resolve("train").toString()));
+        workspace.run(
+                List.of("env", "BINNACLE_AOT=on", directory.resolve("train").toString()));
         return caches;
     }
 
@@ -104,21 +105,21 @@ final class Contents {
                         product,
                         stamp,
                         Stream.concat(components.stream(), further.stream()).toList())
-                .copy("LICENSE", shop.root().resolve("LICENSE"))
-                .copy("NOTICE", shop.root().resolve("NOTICE"));
+                .copy("LICENSE", workspace.root().resolve("LICENSE"))
+                .copy("NOTICE", workspace.root().resolve("NOTICE"));
     }
 
     /** Everything in one directory. */
     Tree standalone() throws IOException {
         Tree tree = runtime().add(legal(List.of())).add("share", share());
         if (!product.isServer()) return tree;
-        return tree.copy("README", shop.root().resolve("packages/runtime/README"))
-                .copy("bin/cluster", shop.root().resolve("bin/cluster"));
+        return tree.copy("README", workspace.root().resolve("packages/runtime/README"))
+                .copy("bin/cluster", workspace.root().resolve("bin/cluster"));
     }
 
     /** Everything in its usual place under a prefix. */
     Tree installed(Path prefix) throws IOException {
-        Path systemd = shop.root().resolve("packages/systemd");
+        Path systemd = workspace.root().resolve("packages/systemd");
         Tree tree = commands(product, "..")
                 .add(product.home(), runtime().add(legal(List.of())))
                 .add("share", share());
@@ -147,11 +148,11 @@ final class Contents {
         if (share != null) return share;
         Tree tree = new Tree();
         for (Program program : product.commands()) {
-            tree.add(new Manual(shop, onHost(program == Program.BINNACLE ? Program.CONSOLE : program), program)
+            tree.add(new Manual(workspace, onHost(program == Program.BINNACLE ? Program.CONSOLE : program), program)
                     .files(stamp));
         }
         for (String name : EXAMPLES) {
-            Path example = shop.root().resolve("packages/" + name);
+            Path example = workspace.root().resolve("packages/" + name);
             for (Map.Entry<String, Tree.Node> named : Tree.of(example).nodes().entrySet()) {
                 if (!(named.getValue() instanceof Tree.File file)) continue;
                 String text = Files.readString(example.resolve(named.getKey()))

@@ -16,12 +16,12 @@ import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
 
 /** A Debian package. Its scripts are in {@code packages/deb}. */
-record Deb(Workshop shop, Debian debian, Contents contents) {
+record Deb(Workspace workspace, Debian debian, Contents contents) {
     private static final int REGULAR_FILE = 0100000;
 
     Path write() throws IOException {
         Product product = contents.product();
-        SystemPackage common = new SystemPackage(shop, contents);
+        SystemPackage common = new SystemPackage(workspace, contents);
         Tree data = new Tree();
         // Debian's zsh does not look in the usual directory.
         common.files()
@@ -35,7 +35,7 @@ record Deb(Workshop shop, Debian debian, Contents contents) {
                 .gzip(documents + "/changelog.gz", () -> changelog().getBytes(StandardCharsets.UTF_8))
                 .gzip(
                         documents + "/NEWS.gz",
-                        () -> Files.readAllBytes(shop.root().resolve("CHANGELOG.md")))
+                        () -> Files.readAllBytes(workspace.root().resolve("CHANGELOG.md")))
                 .text("usr/share/lintian/overrides/" + product.name(), common.source("packages/deb/lintian-overrides"));
         Tree control = control(data);
         if (!product.units().isEmpty()) {
@@ -46,9 +46,9 @@ record Deb(Workshop shop, Debian debian, Contents contents) {
             }
         }
 
-        Path file = shop.newPath();
+        Path file = workspace.newPath();
         try (ArArchiveOutputStream archive = new ArArchiveOutputStream(Files.newOutputStream(file))) {
-            append(archive, "debian-binary", Files.writeString(shop.newPath(), "2.0\n"));
+            append(archive, "debian-binary", Files.writeString(workspace.newPath(), "2.0\n"));
             append(archive, "control.tar.gz", packed(control));
             append(archive, "data.tar.gz", packed(data));
         }
@@ -90,7 +90,7 @@ record Deb(Workshop shop, Debian debian, Contents contents) {
                 "Section: database",
                 "Priority: optional",
                 "Installed-Size: " + kibibytes,
-                "Depends: " + new SystemFiles(shop, debian, contents.jre()).depends()
+                "Depends: " + new SystemFiles(workspace, debian, contents.jre()).depends()
                         + (product.units().isEmpty() ? "" : ", systemd | systemd-sysusers")));
         if (product.isServer()) {
             fields.add("Conflicts: etcd-client, etcd-server");
@@ -102,7 +102,7 @@ record Deb(Workshop shop, Debian debian, Contents contents) {
     }
 
     private Path packed(Tree tree) throws IOException {
-        return Tarball.compressed(new Tree().add(".", tree), contents.stamp().time(), shop.newPath())
+        return Tarball.compressed(new Tree().add(".", tree), contents.stamp().time(), workspace.newPath())
                 .file();
     }
 

@@ -23,9 +23,9 @@ record Debian(Path directory, String architecture) {
             "grep", "GPL-3.0-or-later",
             "sed", "GPL-3.0-or-later");
 
-    static Debian download(Workshop shop, String architecture) throws IOException {
+    static Debian download(Workspace workspace, String architecture) throws IOException {
         return new Debian(
-                Path.of(shop.run(List.of("packages/inputs", architecture)).strip()), architecture);
+                Path.of(workspace.run(List.of("packages/inputs", architecture)).strip()), architecture);
     }
 
     Path root() {

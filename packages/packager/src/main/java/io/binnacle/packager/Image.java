@@ -17,15 +17,15 @@ final class Image {
     private static final String SHELL_COMMANDS =
             "bash cat chmod chown cp cut date df du env grep head id ls mkdir mv rm sed sh sleep tail tr wc";
 
-    private final Workshop shop;
+    private final Workspace workspace;
     private final Debian debian;
     private final Contents contents;
     private final Product product;
     private final String home;
     private final List<Tarball> common = new ArrayList<>();
 
-    Image(Workshop shop, Debian debian, Contents contents, Optional<Tree> caches) throws IOException {
-        this.shop = shop;
+    Image(Workspace workspace, Debian debian, Contents contents, Optional<Tree> caches) throws IOException {
+        this.workspace = workspace;
         this.debian = debian;
         this.contents = contents;
         product = contents.product();
@@ -42,14 +42,14 @@ final class Image {
         Stamp stamp = contents.stamp();
         String name = Publisher.fromEnvironment().registry() + "/" + product.main().command + ":" + stamp.imageTag()
                 + (shell ? "-shell" : "");
-        Path file = shop.newPath();
+        Path file = workspace.newPath();
         Tarball.write(OciLayout.of(name, stamp, settings(), layers), stamp.time(), Files.newOutputStream(file));
         return file;
     }
 
     /** There is no data directory, because a new volume would take on its owner rather than the container's user. */
     private Tree system(boolean shell) throws IOException {
-        SystemFiles system = new SystemFiles(shop, debian, contents.jre());
+        SystemFiles system = new SystemFiles(workspace, debian, contents.jre());
         system.addUnicodeLocale();
         if (!product.equals(Product.BACKUP)) system.addCommand("stty"); // hides a typed password
         if (shell) {
@@ -86,8 +86,8 @@ final class Image {
 
     private Path launcher(Program program) throws IOException {
         String at = "/" + home + "/";
-        Path file = shop.newPath();
-        shop.ask(List.of(
+        Path file = workspace.newPath();
+        workspace.ask(List.of(
                 debian.triplet() + "-gcc",
                 "--sysroot=" + debian.root(),
                 // A cross compiler would prefer its own C library.
@@ -114,6 +114,6 @@ final class Image {
     }
 
     private Tarball layer(Tree tree) throws IOException {
-        return Tarball.compressed(tree, contents.stamp().time(), shop.newPath());
+        return Tarball.compressed(tree, contents.stamp().time(), workspace.newPath());
     }
 }

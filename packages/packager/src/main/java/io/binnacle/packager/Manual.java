@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A program's manual page and completion scripts, made from what the program itself prints. */
-record Manual(Workshop shop, List<String> command, Program program) {
+record Manual(Workspace workspace, List<String> command, Program program) {
     private static final Pattern SERVER_FLAG = Pattern.compile("(?m)^ +(--[a-z0-9-]+)");
     /** A flag, and its description if that is on the same line. */
     private static final Pattern FLAG = Pattern.compile("(?: {2}| {6})(-\\S.*?)(?: {2,}(\\S.*))?");
@@ -52,7 +52,8 @@ record Manual(Workshop shop, List<String> command, Program program) {
     }
 
     private String ask(String... arguments) throws IOException {
-        return shop.ask(Stream.concat(command.stream(), Stream.of(arguments)).toList());
+        return workspace.ask(
+                Stream.concat(command.stream(), Stream.of(arguments)).toList());
     }
 
     /** Sets help in roff. Each of its sections begins with a form feed and a title. */

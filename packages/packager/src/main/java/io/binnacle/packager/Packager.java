@@ -23,8 +23,8 @@ final class Packager {
         try {
             switch (Request.parse(root, script, List.of(arguments).subList(2, arguments.length))) {
                 case Request.Help _ -> System.out.print(Request.USAGE);
-                case Request.Build build -> build(Workshop.open(root), build);
-                case Request.Install(Product product, Path prefix) -> install(Workshop.open(root), product, prefix);
+                case Request.Build build -> build(Workspace.open(root), build);
+                case Request.Install(Product product, Path prefix) -> install(Workspace.open(root), product, prefix);
                 case Request.Uninstall(Product product, Path prefix) -> new Prefix(prefix, product).uninstall();
             }
         } catch (IOException failed) {
@@ -36,18 +36,19 @@ final class Packager {
         }
     }
 
-    private static void build(Workshop shop, Request.Build request) throws IOException {
+    private static void build(Workspace workspace, Request.Build request) throws IOException {
         Set<Request.Format> formats = request.formats();
         boolean forHost = request.architecture().equals(Stamp.hostArchitecture());
         boolean plain = forHost && formats.equals(Set.of(Request.Format.TAR));
-        if (formats.contains(Request.Format.RPM)) Workshop.require("rpmbuild", "install rpm");
-        if (!plain) Workshop.require("readelf", "install binutils, or run packages/build tar");
-        Optional<Debian> debian = plain ? Optional.empty() : Optional.of(Debian.download(shop, request.architecture()));
+        if (formats.contains(Request.Format.RPM)) Workspace.require("rpmbuild", "install rpm");
+        if (!plain) Workspace.require("readelf", "install binutils, or run packages/build tar");
+        Optional<Debian> debian =
+                plain ? Optional.empty() : Optional.of(Debian.download(workspace, request.architecture()));
         if (formats.contains(Request.Format.IMAGE)) {
-            Workshop.require(debian.orElseThrow().triplet() + "-gcc", "install it, or run packages/build tar deb");
+            Workspace.require(debian.orElseThrow().triplet() + "-gcc", "install it, or run packages/build tar deb");
         }
         Path out = Files.createDirectories(request.out());
-        Contents contents = new Contents(shop, request.product(), debian);
+        Contents contents = new Contents(workspace, request.product(), debian);
         Stamp stamp = contents.stamp();
         String name = request.product().name();
         String stem = name + "-" + stamp.version() + "-linux-" + stamp.architecture();
@@ -60,22 +61,25 @@ final class Packager {
         if (formats.contains(Request.Format.TAR)) {
             Tree tree = new Tree().add(stem, contents.standalone());
             if (request.trained()) tree.add(stem, caches.orElseThrow());
-            publish(Tarball.compressed(tree, stamp.time(), shop.newPath()).file(), out, stem + variant + ".tar.gz");
+            publish(
+                    Tarball.compressed(tree, stamp.time(), workspace.newPath()).file(),
+                    out,
+                    stem + variant + ".tar.gz");
         }
         if (formats.contains(Request.Format.DEB)) {
             publish(
-                    new Deb(shop, debian.orElseThrow(), contents).write(),
+                    new Deb(workspace, debian.orElseThrow(), contents).write(),
                     out,
                     name + "_" + stamp.version() + "_" + stamp.architecture() + ".deb");
         }
         if (formats.contains(Request.Format.RPM)) {
             publish(
-                    new Rpm(shop, debian.orElseThrow(), contents).write(),
+                    new Rpm(workspace, debian.orElseThrow(), contents).write(),
                     out,
                     name + "-" + stamp.version() + "-1." + debian.orElseThrow().processor() + ".rpm");
         }
         if (formats.contains(Request.Format.IMAGE)) {
-            Image image = new Image(shop, debian.orElseThrow(), contents, caches);
+            Image image = new Image(workspace, debian.orElseThrow(), contents, caches);
             publish(image.write(false), out, stem + variant + ".oci.tar");
             publish(image.write(true), out, stem + variant + "-shell.oci.tar");
         }
@@ -89,13 +93,13 @@ final class Packager {
         System.out.println(file + ": " + Math.round(Files.size(file) / 1e6) + " MB");
     }
 
-    private static void install(Workshop shop, Product product, Path directory) throws IOException {
+    private static void install(Workspace workspace, Product product, Path directory) throws IOException {
         Prefix prefix = new Prefix(directory, product);
         prefix.requireFree(Contents.commands(product, "..")); // the likely conflict, found before the long part
-        Contents contents = new Contents(shop, product, Optional.empty());
+        Contents contents = new Contents(workspace, product, Optional.empty());
         prefix.install(contents.installed(directory), contents.stamp().time());
         if (product.isServer()) {
-            shop.run(List.of(directory.resolve(product.home() + "/train").toString()));
+            workspace.run(List.of(directory.resolve(product.home() + "/train").toString()));
         }
         System.out.println("installed " + product.name() + " " + Release.running() + "; its commands are in "
                 + directory.resolve("bin"));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** An RPM package, which {@code rpmbuild} writes. Its scripts are in {@code packages/rpm}. */
-record Rpm(Workshop shop, Debian debian, Contents contents) {
+record Rpm(Workspace workspace, Debian debian, Contents contents) {
     /** The files stay as they are, and nothing of the build host enters the package. */
     private static final List<String> MACROS = List.of(
             "__os_install_post %{nil}",
@@ -22,9 +22,9 @@ record Rpm(Workshop shop, Debian debian, Contents contents) {
             "clamp_mtime_to_source_date_epoch 1");
 
     Path write() throws IOException {
-        SystemPackage common = new SystemPackage(shop, contents);
+        SystemPackage common = new SystemPackage(workspace, contents);
         Tree files = common.files();
-        Path top = Files.createDirectory(shop.newPath());
+        Path top = Files.createDirectory(workspace.newPath());
         Tarball.write(files, contents.stamp().time(), Files.newOutputStream(top.resolve("files.tar")));
         Path spec = Files.writeString(top.resolve("spec"), preamble() + scripts(common) + list(files, common));
         List<String> line = new ArrayList<>(List.of(
@@ -37,7 +37,7 @@ record Rpm(Workshop shop, Debian debian, Contents contents) {
                 "--define=_topdir " + top,
                 spec.toString()));
         for (String macro : MACROS) line.add("--define=" + macro);
-        shop.ask(line);
+        workspace.ask(line);
         return top.resolve("RPMS/made.rpm");
     }
 
@@ -51,7 +51,7 @@ record Rpm(Workshop shop, Debian debian, Contents contents) {
                 "License: Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0",
                 "Packager: " + Publisher.fromEnvironment().maintainer().replace("%", "%%"),
                 "AutoReqProv: no",
-                "Requires: " + new SystemFiles(shop, debian, contents.jre()).requires()));
+                "Requires: " + new SystemFiles(workspace, debian, contents.jre()).requires()));
         if (!product.units().isEmpty()) lines.add("Requires: systemd, findutils");
         if (product.isServer()) lines.addAll(List.of("Conflicts: etcd", "Provides: etcd = " + Release.ETCD));
         return String.join("\n", lines) + "\n%description\n" + SystemPackage.DESCRIPTION

@@ -29,31 +29,34 @@ record Stamp(String version, String commit, Instant time, String architecture, O
         };
     }
 
-    static Stamp of(Workshop shop, String architecture) throws IOException {
+    static Stamp of(Workspace workspace, String architecture) throws IOException {
         Release release = Release.running();
-        return new Stamp(release.version(), release.commit(), time(shop), architecture, lastRelease(shop));
+        return new Stamp(release.version(), release.commit(), time(workspace), architecture, lastRelease(workspace));
     }
 
-    private static Optional<String> lastRelease(Workshop shop) throws IOException {
+    private static Optional<String> lastRelease(Workspace workspace) throws IOException {
         List<String> describe = List.of("git", "describe", "--tags", "--abbrev=0", "--match=v[0-9]*");
-        return Files.exists(shop.root().resolve(".git")) && shop.succeeds(describe)
-                ? Optional.of(shop.run(describe).strip().substring(1))
+        return Files.exists(workspace.root().resolve(".git")) && workspace.succeeds(describe)
+                ? Optional.of(workspace.run(describe).strip().substring(1))
                 : Optional.empty();
     }
 
-    private static Instant time(Workshop shop) throws IOException {
+    private static Instant time(Workspace workspace) throws IOException {
         // Git refuses a checkout that another user owns. git archive gives its files the time of the commit.
-        if (!Files.exists(shop.root().resolve(".git")) || !shop.succeeds(List.of("git", "rev-parse", "HEAD"))) {
+        if (!Files.exists(workspace.root().resolve(".git"))
+                || !workspace.succeeds(List.of("git", "rev-parse", "HEAD"))) {
             return Instant.ofEpochSecond(
-                    Files.getLastModifiedTime(shop.root().resolve("pom.xml")).to(TimeUnit.SECONDS));
+                    Files.getLastModifiedTime(workspace.root().resolve("pom.xml"))
+                            .to(TimeUnit.SECONDS));
         }
-        if (!shop.run(List.of("git", "status", "--porcelain", "--untracked-files=no"))
+        if (!workspace
+                .run(List.of("git", "status", "--porcelain", "--untracked-files=no"))
                 .isEmpty()) {
             System.err.println("binnacle: warning: this packages uncommitted changes under the last commit's name");
         }
-        return Instant.ofEpochSecond(
-                Long.parseLong(shop.run(List.of("git", "log", "-1", "--no-show-signature", "--format=%ct"))
-                        .strip()));
+        return Instant.ofEpochSecond(Long.parseLong(workspace
+                .run(List.of("git", "log", "-1", "--no-show-signature", "--format=%ct"))
+                .strip()));
     }
 
     /** A checkout's builds sort by their commits' times, after the last release and before the next. */

@@ -21,14 +21,14 @@ final class SystemFiles {
     private static final List<String> LOADED_LATER = List.of(
             "libdl.so.2", "libgcc_s.so.1", "libnss_dns.so.2", "libnss_files.so.2", "libpthread.so.0", "librt.so.1");
 
-    private final Workshop shop;
+    private final Workspace workspace;
     private final Debian debian;
     private final Set<String> bundled;
     private final Set<String> files = new TreeSet<>();
     private int glibcMinor;
 
-    SystemFiles(Workshop shop, Debian debian, Path jre) throws IOException {
-        this.shop = shop;
+    SystemFiles(Workspace workspace, Debian debian, Path jre) throws IOException {
+        this.workspace = workspace;
         this.debian = debian;
         bundled = Tree.of(jre).nodes().keySet();
         for (String name : bundled) {
@@ -68,7 +68,7 @@ final class SystemFiles {
     }
 
     private void addLibrariesOf(Path file) throws IOException {
-        Matcher needed = NEEDED.matcher(shop.ask(List.of("readelf", "--dynamic", "--segments", file.toString())));
+        Matcher needed = NEEDED.matcher(workspace.ask(List.of("readelf", "--dynamic", "--segments", file.toString())));
         while (needed.find()) {
             if (needed.group(1) != null) {
                 addLibrary(needed.group(1));

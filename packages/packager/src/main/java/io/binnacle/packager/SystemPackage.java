@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** What a product's Debian and RPM packages have in common. */
-record SystemPackage(Workshop shop, Contents contents) {
+record SystemPackage(Workspace workspace, Contents contents) {
     static final String DESCRIPTION = "Compatible with etcd " + Release.ETCD + ". Brings its own Java runtime.";
 
     /** The files, relative to the root directory. */
@@ -42,6 +42,6 @@ record SystemPackage(Workshop shop, Contents contents) {
     }
 
     String source(String path) throws IOException {
-        return Files.readString(shop.root().resolve(path));
+        return Files.readString(workspace.root().resolve(path));
     }
 }

@@ -40,7 +40,7 @@ final class CentralTest {
         try {
             String url = "CENTRAL_URL=http://127.0.0.1:" + portal.getAddress().getPort();
             String bundle = Files.writeString(temp.resolve("bundle.zip"), "zip").toString();
-            return new Workshop(Path.of(".."), temp)
+            return new Workspace(Path.of(".."), temp)
                     .ask(List.of("env", url, "CENTRAL_TOKEN=token", "./central", bundle));
         } finally {
             portal.stop(0);

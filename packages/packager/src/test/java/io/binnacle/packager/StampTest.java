@@ -19,15 +19,15 @@ class StampTest {
         Files.setLastModifiedTime(Files.createFile(root.resolve("pom.xml")), FileTime.from(time));
         Files.writeString(root.resolve(".git"), "gitdir: " + root.resolve("unreadable"));
 
-        assertThat(Stamp.of(new Workshop(root, scratch), "amd64").time()).isEqualTo(time);
+        assertThat(Stamp.of(new Workspace(root, scratch), "amd64").time()).isEqualTo(time);
     }
 
     @Test
     void aCheckoutsPackageIsNewerThanItsLastRelease(@TempDir Path root, @TempDir Path scratch) throws IOException {
-        Workshop shop = new Workshop(root, scratch);
-        shop.ask(List.of("sh", "-ec", "git init; git -c user.name=a -c user.email= commit --allow-empty -m a"));
-        assertThat(Stamp.of(shop, "amd64").packageVersion()).matches("[0-9.]+~git\\d{14}.+");
-        shop.ask(List.of("git", "tag", "v1.2.0-rc.1"));
-        assertThat(Stamp.of(shop, "amd64").packageVersion()).startsWith("1.2.0~rc.1+git");
+        Workspace workspace = new Workspace(root, scratch);
+        workspace.ask(List.of("sh", "-ec", "git init; git -c user.name=a -c user.email= commit --allow-empty -m a"));
+        assertThat(Stamp.of(workspace, "amd64").packageVersion()).matches("[0-9.]+~git\\d{14}.+");
+        workspace.ask(List.of("git", "tag", "v1.2.0-rc.1"));
+        assertThat(Stamp.of(workspace, "amd64").packageVersion()).startsWith("1.2.0~rc.1+git");
     }
 }

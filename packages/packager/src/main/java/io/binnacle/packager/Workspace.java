@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 
 /** The checkout, a scratch directory, and the host's commands. */
-record Workshop(Path root, Path scratch) {
+record Workspace(Path root, Path scratch) {
     private static final long COMMAND_MINUTES_MAX = 60;
 
     /** Creates a scratch directory that lasts until this process ends. */
-    static Workshop open(Path root) throws IOException {
-        Workshop shop = new Workshop(root, Files.createTempDirectory("binnacle-packages"));
-        Runtime.getRuntime().addShutdownHook(new Thread(shop::clear));
-        return shop;
+    static Workspace open(Path root) throws IOException {
+        Workspace workspace = new Workspace(root, Files.createTempDirectory("binnacle-packages"));
+        Runtime.getRuntime().addShutdownHook(new Thread(workspace::clear));
+        return workspace;
     }
 
     private void clear() {
