@@ -29,14 +29,10 @@ public final class Connection implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 1 << 30;
     private static final long CLOSE_SECONDS_MAX = 10;
 
-    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-
     private final ManagedChannel channel;
-    private final String token;
 
-    private Connection(ManagedChannel channel, String token) {
+    private Connection(ManagedChannel channel) {
         this.channel = channel;
-        this.token = token;
     }
 
     private static EventLoopGroup loop(String name) {
@@ -46,27 +42,20 @@ public final class Connection implements AutoCloseable {
 
     /** A connection that is opened on the first call. */
     public static Connection to(int port) {
-        return new Connection(builder(port, LOOP).build(), "");
+        return new Connection(builder(port, LOOP).build());
     }
 
-    /** A connection for a paced load, with a logged-in user's token, or an empty token for anonymous access. */
-    static Connection paced(int port, String token) {
-        return new Connection(builder(port, PACED).build(), token);
+    /** A connection for a paced load. */
+    static Connection paced(int port) {
+        return new Connection(builder(port, PACED).build());
     }
 
     /** A client that knows all members, as etcd's does: each call goes to the next one that it is connected to. */
     static Connection balanced(List<Integer> ports) {
         String target = KnownMembers.target(ports);
-        return new Connection(
-                configured(NettyChannelBuilder.forTarget(target), PACED)
-                        .defaultLoadBalancingPolicy("round_robin")
-                        .build(),
-                "");
-    }
-
-    /** A connection whose flow-control window limits the server to 64 KiB in flight. */
-    public static Connection withSmallWindow(int port) {
-        return new Connection(builder(port, LOOP).flowControlWindow(64 << 10).build(), "");
+        return new Connection(configured(NettyChannelBuilder.forTarget(target), PACED)
+                .defaultLoadBalancingPolicy("round_robin")
+                .build());
     }
 
     private static NettyChannelBuilder builder(int port, EventLoopGroup loop) {
@@ -105,7 +94,7 @@ public final class Connection implements AutoCloseable {
                         answer.ended(status, response);
                     }
                 },
-                metadata());
+                new Metadata());
         call.request(2); // one would do; two also requests the half-close right away
         call.sendMessage(message);
         call.halfClose();
@@ -120,12 +109,6 @@ public final class Connection implements AutoCloseable {
 
     void reconnect() {
         channel.resetConnectBackoff();
-    }
-
-    private Metadata metadata() {
-        Metadata metadata = new Metadata();
-        if (!token.isEmpty()) metadata.put(TOKEN, token);
-        return metadata;
     }
 
     /** Creates a call whose messages the caller handles directly. */
@@ -181,7 +164,7 @@ public final class Connection implements AutoCloseable {
         return get(done, secondsMax);
     }
 
-    private static <T> T get(CompletableFuture<T> done, long secondsMax) throws IOException, InterruptedException {
+    static <T> T get(CompletableFuture<T> done, long secondsMax) throws IOException, InterruptedException {
         try {
             return done.get(secondsMax, TimeUnit.SECONDS);
         } catch (ExecutionException e) {

@@ -18,15 +18,14 @@ public final class Connections implements AutoCloseable {
         return of(count, () -> Connection.to(port));
     }
 
-    /** Connections for a paced load, with a logged-in user's token, or an empty token for anonymous access. */
-    static Connections paced(int port, int count, String token) {
-        return of(count, () -> Connection.paced(port, token));
+    /** Connections for a paced load. */
+    static Connections paced(int port, int count) {
+        return of(count, () -> Connection.paced(port));
     }
 
     /** One connection for a paced load to each of several servers. */
     public static Connections paced(List<Integer> ports) {
-        return new Connections(
-                ports.stream().map(port -> Connection.paced(port, "")).toList());
+        return new Connections(ports.stream().map(Connection::paced).toList());
     }
 
     /** One client of a whole cluster. */

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.LongUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
@@ -42,16 +41,6 @@ public final class H2Load implements Load {
 
     @Override
     public LoadResult run(MeasuredServer server, long requests) throws IOException, InterruptedException {
-        return run(server, "--requests=" + requests, ended -> requests);
-    }
-
-    /** Sends requests for this long. Those that are open at the end do not count. */
-    public LoadResult runFor(MeasuredServer server, long millis) throws IOException, InterruptedException {
-        return run(server, "--duration=" + millis + "ms", ended -> ended);
-    }
-
-    private LoadResult run(MeasuredServer server, String extent, LongUnaryOperator requests)
-            throws IOException, InterruptedException {
         Path body = Files.createTempFile("bench-body", ".bin");
         Path log = Files.createTempFile("bench-h2load", ".tsv");
         try {
@@ -59,7 +48,7 @@ public final class H2Load implements Load {
             String output = Tool.run(
                     List.of(
                             "h2load",
-                            extent,
+                            "--requests=" + requests,
                             "-c",
                             Integer.toString(connections),
                             "-m",
@@ -79,7 +68,7 @@ public final class H2Load implements Load {
                                     + request.method().path()),
                     SECONDS_MAX);
             Histogram latencies = latencies(log);
-            return result(output, latencies, requests.applyAsLong(latencies.getTotalCount()));
+            return result(output, latencies, requests);
         } finally {
             Files.delete(body);
             Files.delete(log);

@@ -10,16 +10,9 @@ public enum Method {
     PUT("etcdserverpb.KV/Put", MethodDescriptor.MethodType.UNARY),
     TXN("etcdserverpb.KV/Txn", MethodDescriptor.MethodType.UNARY),
     COMPACT("etcdserverpb.KV/Compact", MethodDescriptor.MethodType.UNARY),
-    LEASE_GRANT("etcdserverpb.Lease/LeaseGrant", MethodDescriptor.MethodType.UNARY),
-    KEEP_ALIVE("etcdserverpb.Lease/LeaseKeepAlive", MethodDescriptor.MethodType.BIDI_STREAMING),
     STATUS("etcdserverpb.Maintenance/Status", MethodDescriptor.MethodType.UNARY),
     HASH_KV("etcdserverpb.Maintenance/HashKV", MethodDescriptor.MethodType.UNARY),
     DEFRAGMENT("etcdserverpb.Maintenance/Defragment", MethodDescriptor.MethodType.UNARY),
-    SNAPSHOT("etcdserverpb.Maintenance/Snapshot", MethodDescriptor.MethodType.SERVER_STREAMING),
-    AUTHENTICATE("etcdserverpb.Auth/Authenticate", MethodDescriptor.MethodType.UNARY),
-    AUTH_ENABLE("etcdserverpb.Auth/AuthEnable", MethodDescriptor.MethodType.UNARY),
-    USER_ADD("etcdserverpb.Auth/UserAdd", MethodDescriptor.MethodType.UNARY),
-    USER_GRANT_ROLE("etcdserverpb.Auth/UserGrantRole", MethodDescriptor.MethodType.UNARY),
     WATCH("etcdserverpb.Watch/Watch", MethodDescriptor.MethodType.BIDI_STREAMING);
 
     private final String path;

@@ -29,12 +29,7 @@ public final class PacedLoop implements AutoCloseable {
 
     /** Starts immediately, cycling through keys 0 to {@code keys - 1}. */
     public PacedLoop(int port, Request request, long keys, int perSecond) {
-        this(port, "", request, keys, perSecond);
-    }
-
-    /** Starts immediately with a logged-in user's token, or an empty token for anonymous access. */
-    public PacedLoop(int port, String token, Request request, long keys, int perSecond) {
-        this(Connections.paced(port, 4, token), request, keys, perSecond);
+        this(Connections.paced(port, 4), request, keys, perSecond);
     }
 
     /** Starts immediately, and sends one request to these servers in turn. */

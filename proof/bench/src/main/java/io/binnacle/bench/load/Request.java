@@ -42,11 +42,6 @@ public final class Request {
         return withNumber(Method.RANGE, range(key(prefix, 0), Bytes.EMPTY, serializable, false), prefix);
     }
 
-    /** Reads every pair under the prefix in one response. */
-    public static Request list(String prefix) {
-        return fixed(Method.RANGE, everything(prefix));
-    }
-
     /** Reads every pair under the prefix as a stream. */
     public static Request stream(String prefix) {
         return fixed(Method.RANGE_STREAM, everything(prefix));
@@ -78,15 +73,7 @@ public final class Request {
                 prefix);
     }
 
-    /** A compaction that responds only after the old revisions are deleted. */
-    public static Request physicalCompaction(long revision) {
-        ProtoWriter writer = new ProtoWriter(16);
-        writer.varintField(1, revision);
-        writer.varintField(2, 1);
-        return new Request(Method.COMPACT, writer.take());
-    }
-
-    /** A request whose first fields are numbers, such as a lease's time to live and its id. */
+    /** A request whose first fields are numbers, such as a revision. */
     public static Request ofNumbers(Method method, long... numbers) {
         ProtoWriter writer = new ProtoWriter(32);
         for (int at = 0; at < numbers.length; at++) writer.varintField(at + 1, numbers[at]);
@@ -96,13 +83,6 @@ public final class Request {
     /** A request without fields. */
     public static Request empty(Method method) {
         return new Request(method, Bytes.EMPTY);
-    }
-
-    /** A request whose first fields are strings, such as a name and a password. */
-    public static Request ofTexts(Method method, String... texts) {
-        ProtoWriter writer = new ProtoWriter(64);
-        for (int at = 0; at < texts.length; at++) writer.bytesField(at + 1, Bytes.utf8(texts[at]));
-        return new Request(method, writer.take());
     }
 
     /** Creates a watcher on all keys under the prefix, which may ask for previous values as Kubernetes does. */

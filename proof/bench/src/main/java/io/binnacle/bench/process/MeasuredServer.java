@@ -192,11 +192,6 @@ public final class MeasuredServer implements AutoCloseable {
         return ProcReading.of(process.pid());
     }
 
-    /** Reads the CPU time of the process's threads. */
-    public ThreadTimes threadTimes() throws IOException {
-        return new ThreadTimes(process.pid());
-    }
-
     /** Sends SIGKILL. The caller must still close this. */
     public void kill() {
         process.handle().destroyForcibly();

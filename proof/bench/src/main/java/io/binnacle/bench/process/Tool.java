@@ -9,14 +9,6 @@ import java.util.concurrent.TimeUnit;
 /** Runs a program to completion with a timeout. */
 public final class Tool {
 
-    /**
-     * The cost of a run.
-     *
-     * @param nanos the time from process start to exit
-     * @param peakBytes peak anonymous memory
-     */
-    public record Cost(long nanos, long peakBytes) {}
-
     private Tool() {}
 
     /**
@@ -29,25 +21,6 @@ public final class Tool {
         try {
             await(command, start(command, output), output, secondsMax);
             return Files.readString(output);
-        } finally {
-            Files.delete(output);
-        }
-    }
-
-    /**
-     * Runs the program and returns the cost of the run.
-     *
-     * @throws IOException as {@link #run} does
-     */
-    public static Cost measure(List<String> command, long secondsMax) throws IOException, InterruptedException {
-        Path output = Files.createTempFile("bench-tool", ".txt");
-        try {
-            long startNanos = System.nanoTime();
-            Process process = start(command, output);
-            try (MemoryWatch memory = new MemoryWatch(process.pid())) {
-                await(command, process, output, secondsMax);
-                return new Cost(System.nanoTime() - startNanos, memory.peakBytes());
-            }
         } finally {
             Files.delete(output);
         }

@@ -42,11 +42,6 @@ final class BackupBed {
         Tool.run(List.of(launcher, "--version"), BUILD_SECONDS_MAX); // builds it on first use
     }
 
-    /** The log's line for a delta that ends at this revision. */
-    static String deltaSaved(long revision) {
-        return "saved v2/Incr-\\d+-0*" + revision + "-";
-    }
-
     /** Starts a backup with the default settings, except that nothing depends on the time of day. */
     WatchedProcess backUp(MeasuredServer server, String... more) throws IOException {
         return backUp(server, false, NEVER, more);

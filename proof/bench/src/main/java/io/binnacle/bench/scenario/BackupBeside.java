@@ -10,10 +10,9 @@ import java.time.Duration;
 
 /**
  * Measures what a backup on the same machine costs the server's clients.
- *
- * @param gentle whether the backup runs as the manual advises for a machine without a core to spare
+ * The backup runs as the manual advises for a machine without a core to spare
  */
-record BackupBeside(boolean gentle) implements Scenario {
+final class BackupBeside implements Scenario {
 
     private static final long KEYS = 100_000;
     private static final int PUTS_PER_SECOND = 5_000;
@@ -22,15 +21,14 @@ record BackupBeside(boolean gentle) implements Scenario {
 
     @Override
     public String name() {
-        return gentle ? "backup-gentle" : "backup-beside";
+        return "backup-gentle";
     }
 
     @Override
     public String about() {
         return "5,000 puts/s of 256 bytes to a store of 100,000 keys of 5 KB: alone, while `bin/etcdbrctl` on the same"
             + " machine takes a base, verifies it, stores deltas and does it all again, alone again, and beside a loop"
-            + " that only uses the CPU"
-                + (gentle ? ". The backup has idle priority and `" + BackupBed.GENTLE_LIMIT + "`" : "");
+            + " that only uses the CPU. The backup has idle priority and `" + BackupBed.GENTLE_LIMIT + "`";
     }
 
     @Override
@@ -43,7 +41,7 @@ record BackupBeside(boolean gentle) implements Scenario {
                 PacedLoop puts = new PacedLoop(
                         server.clientPort(), PUT, keys, bed.scale().rate(PUTS_PER_SECOND))) {
             note(figures, "alone", warmPhase(puts, millis));
-            try (WatchedProcess backup = backups.backUp(server, gentle, BackupBed.NEVER)) {
+            try (WatchedProcess backup = backups.backUp(server, true, BackupBed.NEVER)) {
                 backup.awaitLog(BackupBed.BASE_SAVED);
                 note(figures, "start and base", puts.phase());
                 backup.awaitLog(BackupBed.VERIFIED);
@@ -53,7 +51,7 @@ record BackupBeside(boolean gentle) implements Scenario {
             }
             // What a schedule repeats: the server has compiled the code, and the backup need not catch up.
             Duration soon = Duration.ofSeconds(Math.ceilDiv(2 * millis, 1000));
-            try (WatchedProcess backup = backups.backUp(server, gentle, soon)) {
+            try (WatchedProcess backup = backups.backUp(server, true, soon)) {
                 backup.awaitLog("taking a full snapshot");
                 var _ = puts.phase();
                 backup.awaitLog(BackupBed.VERIFIED);

@@ -5,9 +5,9 @@ import io.binnacle.bench.load.Connections;
 import io.binnacle.bench.load.H2Load;
 import io.binnacle.bench.load.Load;
 import io.binnacle.bench.load.LoadResult;
+import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.load.WatchCrowd;
 import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class Disks implements Scenario {
     }
 
     private static void saturate(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
-        MeasuredServer leader = ThreeMembers.member(disks.members(), true);
+        MeasuredServer leader = ServerState.member(disks.members(), true);
         Load writers = new H2Load(PUT, 10, 20); // a client in Java would take a third of two cores
         long count = bed.scale().count(WRITES);
         writers.run(leader, count);
@@ -68,13 +68,13 @@ final class Disks implements Scenario {
     }
 
     private static void watched(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
-        List<WatchCrowd> watches = new ArrayList<>();
+        List<OpenWatch> watches = new ArrayList<>();
         try {
-            for (int port : disks.ports()) watches.add(new WatchCrowd(port, Request.watch(PREFIX, true), 1, 1, 60));
+            for (int port : disks.ports()) watches.add(new OpenWatch(port, Request.watch(PREFIX, true)));
             warmUp(bed, disks);
             paced(bed, disks, figures);
         } finally {
-            watches.forEach(WatchCrowd::close);
+            watches.forEach(OpenWatch::close);
         }
     }
 
@@ -95,7 +95,7 @@ final class Disks implements Scenario {
                 PacedLoop reads = new PacedLoop(disks.ports(), GET, rate)) {
             Phases phases = new Phases(bed.scale(), writes, reads, figures);
             disks.delayAll(10);
-            // The JVMs still compile in the first window, and the members' hash comparison often falls into it.
+            // The JVMs still compile in the first window.
             phases.measure("all 10 ms, at first");
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(PHASE_MILLIS));
             phases.measure("all 10 ms");

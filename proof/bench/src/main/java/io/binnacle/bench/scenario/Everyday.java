@@ -1,9 +1,9 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.LoadResult;
+import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.load.WatchCrowd;
 import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.Metrics;
 import io.binnacle.bench.process.ProcReading;
@@ -38,7 +38,7 @@ final class Everyday implements Scenario {
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
         Figures figures = new Figures();
-        List<WatchCrowd> watches = new ArrayList<>();
+        List<OpenWatch> watches = new ArrayList<>();
         try (SlowDisks cluster = new SlowDisks(bed)) {
             try {
                 cluster.delayAll(2);
@@ -49,14 +49,14 @@ final class Everyday implements Scenario {
                 figures.add("warm: ", day.load(PER_SECOND, 100, 20));
                 figures.add("idle: ", day.costs(300));
             } finally {
-                watches.forEach(WatchCrowd::close);
+                watches.forEach(OpenWatch::close);
             }
         }
         return figures;
     }
 
-    static WatchCrowd watch(int port) throws IOException, InterruptedException {
-        return new WatchCrowd(port, Request.watch(PREFIX, true), 1, 1, 60);
+    static OpenWatch watch(int port) throws IOException, InterruptedException {
+        return new OpenWatch(port, Request.watch(PREFIX, true));
     }
 
     private record Day(Scale scale, SlowDisks cluster) {

@@ -2,9 +2,9 @@ package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.ClosedLoop;
 import io.binnacle.bench.load.LoadResult;
+import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.load.WatchCrowd;
 import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.ProcReading;
 import io.binnacle.bench.process.Tool;
@@ -89,7 +89,7 @@ final class LargeCluster implements Scenario {
         private void warmUp() throws IOException, InterruptedException {
             for (MeasuredServer member : members) {
                 for (Request request : List.of(GET.apply(NEW), UPDATE.apply(NEW))) {
-                    try (WatchCrowd _ = watch(member);
+                    try (OpenWatch _ = watch(member);
                             ClosedLoop few = ClosedLoop.random(member.clientPort(), 1, 3, request, NEW_KEYS)) {
                         few.run(member, bed.scale().count(WARM_UP));
                     }
@@ -98,7 +98,7 @@ final class LargeCluster implements Scenario {
         }
 
         private void replaceFollower() throws IOException, InterruptedException {
-            MeasuredServer wiped = ThreeMembers.member(members, false);
+            MeasuredServer wiped = ServerState.member(members, false);
             String id = Long.toHexString(ServerState.memberId(wiped));
             members.remove(wiped);
             wiped.close();
@@ -127,7 +127,7 @@ final class LargeCluster implements Scenario {
         /** Loads some members for a while, measures that load during the work, and returns the work's seconds. */
         private double phase(String name, List<MeasuredServer> loaded, int unmeasuredSeconds, Work work)
                 throws IOException, InterruptedException {
-            List<WatchCrowd> watches = new ArrayList<>();
+            List<OpenWatch> watches = new ArrayList<>();
             try (PacedLoop writes = paced(loaded, UPDATE, name.hashCode());
                     PacedLoop reads = paced(loaded, GET, -name.hashCode())) {
                 for (MeasuredServer member : loaded) watches.add(watch(member));
@@ -150,7 +150,7 @@ final class LargeCluster implements Scenario {
                 figures.check(!ours || failed + elections == 0, name + ": requests failed, or the leader changed");
                 return seconds;
             } finally {
-                watches.forEach(WatchCrowd::close);
+                watches.forEach(OpenWatch::close);
             }
         }
 
@@ -173,8 +173,8 @@ final class LargeCluster implements Scenario {
                     bed.scale().rate(100));
         }
 
-        private static WatchCrowd watch(MeasuredServer member) throws IOException, InterruptedException {
-            return new WatchCrowd(member.clientPort(), Request.watch("bench/large/", true), 1, 1, 60);
+        private static OpenWatch watch(MeasuredServer member) throws IOException, InterruptedException {
+            return new OpenWatch(member.clientPort(), Request.watch("bench/large/", true));
         }
 
         private static long readBytes(List<MeasuredServer> servers) throws IOException {

@@ -1,8 +1,8 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.LoadResult;
+import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
-import io.binnacle.bench.load.WatchCrowd;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,20 +29,20 @@ final class Restarts implements Scenario {
 
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
-        List<WatchCrowd> watches = new ArrayList<>();
+        List<OpenWatch> watches = new ArrayList<>();
         try (SlowDisks cluster = new SlowDisks(bed)) {
             try {
                 cluster.delayAll(2);
                 for (int port : cluster.ports()) watches.add(Everyday.watch(port));
                 return measure(bed.scale(), cluster, watches);
             } finally {
-                watches.forEach(WatchCrowd::close);
+                watches.forEach(OpenWatch::close);
             }
         }
     }
 
     /** Restarts the members, and replaces each one's watch. */
-    private static Figures measure(Scale scale, SlowDisks cluster, List<WatchCrowd> watches)
+    private static Figures measure(Scale scale, SlowDisks cluster, List<OpenWatch> watches)
             throws IOException, InterruptedException {
         try (PacedLoop writes =
                 PacedLoop.balanced(cluster.ports(), Everyday.PUT, Everyday.KEYS, scale.rate(PER_SECOND))) {

@@ -24,7 +24,7 @@ public final class Scenarios {
 
     /** Returns all scenarios. */
     public static List<Scenario> all() {
-        return Stream.of(throughput(), etcdBenchmark(), oneMember(), threeMembers(), backups(), large())
+        return Stream.of(throughput(), etcdBenchmark(), others())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -47,33 +47,12 @@ public final class Scenarios {
                         true,
                         (_, server) -> ClosedLoop.random(server.clientPort(), 10, 100, random, KEY_SPACE)),
                 new Throughput(
-                        "put-16000",
-                        "own generator, 160 × 100, puts of 256 bytes to random keys of a million",
-                        WARM_UP,
-                        500_000,
-                        true,
-                        (_, server) -> ClosedLoop.random(server.clientPort(), 160, 100, random, KEY_SPACE)),
-                new Throughput(
                         "get",
                         "h2load, 10 × 100, linearizable gets of one key of 256 bytes",
                         WARM_UP,
                         500_000,
                         false,
-                        (_, _) -> new H2Load(GET, 10, 100)),
-                new Throughput(
-                        "get-serializable",
-                        "h2load, 10 × 100, serializable gets of one key of 256 bytes",
-                        WARM_UP,
-                        500_000,
-                        false,
-                        (_, _) -> new H2Load(Request.get(ONE, true), 10, 100)),
-                new Throughput(
-                        "txn",
-                        "h2load, 10 × 100, guarded updates (if the key exists put 256 bytes, else get)",
-                        WARM_UP,
-                        500_000,
-                        true,
-                        (_, _) -> new H2Load(Request.guardedUpdate(ONE, VALUE_BYTES), 10, 100)));
+                        (_, _) -> new H2Load(GET, 10, 100)));
     }
 
     private static List<Scenario> etcdBenchmark() {
@@ -101,61 +80,24 @@ public final class Scenarios {
                         (bed, _) -> benchmark(bed, Method.RANGE, "range", "--consistency=l", ONE + "0000000000")));
     }
 
-    private static List<Scenario> oneMember() {
+    private static List<Scenario> others() {
         return List.of(
                 new LoneStream(
                         "put-lone", "h2load, 1 × 1, puts of 256 bytes to one key, server warm", PUT, 20_000, true),
-                new LoneStream(
-                        "get-lone", "h2load, 1 × 1, linearizable gets of one key, server warm", GET, 20_000, false),
-                new DistantPuts(),
-                new EmptyStart(),
-                new YoungMember("young", 500, 0),
-                new YoungMember("young-50", 50, 0),
-                new YoungMember("young-5000", 5000, 0),
-                new YoungMember("young-million", 500, KEY_SPACE),
                 new MillionKeys(),
                 new Lists(),
-                new Floods(),
-                new SlowReaders(),
-                new Logins(),
-                new ManyWatchers(),
-                new Maintenance(),
-                new Snapshots(),
-                new ColdReads());
-    }
-
-    private static List<Scenario> threeMembers() {
-        return List.of(
-                new ThreeMembers(
-                        "put-three",
-                        "h2load, 10 × 100, puts of 256 bytes to one key, to the leader of three",
-                        PUT,
-                        true,
-                        true),
-                new ThreeMembers(
-                        "get-follower",
-                        "h2load, 10 × 100, linearizable gets of one key, to a follower of three",
-                        GET,
-                        false,
-                        false),
+                new ColdReads(),
                 new ClusterStart(),
-                new LeaderKilled(),
                 new Disks(),
                 new Everyday(),
                 new Restarts(),
-                new Ceiling(),
-                new CatchUp());
+                new BackupBeside(),
+                new LargeCluster(),
+                new LargeMember(10),
+                new LargeMember(30));
     }
 
-    private static List<Scenario> backups() {
-        return List.of(new BackupRestore(), new BackupBeside(false), new BackupBeside(true));
-    }
-
-    private static List<Scenario> large() {
-        return List.of(new LargeCluster(), new LargeMember(10), new LargeMember(30));
-    }
-
-    static EtcdBenchmark benchmark(Bed bed, Method method, String... arguments) throws IOException {
+    private static EtcdBenchmark benchmark(Bed bed, Method method, String... arguments) throws IOException {
         Path program = bed.etcdBenchmark();
         if (program == null) {
             throw new MissingTool("etcd's benchmark (proof/interop/build proof/interop/target benchmark)");

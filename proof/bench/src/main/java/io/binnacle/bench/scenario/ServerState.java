@@ -7,6 +7,7 @@ import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
+import java.util.List;
 
 /** Values that a server reports about itself. */
 final class ServerState {
@@ -54,6 +55,15 @@ final class ServerState {
         byte[] status = answer(server, Request.empty(Method.STATUS));
         return varint(new ProtoReader(Bytes.of(status)), LEADER)
                 == varint(new ProtoReader(header(new ProtoReader(Bytes.of(status)))), MEMBER);
+    }
+
+    /** Returns the leader or a follower, as requested. */
+    static MeasuredServer member(List<MeasuredServer> cluster, boolean leader)
+            throws IOException, InterruptedException {
+        for (MeasuredServer member : cluster) {
+            if (leads(member) == leader) return member;
+        }
+        throw new IOException("all members are serving, but none reports being the leader");
     }
 
     private static long ask(MeasuredServer server, Request request, boolean inHeader)

@@ -55,7 +55,7 @@ final class SlowDisks implements AutoCloseable {
 
     /** Delays the syncs of the leader, or of one follower. */
     void delay(boolean leader, long millis) throws IOException, InterruptedException {
-        delays.get(members.indexOf(ThreeMembers.member(members, leader))).delay(Duration.ofMillis(millis), "");
+        delays.get(members.indexOf(ServerState.member(members, leader))).delay(Duration.ofMillis(millis), "");
     }
 
     @Override

@@ -27,7 +27,7 @@ class RequestTest {
 
     @Test
     void theOtherRequestsSayWhatTheyAreNamed() throws InvalidProtocolBufferException {
-        RangeRequest list = RangeRequest.parseFrom(Request.list("a/").message());
+        RangeRequest list = RangeRequest.parseFrom(Request.stream("a/").message());
         assertThat(list.getKey().toStringUtf8() + " " + list.getRangeEnd().toStringUtf8())
                 .isEqualTo("a/ a0");
         assertThat(RangeRequest.parseFrom(Request.get("a/", true).message()).getSerializable())
@@ -38,8 +38,8 @@ class RequestTest {
         assertThat(txn.getSuccess(0).getRequestPut().getKey())
                 .isEqualTo(txn.getCompare(0).getKey());
 
-        CompactionRequest compaction =
-                CompactionRequest.parseFrom(Request.physicalCompaction(300).message());
+        CompactionRequest compaction = CompactionRequest.parseFrom(
+                Request.ofNumbers(Method.COMPACT, 300, 1).message());
         assertThat(compaction.getRevision()).isEqualTo(300);
         assertThat(compaction.getPhysical()).isTrue();
 

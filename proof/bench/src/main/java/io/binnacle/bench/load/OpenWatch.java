@@ -1,0 +1,48 @@
+package io.binnacle.bench.load;
+
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/** One watcher on a connection of its own, which reads its events and drops them. */
+public final class OpenWatch implements AutoCloseable {
+    private static final long CREATE_SECONDS_MAX = 60;
+
+    private final Connection connection;
+
+    /** Creates the watcher and waits for the server to confirm it. */
+    public OpenWatch(int port, Request create) throws IOException, InterruptedException {
+        connection = Connection.to(port);
+        CompletableFuture<byte[]> created = new CompletableFuture<>();
+        ClientCall<byte[], byte[]> call = connection.stream(Method.WATCH);
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(byte[] message) {
+                        created.complete(message);
+                        call.request(1);
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        created.completeExceptionally(new IOException("watch: " + status));
+                    }
+                },
+                new Metadata());
+        call.request(1);
+        call.sendMessage(create.message());
+        try {
+            Connection.get(created, CREATE_SECONDS_MAX);
+        } catch (IOException failed) {
+            connection.close();
+            throw failed;
+        }
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}
