@@ -38,7 +38,7 @@ public interface BackendView {
 
     /**
      * Like {@link #scan}, but the visitor must not retain keys or values, since their memory is reused. For callers
-     * that read a whole bucket but need little of it. What it reads from the disk does not stay in the cache.
+     * that read a whole bucket but need little of it. It does not fill the cache with a large file.
      */
     void pass(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor);
 

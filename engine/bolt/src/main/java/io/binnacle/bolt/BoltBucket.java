@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** One bucket in one snapshot; valid only while the snapshot is pinned. Immutable and thread-safe. */
 public final class BoltBucket {
 
+    /** A file up to this size had better stay in memory than be read from the disk by every pass. */
+    private static final long KEPT_BYTES_MAX = 64 << 20;
+
     private final Pages pages;
     private final long hwm;
     /** 0 for an inline bucket. */
@@ -65,10 +68,11 @@ public final class BoltBucket {
 
     /**
      * Like {@link #scan}, but keys and values are valid only until the cursor moves. For callers that read a lot and
-     * retain little. Pages that it has to read from the disk do not stay in the cache; call {@link BoltCursor#finish}.
+     * retain little. What it has to fetch of a large file does not stay in the cache; call {@link BoltCursor#finish}.
      */
     public BoltCursor pass() {
-        return new BoltCursor(this, BoltCursor.Copies.PASSING, new Prefetch(pages, true));
+        return new BoltCursor(
+                this, BoltCursor.Copies.PASSING, new Prefetch(pages, hwm * pages.pageSize > KEPT_BYTES_MAX));
     }
 
     /** The number of keys; visits every page. */

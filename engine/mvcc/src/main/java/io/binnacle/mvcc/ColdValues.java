@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 
 /**
  * The values that a request may read and that are not in memory, among its first {@value #KEYS_MAX} keys. Both branches
@@ -37,10 +38,14 @@ public final class ColdValues {
         return found.isEmpty();
     }
 
-    /** Brings them into memory, and returns how many they were. Waits for the disk. */
-    public int load() {
-        found.forEach(new ViewReads(view)::load);
-        return found.size();
+    /** Brings them into memory, which waits for the disk. Returns false if they were no longer wanted. */
+    public boolean load(BooleanSupplier wanted) {
+        ViewReads reads = new ViewReads(view);
+        for (KeyRevision each : found) {
+            if (!wanted.getAsBoolean()) return false;
+            reads.load(each);
+        }
+        return true;
     }
 
     private void add(Op op, Queue<Op> nested) {

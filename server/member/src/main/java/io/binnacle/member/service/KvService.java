@@ -103,13 +103,14 @@ public final class KvService {
 
     private void readInTurn(UnaryCall call, Range request) {
         if (KvExecutor.keysToVisit(services.member().published().kv(), request) <= PROMPT_KEYS_MAX) {
-            readRange(call, request);
+            readRange(call, request, false);
         } else {
-            call.loop().giveWay(() -> readRange(call, request));
+            call.loop().giveWay(() -> readRange(call, request, false));
         }
     }
 
-    private void readRange(UnaryCall call, Range request) {
+    /** {@code loaded} says that the read has already waited for the disk once. */
+    private void readRange(UnaryCall call, Range request, boolean loaded) {
         if (call.ended() || !services.isSound(call)) return;
         Identity who = services.identify(call);
         if (who == null) return;
@@ -120,9 +121,10 @@ public final class KvService {
                 Services.refuse(call, denied);
                 return;
             }
+            if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readRange(call, request, true))) return;
             long began = call.loop().nanoTime();
             long keys = KvExecutor.keysToVisit(now.kv(), request);
-            if (longReads.onLoop(now.kv(), keys, request)) {
+            if (longReads.onLoop(now.kv(), keys)) {
                 replyRange(call, request, keys, KvExecutor.range(now.kv(), request), began);
             } else {
                 longReads.answer(
@@ -206,9 +208,9 @@ public final class KvService {
 
     private void readInTurn(UnaryCall call, Txn request) {
         if (KvExecutor.keysToVisit(services.member().published().kv(), request) <= PROMPT_KEYS_MAX) {
-            readTxn(call, request);
+            readTxn(call, request, false);
         } else {
-            call.loop().giveWay(() -> readTxn(call, request));
+            call.loop().giveWay(() -> readTxn(call, request, false));
         }
     }
 
@@ -221,7 +223,7 @@ public final class KvService {
         }
     }
 
-    private void readTxn(UnaryCall call, Txn request) {
+    private void readTxn(UnaryCall call, Txn request, boolean loaded) {
         if (call.ended() || !services.isSound(call)) return;
         Identity who = services.identify(call);
         if (who == null) return;
@@ -233,7 +235,10 @@ public final class KvService {
             if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
             if (denied != null) {
                 Services.refuse(call, denied);
-            } else if (longReads.onLoop(now.kv(), KvExecutor.keysToVisit(now.kv(), request), request)) {
+                return;
+            }
+            if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readTxn(call, request, true))) return;
+            if (longReads.onLoop(now.kv(), KvExecutor.keysToVisit(now.kv(), request))) {
                 replyRead(call, KvExecutor.readTxn(now.kv(), request));
             } else {
                 longReads.answer(

@@ -20,15 +20,22 @@ import java.util.function.Function;
  */
 record LongReads(Offload offload, int loopKeysMax) {
 
-    /** Whether a read of about this many keys, whichever they are, should run on its event loop. */
+    /** Whether a read of about this many keys should run on its event loop, if {@link #loadsFirst} has seen it. */
     boolean onLoop(MvccView view, long keys) {
-        return keys <= loopKeysMax && !view.backend().isCold();
+        return keys <= loopKeysMax
+                && (keys <= ColdValues.KEYS_MAX || !view.backend().isCold());
     }
 
-    /** The same for a known request, which stays on the loop in a cold store too if its values are in memory. */
-    boolean onLoop(MvccView view, long keys, Op read) {
-        return onLoop(view, keys)
-                || (keys <= Math.min(loopKeysMax, ColdValues.KEYS_MAX) && new ColdValues(view, read).isEmpty());
+    /**
+     * Brings the values that a request needs into memory, and then runs {@code then} on the call's event loop, even if
+     * the client has left. Returns false, and does neither, if they are there already.
+     */
+    boolean loadsFirst(UnaryCall call, MvccView view, Op request, Runnable then) {
+        if (!view.backend().isCold()) return false;
+        ColdValues cold = new ColdValues(view, request);
+        if (cold.isEmpty()) return false;
+        read(call, view, () -> true, unused -> cold.load(call::wanted), loaded -> then.run());
+        return true;
     }
 
     /** Like {@link #read}, and brings the values of a long response into memory before the loop sends them. */

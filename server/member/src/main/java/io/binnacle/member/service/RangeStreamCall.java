@@ -100,7 +100,7 @@ final class RangeStreamCall implements CallReceiver {
         Published now = services.member().database().hold();
         try {
             long began = call.loop().nanoTime();
-            if (longReads.onLoop(now.kv(), from.keysToVisit(now.kv()))) {
+            if (!now.kv().backend().isCold() && longReads.onLoop(now.kv(), from.keysToVisit(now.kv()))) {
                 send(from.next(now.kv()), began);
                 return;
             }

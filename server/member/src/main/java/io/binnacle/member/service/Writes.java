@@ -11,7 +11,6 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Permissions;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.mvcc.ColdValues;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
@@ -29,6 +28,9 @@ final class Writes {
     /** The trailer that explains a refusal, percent-encoded like the status message. */
     private static final String EXPLANATION = "binnacle-explanation";
 
+    /** The writes that may wait for old values. Further ones are proposed at once. */
+    private static final long LOADING_BYTES_MAX = 2 << 20;
+
     private final Services services;
     private final LocalMember member;
     private final LongReads longReads;
@@ -36,6 +38,7 @@ final class Writes {
     private final Map<Integer, WriteLane> lanes = new ConcurrentHashMap<>();
 
     private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicLong loadingBytes = new AtomicLong();
 
     Writes(Services services, LongReads longReads) {
         this.services = services;
@@ -75,24 +78,19 @@ final class Writes {
         Identity who = services.identify(call);
         if (who == null) return;
         Runnable propose = () -> propose(call, who, write, kind, request, mapper);
-        if (member.published().kv().backend().isCold() && isPermitted(who, write)) {
-            afterDisk(call, write, propose);
-        } else {
-            propose.run();
-        }
+        boolean mayWait = member.published().kv().backend().isCold() && loadingBytes.get() < LOADING_BYTES_MAX;
+        if (!mayWait || !isPermitted(who, write) || !loadsFirst(call, write, request.length(), propose)) propose.run();
     }
 
-    private void afterDisk(UnaryCall call, Op write, Runnable then) {
+    private boolean loadsFirst(UnaryCall call, Op write, int bytes, Runnable then) {
         MvccView view = member.database().hold().kv();
         try {
-            ColdValues cold = new ColdValues(view, write);
-            if (cold.isEmpty()) {
-                then.run();
-            } else {
-                longReads.read(call, view, call::wanted, wanted -> cold.load(), loaded -> {
-                    if (!call.ended()) then.run();
-                });
-            }
+            boolean waits = longReads.loadsFirst(call, view, write, () -> {
+                loadingBytes.addAndGet(-bytes);
+                if (!call.ended()) then.run();
+            });
+            if (waits) loadingBytes.addAndGet(bytes);
+            return waits;
         } finally {
             view.release();
         }
