@@ -243,6 +243,7 @@ public final class MemberStart {
         if (backend.consistentIndex() >= at.index()) return;
         var received = directory.receivedDb(at.index());
         if (!disk.exists(received)) throw new StartError(DATABASE_BEHIND);
+        backend.load((key, value) -> {}); // a damaged file must be noticed, since a repair keeps it
         LOG.atInfo().addKeyValue("snapshot-index", at.index()).log("Recovering from snapshot backend");
         // Opening syncs the log. The snapshot's record may be only in the page cache, and must outlast the old
         // database.
