@@ -122,6 +122,7 @@ class SlowDiskTest {
         write(follower, 6 * SECOND);
         assertThat(script.core.actions(leader)).isEmpty();
 
+        script.net.overrides.beforeSnapshot = (_, transfer) -> transfer.run(); // the writes may call for a second
         held.forEach(Runnable::run);
         write(follower, 6 * SECOND);
         assertThat(script.core.actions(leader)).contains("hand-over-slow");

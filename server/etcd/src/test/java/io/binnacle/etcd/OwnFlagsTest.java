@@ -173,8 +173,13 @@ class OwnFlagsTest {
     @Test
     void theLaunchersReadExactlyTheVariablesOfTheTable() throws IOException {
         StringBuilder launchers = new StringBuilder();
-        for (String name :
-                List.of("bin/.jdk", "bin/etcd", "bin/binnacle", "packages/runtime/build", "packages/oci/launcher.c")) {
+        for (String name : List.of(
+                "bin/.jdk",
+                "bin/etcd",
+                "bin/binnacle",
+                "packages/runtime/build",
+                "packages/oci/launcher.c",
+                "lib/io/src/main/java/io/binnacle/io/Residency.java")) {
             launchers.append(read(name));
         }
 
