@@ -18,6 +18,7 @@ import io.binnacle.member.snapshots.DatabaseOrigin;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.MvccStore;
+import io.binnacle.mvcc.MvccView;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -130,6 +131,11 @@ public final class MemberDatabase {
         } finally {
             now.kv().release();
         }
+    }
+
+    /** Reads and hashes all keys of a view that the caller holds. */
+    public static HashAnswer rehash(MvccView view) {
+        return Check.present(MvccStore.rehash(view, 0, pausing(() -> true)));
     }
 
     /** Hashes a slice of the keys, which may wait for the disk. Null if a compaction must get further first. */

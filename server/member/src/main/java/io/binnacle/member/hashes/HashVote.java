@@ -23,7 +23,7 @@ public record HashVote(List<Member> members, List<PeerHash> peers) {
     /**
      * This member's side of a comparison.
      *
-     * @param keys its hash, taken before the peers were asked
+     * @param keys its hash, of a state from before the peers were asked
      * @param laterRevision its revision once it had caught up after their answers
      * @param laterCompacted its compact revision then
      */

@@ -5,10 +5,12 @@ import io.binnacle.base.Check;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.cluster.Countdown;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberClosed;
+import io.binnacle.member.consensus.MemberDatabase;
 import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.hashes.HashPoll;
 import io.binnacle.member.hashes.HashVerdict;
@@ -19,10 +21,13 @@ import io.binnacle.member.hashes.PeerHash;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.MvccStore;
+import io.binnacle.mvcc.MvccView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +95,11 @@ final class HashAudit extends Duty {
             this.asksEtcd = suspect || disputed;
             this.suspect = suspect;
             this.from = from;
+        }
+
+        /** Keeps the longest scan. Called by one thread at a time. */
+        void scanned(long nanos) {
+            if (nanos > scanNanos) scanNanos = nanos;
         }
 
         boolean isSlice() {
@@ -230,25 +240,43 @@ final class HashAudit extends Duty {
         long bytes = member.database().backend().sizeInUseBytes();
         if (bytes > WHOLE_BYTES_MAX && !begun.suspect && etcd.isEmpty()) {
             compareSlice(begun, ours, then);
-            return;
+        } else {
+            compareWhole(begun, HashPoll.audit(member, calls, bytes), ours, etcd, then);
         }
-        long began = member.clock().nanoTime();
-        KeysHash keys = KeysHash.of(Check.present(scan(() -> member.database().rehash(0, () -> true))));
-        long ownNanos = member.clock().nanoTime() - began;
-        HashPoll poll = HashPoll.audit(member, calls, bytes);
-        poll.ask(ours, keys.revision(), first -> {
+    }
+
+    private void compareWhole(
+            Round begun, HashPoll poll, List<Member> ours, List<Member> etcd, Consumer<HashVerdict> then) {
+        AtomicReference<@Nullable KeysHash> own = new AtomicReference<>();
+        List<PeerHash> first = new CopyOnWriteArrayList<>();
+        Countdown both = new Countdown(2, () -> {
+            KeysHash keys = Check.present(own.get());
             long asked = member.clock().nanoTime();
             poll.askInTurn(etcd, keys.revision(), first, peers -> {
-                begun.scanNanos = Math.max(ownNanos, member.clock().nanoTime() - asked);
+                begun.scanned(member.clock().nanoTime() - asked);
                 judgeLater(begun, keys, peers, then);
             });
         });
+        long began = member.clock().nanoTime();
+        MvccView view = member.database().hold().kv();
+        try {
+            // The peers begin now. After a long scan here, a compaction might have made their hashes incomparable.
+            poll.ask(ours, view.revision(), answers -> {
+                first.addAll(answers);
+                both.arrived();
+            });
+            own.set(KeysHash.of(Check.present(scan(() -> MemberDatabase.rehash(view)))));
+        } finally {
+            view.release();
+        }
+        begun.scanned(member.clock().nanoTime() - began);
+        both.arrived();
     }
 
     private void compareSlice(Round begun, List<Member> ours, Consumer<HashVerdict> then) {
         long began = member.clock().nanoTime();
         HashSlice slice = scan(() -> member.database().hashSlice(0, begun.from));
-        begun.scanNanos = member.clock().nanoTime() - began;
+        begun.scanned(member.clock().nanoTime() - began);
         begun.reached = slice == null ? begun.from : slice.next();
         if (slice == null) {
             then.accept(HashVerdict.NONE);
@@ -257,7 +285,7 @@ final class HashAudit extends Duty {
         KeysHash keys = KeysHash.of(slice.hash());
         long asked = member.clock().nanoTime();
         HashPoll.audit(member, calls, 0).askSlice(ours, keys.revision(), begun.from, peers -> {
-            begun.scanNanos = Math.max(asked - began, member.clock().nanoTime() - asked);
+            begun.scanned(member.clock().nanoTime() - asked);
             judgeLater(begun, keys, peers, then);
         });
     }
