@@ -208,8 +208,8 @@ public final class MvccStore {
     }
 
     /** See {@link HashSlice#of}. Thread-safe. */
-    public @Nullable HashSlice hashSlice(MvccView view, long at, long from) {
-        return HashSlice.of(view, at, from, runningCompaction() != null);
+    public @Nullable HashSlice hashSlice(MvccView view, long at, long from, Runnable pause) {
+        return HashSlice.of(view, at, from, runningCompaction() != null, pause);
     }
 
     /** Hashes the keys at a revision by reading the whole bucket. The caller must hold the view. Thread-safe. */

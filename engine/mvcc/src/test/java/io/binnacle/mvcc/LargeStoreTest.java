@@ -120,7 +120,7 @@ class LargeStoreTest {
 
         put(0, 1_000);
         store.compact(store.revision());
-        assertThat(this.<Boolean>read(view -> store.hashSlice(view, 0, 0) == null))
+        assertThat(this.<Boolean>read(view -> store.hashSlice(view, 0, 0, () -> {}) == null))
                 .as("a slice gives up rather than read all that a compaction has yet to delete")
                 .isTrue();
     }
@@ -193,7 +193,7 @@ class LargeStoreTest {
         return read(view -> {
             List<HashSlice> all = new ArrayList<>();
             for (long from = 0; from <= view.revision(); from = all.getLast().next()) {
-                all.add(Check.present(store.hashSlice(view, 0, from)));
+                all.add(Check.present(store.hashSlice(view, 0, from, () -> {})));
             }
             return all;
         });

@@ -21,6 +21,7 @@ import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.MvccView;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ public final class MemberDatabase {
 
     /** The share of the database's checkpoint limit available to clients; the rest is reserved for the member. */
     private static final int CLIENT_CHECKPOINTS_MAX = 32;
+
+    /** Read from the disk in one go, a slice would keep a processor and the disk from the requests for too long. */
+    private static final long SLICE_PAUSE_NANOS = 2_000_000;
 
     private final MemberParts parts;
     private final Path file;
@@ -142,7 +146,9 @@ public final class MemberDatabase {
     public @Nullable HashSlice hashSlice(long revision, long from) {
         Published now = hold();
         try {
-            return store().hashSlice(now.kv(), revision, from);
+            return store().hashSlice(now.kv(), revision, from, () -> {
+                if (now.kv().backend().isCold()) LockSupport.parkNanos(SLICE_PAUSE_NANOS);
+            });
         } finally {
             now.kv().release();
         }
