@@ -67,7 +67,7 @@ final class Relocation {
             moved += move.span();
         }
         for (Run run : taken) freelist.giveBack(run.start(), run.span());
-        return chosen;
+        return List.copyOf(chosen);
     }
 
     private void findTrees() {

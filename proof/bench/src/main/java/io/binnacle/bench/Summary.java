@@ -22,7 +22,7 @@ final class Summary {
             new Row("everyday", "100 writes and 100 reads a second", "warm: CPU % of a core"),
             new Row("everyday", "100 writes and 100 reads a second", "warm: anonymous MB"),
             new Row("large", "three members of 10 GB", "warm: write p50 ms"),
-            new Row("large", "three members of 10 GB", "compaction: requests failed"),
+            new Row("large", "three members of 10 GB", "compaction: write p99 ms"),
             new Row("restarts", "30 restarts at 500 writes a second", "writes failed"),
             new Row("tool-put", "etcd's tool, 1,000 clients, puts to random keys", "requests/s"),
             new Row("tool-range", "etcd's tool, 1,000 clients, gets of one key", "requests/s"),

@@ -10,6 +10,7 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.io.sim.PageCacheDisk;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,7 +82,7 @@ class ColdKeyTest {
     }
 
     private String watchDeletion() throws Exception {
-        try (Socket socket = new Socket("127.0.0.1", leader)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), leader)) {
             String body = "{\"create_request\":{\"key\":\"cold\",\"prev_kv\":true}}";
             String request = "POST /v3/watch HTTP/1.0\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));

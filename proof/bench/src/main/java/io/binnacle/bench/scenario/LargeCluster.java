@@ -22,8 +22,6 @@ final class LargeCluster implements Scenario {
     private static final int NEW_KEYS = 1_000;
     private static final int VALUE_BYTES = 2048;
     private static final long WARM_UP = 5_000;
-    private static final Function<String, Request> UPDATE = prefix -> Request.guardedUpdate(prefix, VALUE_BYTES);
-    private static final Function<String, Request> GET = prefix -> Request.get(prefix, false);
 
     @Override
     public String name() {
@@ -53,6 +51,14 @@ final class LargeCluster implements Scenario {
             members.forEach(MeasuredServer::close);
             for (MeasuredServer member : empty) Directories.delete(member.dataDir()); // the other server needs the room
         }
+    }
+
+    private static Request update(String prefix) {
+        return Request.guardedUpdate(prefix, VALUE_BYTES);
+    }
+
+    private static Request get(String prefix) {
+        return Request.get(prefix, false);
     }
 
     @FunctionalInterface
@@ -88,7 +94,7 @@ final class LargeCluster implements Scenario {
         /** At the paced rate, the JVMs of the members and of the client would need minutes to compile these paths. */
         private void warmUp() throws IOException, InterruptedException {
             for (MeasuredServer member : members) {
-                for (Request request : List.of(GET.apply(NEW), UPDATE.apply(NEW))) {
+                for (Request request : List.of(get(NEW), update(NEW))) {
                     try (OpenWatch _ = watch(member);
                             ClosedLoop few = ClosedLoop.random(member.clientPort(), 1, 3, request, NEW_KEYS)) {
                         few.run(member, bed.scale().count(WARM_UP));
@@ -128,8 +134,8 @@ final class LargeCluster implements Scenario {
         private double phase(String name, List<MeasuredServer> loaded, int unmeasuredSeconds, Work work)
                 throws IOException, InterruptedException {
             List<OpenWatch> watches = new ArrayList<>();
-            try (PacedLoop writes = paced(loaded, UPDATE, name.hashCode());
-                    PacedLoop reads = paced(loaded, GET, -name.hashCode())) {
+            try (PacedLoop writes = paced(loaded, LargeCluster::update, name.hashCode());
+                    PacedLoop reads = paced(loaded, LargeCluster::get, -name.hashCode())) {
                 for (MeasuredServer member : loaded) watches.add(watch(member));
                 pass(unmeasuredSeconds);
                 long term = ServerState.term(loaded.getFirst());
