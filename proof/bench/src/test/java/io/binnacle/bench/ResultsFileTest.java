@@ -40,7 +40,7 @@ class ResultsFileTest {
                 .contains("| [put-lone](#put-lone) | one client, puts | requests/s | 2 | 4 | 0.500 (0.333–0.600) | etcd"
                         + " |\n")
                 .doesNotContain("3.00")
-                .containsPattern("Without a recorded run: put, .*get-lone")
+                .containsPattern("Without a recorded run: put, .*lists")
                 .doesNotContainPattern("Without a recorded run: .*put-lone");
     }
 
