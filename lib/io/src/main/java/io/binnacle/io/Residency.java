@@ -36,7 +36,7 @@ final class Residency {
      */
     static boolean mayAsk(Map<String, String> variables, Path status) {
         String setting = variables.getOrDefault("BINNACLE_MINCORE", "auto");
-        if (!setting.equals("auto")) return setting.equals("on");
+        if (setting.equals("on") || setting.equals("off")) return setting.equals("on");
         try {
             return !variables.containsKey("INVOCATION_ID")
                     || !Files.readString(status, StandardCharsets.ISO_8859_1).contains("Seccomp:\t2");

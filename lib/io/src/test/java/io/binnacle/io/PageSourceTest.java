@@ -41,6 +41,9 @@ class PageSourceTest {
                 .isTrue();
         assertThat(Residency.mayAsk(Map.of(), filtered)).as("in a container").isTrue();
         assertThat(Residency.mayAsk(Map.of("BINNACLE_MINCORE", "off"), free)).isFalse();
+        assertThat(Residency.mayAsk(Map.of("BINNACLE_MINCORE", "yes"), free))
+                .as("mistyped")
+                .isTrue();
     }
 
     /** Below {@code target}, since the temporary directory may be in memory. */

@@ -135,6 +135,9 @@ public final class Etcd {
         }
         logArguments(arguments);
         config.network().defaultHost().log();
+        if (!List.of("on", "off", "auto").contains(environment.getOrDefault("BINNACLE_MINCORE", "auto"))) {
+            LOG.warn("ignored BINNACLE_MINCORE, which must be on, off or auto");
+        }
 
         return serve(config, arguments, ending, ready);
     }
