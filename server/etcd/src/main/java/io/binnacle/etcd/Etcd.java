@@ -341,6 +341,7 @@ public final class Etcd {
                         Threads.platform("removed", Etcd::crashed).start(() -> System.exit(0));
                     },
                     unused -> {});
+            HeapSizer.follow(server::heldBytes);
             ending.closing(signal -> {
                 signal.ifPresent(which -> LOG.atInfo()
                         .addKeyValue("signal", which.name().toLowerCase(Locale.ROOT))

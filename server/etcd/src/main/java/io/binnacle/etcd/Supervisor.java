@@ -4,6 +4,7 @@ import io.binnacle.base.Threads;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.log.Markers;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.space.MemoryUse;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.start.StartError;
 import java.io.IOException;
@@ -132,6 +133,12 @@ final class Supervisor {
         LocalMember member = now.server().member();
         Member self = member.membership().member(member.id());
         return self != null && self.learner() && member.membership().isSuccessor(self);
+    }
+
+    /** What the member's key index and leases take of the heap; 0 between two servers. */
+    long heldBytes() {
+        Run now = run;
+        return now == null ? 0 : MemoryUse.heldBytes(now.server().member().published());
     }
 
     /** Ends the server in the given way, and starts no other. */

@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +21,8 @@ public final class HeapSizer {
     private static final Logger LOG = LoggerFactory.getLogger(HeapSizer.class);
     private static final String FREE_MIN = "MinHeapFreeRatio";
     private static final String FREE_MAX = "MaxHeapFreeRatio";
-    private static final int FREE_PERCENT_MIN = 40;
+
+    private static volatile LongSupplier indexBytes = () -> 0;
 
     private final HotSpotDiagnosticMXBean jvm = MemoryLimit.jvm();
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -28,7 +30,6 @@ public final class HeapSizer {
             .filter(pool ->
                     pool.getName().equals("G1 Old Gen") || pool.getName().equals("G1 Survivor Space"))
             .toList();
-    private long freePercent;
 
     private HeapSizer() {}
 
@@ -42,6 +43,11 @@ public final class HeapSizer {
                 Thread.currentThread().interrupt();
             }
         });
+    }
+
+    /** Tells the thread where to read the size of the member's key index. */
+    public static void follow(LongSupplier bytes) {
+        indexBytes = bytes;
     }
 
     private boolean isInCharge() {
@@ -60,20 +66,18 @@ public final class HeapSizer {
             long before = allocated;
             allocated = threads.getTotalThreadAllocatedBytes();
             target.allocated(allocated - before);
+            target.indexed(indexBytes.getAsLong());
             long keptBytes =
                     kept.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
-            long freeBytes = target.freeBytes(keptBytes);
-            keepFree(100 * freeBytes / (keptBytes + freeBytes));
+            jvm.setVMOption(FREE_MIN, "0"); // it must never exceed the maximum
+            jvm.setVMOption(FREE_MAX, percent(target.freeBytes(keptBytes), keptBytes));
+            jvm.setVMOption(FREE_MIN, percent(target.freeBytesMin(keptBytes), keptBytes));
             long heapBytes = Runtime.getRuntime().totalMemory();
             if (heapBytes > heapBytesMin && target.shrinks(keptBytes, heapBytes)) System.gc();
         }
     }
 
-    private void keepFree(long percent) {
-        if (percent == freePercent) return;
-        freePercent = percent;
-        jvm.setVMOption(FREE_MIN, "0"); // it must never exceed the maximum
-        jvm.setVMOption(FREE_MAX, Long.toString(percent));
-        jvm.setVMOption(FREE_MIN, Long.toString(Math.min(percent, FREE_PERCENT_MIN)));
+    private static String percent(long freeBytes, long keptBytes) {
+        return Long.toString(100 * freeBytes / Math.max(1, keptBytes + freeBytes));
     }
 }

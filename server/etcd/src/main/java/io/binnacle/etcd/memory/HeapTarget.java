@@ -10,6 +10,10 @@ final class HeapTarget {
     private static final long YOUNG_BYTES_MAX = 128L << 20;
     /** The free space lasts for this long, which is the time between two collections. */
     private static final int SECONDS_PER_COLLECTION = 2;
+    /** The same beside a large index, which takes long to mark. */
+    private static final int SECONDS_PER_LARGE_COLLECTION = 20;
+    /** An index of up to this size takes about as long to mark as the rest of the program. */
+    private static final long SMALL_INDEX_BYTES = 16L << 20;
     /** A burst keeps its memory for this long, in case another follows. */
     private static final int SECONDS_REMEMBERED = 20;
     /** A marking cycle cancels the collections that free what the last one has found, so they get this long. */
@@ -19,6 +23,7 @@ final class HeapTarget {
 
     private final long heapBytesMax;
     private final long[] rates = new long[SECONDS_REMEMBERED];
+    private long indexBytes;
     private long seconds;
     private long restsUntilSecond;
 
@@ -33,12 +38,32 @@ final class HeapTarget {
         rates[Math.floorMod(seconds++, rates.length)] = bytes;
     }
 
+    /** Records what the key index and the leases take. Unlike the kept objects, that includes no garbage. */
+    void indexed(long bytes) {
+        indexBytes = bytes;
+    }
+
     /** The free space that the load needs beside these kept objects, and that the memory limit allows. */
     long freeBytes(long keptBytes) {
-        long rate = Arrays.stream(rates).max().orElseThrow();
-        long forLoad = Math.min(rate * SECONDS_PER_COLLECTION, YOUNG_BYTES_MAX + keptBytes);
+        long forLoad = Math.min(rate() * SECONDS_PER_COLLECTION, YOUNG_BYTES_MAX + keptBytes);
+        long wanted = Math.max(forLoad, forIndex());
         long least = Math.max(FREE_BYTES_MIN, keptBytes / 4); // with less, G1 would mark the old objects all the time
-        return Math.max(least, Math.min(forLoad, heapBytesMax - keptBytes));
+        return Math.max(least, Math.min(wanted, heapBytesMax - keptBytes));
+    }
+
+    /** The part of that space which the heap grows to provide. The rest it only keeps, if it has grown anyway. */
+    long freeBytesMin(long keptBytes) {
+        return Math.min(freeBytes(keptBytes), Math.max(keptBytes * 2 / 3, forIndex()));
+    }
+
+    /** Without room for its largest young generation, G1 marks all kept objects at every third collection. */
+    private long forIndex() {
+        long worthwhile = Math.clamp(4 * (indexBytes - SMALL_INDEX_BYTES), 0, YOUNG_BYTES_MAX);
+        return Math.min(rate() * SECONDS_PER_LARGE_COLLECTION, worthwhile);
+    }
+
+    private long rate() {
+        return Arrays.stream(rates).max().orElseThrow();
     }
 
     /** Whether to shrink a heap of this size now: because it is much too large, or leaves no room for a probe. */

@@ -23,6 +23,24 @@ class HeapTargetTest {
     }
 
     @Test
+    void aLargeIndexUnderALightLoadGetsRoomForAWholeYoungGeneration() {
+        HeapTarget target = new HeapTarget(1024 * MIB);
+        for (int second = 0; second < 20; second++) target.allocated(7 * MIB);
+        assertThat(target.freeBytes(72 * MIB)).as("garbage is no index").isEqualTo(18 * MIB);
+        target.indexed(55 * MIB);
+        assertThat(target.freeBytesMin(72 * MIB)).isEqualTo(128 * MIB);
+        for (int second = 0; second < 20; second++) target.allocated(0);
+        assertThat(target.freeBytes(72 * MIB)).as("idle").isEqualTo(18 * MIB);
+    }
+
+    @Test
+    void aLargeIndexGetsNoRoomBeyondTheLimit() {
+        HeapTarget target = new HeapTarget(100 * MIB);
+        target.indexed(55 * MIB);
+        assertThat(target.freeBytesMin(72 * MIB)).isEqualTo(28 * MIB);
+    }
+
+    @Test
     void onlyKeptObjectsTakeTheHeapBeyondWhatTheLimitLeaves() {
         HeapTarget target = new HeapTarget(40 * MIB);
         assertThat(target.freeBytes(15 * MIB)).isEqualTo(25 * MIB);
