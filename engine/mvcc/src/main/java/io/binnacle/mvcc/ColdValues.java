@@ -53,8 +53,8 @@ public final class ColdValues {
             case Range range -> {
                 boolean compacted = range.revision() > 0 && range.revision() < view.compactRevision();
                 if (range.countOnly() || range.keysOnly() || compacted) return;
-                boolean cut = range.limit() > 0 && RequestCheck.defaultOrdering(range) && !RequestCheck.filtered(range);
-                add(range.key(), range.rangeEnd(), range.revision(), cut ? range.limit() : KEYS_MAX, true);
+                long limit = RequestCheck.stopsAtLimit(range) ? range.limit() : KEYS_MAX;
+                add(range.key(), range.rangeEnd(), range.revision(), limit, true);
             }
             case Put put -> add(put.key(), Bytes.EMPTY, 0, 1, put.prevKv() || put.ignoreValue() || put.ignoreLease());
             case DeleteRange delete -> add(delete.key(), delete.rangeEnd(), 0, KEYS_MAX, delete.prevKv());

@@ -103,11 +103,7 @@ public final class KvExecutor {
         boolean past = request.revision() > 0 && request.revision() != view.revision();
         if (request.rangeEnd().isEmpty() || (request.countOnly() && !past)) return 1;
         long live = view.index().countLive(KeyRange.of(request.key(), request.rangeEnd()));
-        boolean cut = request.limit() > 0
-                && !past
-                && RequestCheck.defaultOrdering(request)
-                && !RequestCheck.filtered(request);
-        return cut ? Math.min(request.limit(), live) : live;
+        return !past && RequestCheck.stopsAtLimit(request) ? Math.min(request.limit(), live) : live;
     }
 
     /** The same estimate for a read-only transaction: the keys its comparisons visit plus the more expensive branch. */

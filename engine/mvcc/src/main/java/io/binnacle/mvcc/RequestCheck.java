@@ -48,6 +48,11 @@ public final class RequestCheck {
                 || (request.sortTarget() == TARGET_KEY && request.sortOrder() == ORDER_ASCEND);
     }
 
+    /** Whether the first keys in the index are the ones that the limit lets through. */
+    static boolean stopsAtLimit(Range request) {
+        return request.limit() > 0 && defaultOrdering(request) && !filtered(request);
+    }
+
     static boolean filtered(Range request) {
         return (request.minModRevision()
                         | request.maxModRevision()
