@@ -1,6 +1,5 @@
 package io.binnacle.bench.scenario;
 
-import io.binnacle.bench.load.ClosedLoop;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
@@ -21,7 +20,9 @@ final class LargeCluster implements Scenario {
     private static final String NEW = "bench/large/new/";
     private static final int NEW_KEYS = 1_000;
     private static final int VALUE_BYTES = 2048;
-    private static final long WARM_UP = 5_000;
+    private static final int PER_SECOND = 100;
+    /** At the usual rate, the members' JVMs would need a quarter of an hour to compile the request path. */
+    private static final int BURST_PER_SECOND = 500;
 
     @Override
     public String name() {
@@ -31,9 +32,10 @@ final class LargeCluster implements Scenario {
     @Override
     public String about() {
         return "three members on one disk, each with 10 GB that are not cached at the start: 244,000 keys of 20 KB,"
-                + " written twice. The load is 100 guarded updates of 2 KB and 100 linearizable gets a second, a tenth"
-                + " of them on those keys, and a watch on each member. \"Young\" is the first 30 s, \"warm\" 90 s after"
-                + " a burst and a minute of load. The compaction deletes the older half. Only Binnacle also has a"
+                + " written twice. The load is 100 guarded updates of 2 KB and 101 linearizable gets a second, a tenth"
+                + " of them on those keys, and a watch on each member. \"Young\" is the first 30 s. The burst is"
+                + " three minutes at five times that load, and \"warm\" is 90 s that begin a minute after it."
+                + " The compaction deletes the older half. Only Binnacle also has a"
                 + " follower wiped and replaced before that, and all members defragmented in turn after it";
     }
 
@@ -72,7 +74,7 @@ final class LargeCluster implements Scenario {
             figures.less("start: read from disk GB", readBytes(members) / 1e9);
             Bed.Seeding.of(Request.put(NEW, VALUE_BYTES), NEW_KEYS).fill(members.getFirst());
             phase("young", members, 0, () -> pass(30));
-            warmUp();
+            phase("burst", members, BURST_PER_SECOND, 0, () -> pass(180));
             phase("warm", members, 60, () -> pass(90));
             if (ours) replaceFollower();
             figures.less("compaction: s", phase("compaction", members, 2, () -> store.compact(members)));
@@ -89,18 +91,6 @@ final class LargeCluster implements Scenario {
                         "the members' keys differ");
             }
             return figures;
-        }
-
-        /** At the paced rate, the JVMs of the members and of the client would need minutes to compile these paths. */
-        private void warmUp() throws IOException, InterruptedException {
-            for (MeasuredServer member : members) {
-                for (Request request : List.of(get(NEW), update(NEW))) {
-                    try (OpenWatch _ = watch(member);
-                            ClosedLoop few = ClosedLoop.random(member.clientPort(), 1, 3, request, NEW_KEYS)) {
-                        few.run(member, bed.scale().count(WARM_UP));
-                    }
-                }
-            }
         }
 
         private void replaceFollower() throws IOException, InterruptedException {
@@ -130,12 +120,18 @@ final class LargeCluster implements Scenario {
             Tool.run(line, LargeStore.SECONDS_MAX);
         }
 
-        /** Loads some members for a while, measures that load during the work, and returns the work's seconds. */
         private double phase(String name, List<MeasuredServer> loaded, int unmeasuredSeconds, Work work)
                 throws IOException, InterruptedException {
+            return phase(name, loaded, PER_SECOND, unmeasuredSeconds, work);
+        }
+
+        /** Loads some members for a while, measures that load during the work, and returns the work's seconds. */
+        private double phase(String name, List<MeasuredServer> loaded, int perSecond, int unmeasuredSeconds, Work work)
+                throws IOException, InterruptedException {
             List<OpenWatch> watches = new ArrayList<>();
-            try (PacedLoop writes = paced(loaded, LargeCluster::update, name.hashCode());
-                    PacedLoop reads = paced(loaded, LargeCluster::get, -name.hashCode())) {
+            // At equal rates, either every read would meet a write or none, as the two loops happened to begin.
+            try (PacedLoop writes = paced(loaded, LargeCluster::update, perSecond, name.hashCode());
+                    PacedLoop reads = paced(loaded, LargeCluster::get, perSecond + 1, -name.hashCode())) {
                 for (MeasuredServer member : loaded) watches.add(watch(member));
                 pass(unmeasuredSeconds);
                 long term = ServerState.term(loaded.getFirst());
@@ -167,7 +163,7 @@ final class LargeCluster implements Scenario {
             return result.failed();
         }
 
-        private PacedLoop paced(List<MeasuredServer> loaded, Function<String, Request> kind, long seed) {
+        private PacedLoop paced(List<MeasuredServer> loaded, Function<String, Request> kind, int perSecond, long seed) {
             Request onOld = kind.apply(LargeStore.PREFIX);
             Request onNew = kind.apply(NEW);
             SplittableRandom random = new SplittableRandom(seed);
@@ -176,7 +172,7 @@ final class LargeCluster implements Scenario {
                     number -> random.nextInt(10) == 0
                             ? onOld.at(random.nextLong(store.keys()))
                             : onNew.at(number % NEW_KEYS),
-                    bed.scale().rate(100));
+                    bed.scale().rate(perSecond));
         }
 
         private static OpenWatch watch(MeasuredServer member) throws IOException, InterruptedException {
