@@ -119,7 +119,17 @@ final class LayeredView implements BackendView {
                 if (placed && cursor.compareKey(key) == 0) return cursor.value();
             }
             placed = cursor.seek(key);
-            return placed && cursor.compareKey(key) == 0 ? cursor.value() : null;
+            return placed && cursor.compareKey(key) == 0 ? cursor.value() : underDamagedKey(cursor, main, sub);
+        }
+
+        /** See {@link RevisionKey#indexedSub}. */
+        private @Nullable Bytes underDamagedKey(BoltCursor file, long main, long sub) {
+            for (placed = file.seek(RevisionKey.put(main, Integer.MAX_VALUE + 1L)); placed; placed = file.next()) {
+                Bytes key = file.key();
+                if (key.length() != RevisionKey.BYTES || RevisionKey.main(key) != main) break;
+                if (RevisionKey.indexedSub(key) == sub) return file.value();
+            }
+            return null;
         }
     }
 }

@@ -46,6 +46,11 @@ public final class RevisionKey {
         return key.longAt(9);
     }
 
+    /** The 31 bits of the sub-revision that the index keeps. Only a flipped bit sets others, which etcd tolerates. */
+    public static int indexedSub(Bytes key) {
+        return (int) sub(key) & Integer.MAX_VALUE;
+    }
+
     public static boolean isTombstone(Bytes key) {
         return key.length() == TOMBSTONE_BYTES;
     }

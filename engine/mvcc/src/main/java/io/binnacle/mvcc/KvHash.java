@@ -82,7 +82,7 @@ final class KvHash {
     static boolean survives(
             IndexView index, long revision, Bytes key, Bytes record, boolean tombstonesThere, KeyRevision cell) {
         if (!index.find(KeyValue.key(record), revision, cell)) return false;
-        if (cell.main() != RevisionKey.main(key) || cell.sub() != RevisionKey.sub(key)) return false;
+        if (cell.main() != RevisionKey.main(key) || cell.sub() != RevisionKey.indexedSub(key)) return false;
         return !cell.tombstone() || (tombstonesThere && cell.main() == revision);
     }
 

@@ -97,7 +97,7 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
             }
         }
         long main = RevisionKey.main(revisionKey);
-        int sub = (int) RevisionKey.sub(revisionKey);
+        int sub = RevisionKey.indexedSub(revisionKey);
         int at = batch.count++;
         if (!key.equals(last)) last = Bytes.of(key.toByteArray());
         batch.keys[at] = last;

@@ -40,7 +40,7 @@ final class WatchEvent {
         boolean put = !RevisionKey.isTombstone(revisionKey);
         return new WatchEvent(
                 main,
-                Math.toIntExact(RevisionKey.sub(revisionKey)),
+                RevisionKey.indexedSub(revisionKey),
                 put,
                 KeyValue.key(record),
                 record,
