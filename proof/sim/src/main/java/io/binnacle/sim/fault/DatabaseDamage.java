@@ -13,6 +13,7 @@ import io.binnacle.sim.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -42,6 +43,7 @@ public final class DatabaseDamage {
                 long page = META_PAGES + random.nextLong(1 + random.nextLong(pages - META_PAGES));
                 SimDisk copy = host.image();
                 copy.processCrash();
+                if (!hasHeader(copy, page)) continue;
                 copy.flipBit(DATABASE, page * PAGE_BYTES + FLAGS_AT, 7);
                 if (isWellFormed(copy)) continue;
                 host.disk().flipBit(DATABASE, page * PAGE_BYTES + FLAGS_AT, 7);
@@ -51,6 +53,15 @@ public final class DatabaseDamage {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** An overflow page has records there. A bit in those is served until the members compare their keys. */
+    private static boolean hasHeader(SimDisk disk, long page) throws IOException {
+        ByteBuffer id = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        try (DiskFile file = disk.open(DATABASE, Disk.Open.READ)) {
+            file.read(page * PAGE_BYTES, id);
+        }
+        return id.getLong(0) == page;
     }
 
     static void afterRepair(World world, Host host, Runnable then) {
