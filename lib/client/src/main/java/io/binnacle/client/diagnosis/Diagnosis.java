@@ -5,6 +5,7 @@ import io.binnacle.api.status.Space;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.client.diagnosis.ClusterStatus.Alarm;
 import io.binnacle.client.diagnosis.MemberStatus.State;
+import io.binnacle.client.etcd.RpcFailure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -142,7 +143,8 @@ final class Diagnosis {
             case UNSTARTED -> List.of("etcdctl member remove " + member.label());
         };
         if (!cure.isEmpty() && status.healthyVoters() > 0 && member.state() == State.UNREACHABLE) {
-            text += ". Start it, and read its log. Replace it only if it is lost";
+            text = text.replace("; " + RpcFailure.NOBODY_LISTENS, "")
+                    + ". Start it, and read its log. Replace it only if it is lost";
         }
         ClusterHealth verdict = member.state() == State.HIDDEN ? ClusterHealth.HEALTHY : ClusterHealth.DEGRADED;
         // Without a quorum, the membership cannot change.

@@ -6,6 +6,10 @@ import io.binnacle.command.CommandFailure;
 
 /** A failed call, with the same error text as in Go's client. */
 public final class RpcFailure extends Exception {
+    /** The {@link #hint} for a connection that failed in no special way. */
+    public static final String NOBODY_LISTENS =
+            "check that a member is listening there, or specify another with --endpoints";
+
     private static final long serialVersionUID = 1;
     private final Code code;
     private final String description;
@@ -80,7 +84,7 @@ public final class RpcFailure extends Exception {
             return "something else is listening there: check the ports in --endpoints, and whether they "
                     + "require https://";
         }
-        return "check that a member is listening there, or specify another with --endpoints";
+        return NOBODY_LISTENS;
     }
 
     /** Converts this to a command failure with the given exit code. */
