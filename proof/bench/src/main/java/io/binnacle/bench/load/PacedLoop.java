@@ -5,6 +5,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
@@ -67,7 +68,9 @@ public final class PacedLoop implements AutoCloseable {
     private void pace() {
         long startNanos = System.nanoTime();
         for (long number = 0; !closed && number * intervalNanos < TimeUnit.SECONDS.toNanos(RUN_SECONDS_MAX); number++) {
-            long dueNanos = startNanos + number * intervalNanos;
+            // Anywhere in its interval. Otherwise the requests of two loops would meet either always or never.
+            long offsetNanos = ThreadLocalRandom.current().nextLong(intervalNanos);
+            long dueNanos = startNanos + number * intervalNanos + offsetNanos;
             for (long early; (early = dueNanos - System.nanoTime()) > 0 && !closed; ) LockSupport.parkNanos(early);
             room.acquireUninterruptibly(); // cannot hang: stopping a stalled server ends its calls
             Phase mine = current();

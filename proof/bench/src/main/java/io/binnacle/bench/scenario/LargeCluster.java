@@ -32,7 +32,7 @@ final class LargeCluster implements Scenario {
     @Override
     public String about() {
         return "three members on one disk, each with 10 GB that are not cached at the start: 244,000 keys of 20 KB,"
-                + " written twice. The load is 100 guarded updates of 2 KB and 101 linearizable gets a second, a tenth"
+                + " written twice. The load is 100 guarded updates of 2 KB and 100 linearizable gets a second, a tenth"
                 + " of them on those keys, and a watch on each member. \"Young\" is the first 30 s. The burst is"
                 + " three minutes at five times that load, and \"warm\" is 90 s that begin a minute after it."
                 + " The compaction deletes the older half. Only Binnacle also has a"
@@ -129,9 +129,8 @@ final class LargeCluster implements Scenario {
         private double phase(String name, List<MeasuredServer> loaded, int perSecond, int unmeasuredSeconds, Work work)
                 throws IOException, InterruptedException {
             List<OpenWatch> watches = new ArrayList<>();
-            // At equal rates, either every read would meet a write or none, as the two loops happened to begin.
             try (PacedLoop writes = paced(loaded, LargeCluster::update, perSecond, name.hashCode());
-                    PacedLoop reads = paced(loaded, LargeCluster::get, perSecond + 1, -name.hashCode())) {
+                    PacedLoop reads = paced(loaded, LargeCluster::get, perSecond, -name.hashCode())) {
                 for (MeasuredServer member : loaded) watches.add(watch(member));
                 pass(unmeasuredSeconds);
                 long term = ServerState.term(loaded.getFirst());
