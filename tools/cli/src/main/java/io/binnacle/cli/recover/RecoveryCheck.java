@@ -154,7 +154,8 @@ record RecoveryCheck(Survivor survivor, PeerLiveness peers, Map<Long, LogEnd> st
         if (peers.quorum()) return table.text();
         String cost = mayLoseWrites()
                 ? "Acknowledged writes that reached only " + names(each -> !survives(each)) + " would be lost. This log"
-                        + " was last written at " + survivor.written() + "."
+                        + " was last written at " + survivor.written()
+                        + ". A restart or a vote writes to it too, so its data may be older."
                 : "The newest surviving log has every acknowledged write, unless it is an old copy.";
         return table.text() + printable(cost) + "\n" + printable("To compare on another host: " + ownFlag()) + "\n";
     }
