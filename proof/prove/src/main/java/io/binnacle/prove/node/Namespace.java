@@ -91,7 +91,7 @@ record Namespace(String name) implements AutoCloseable {
 
     @Override
     public void close() {
-        kubectl("get pods,events -o wide >/var/log/kept/" + name + "_events");
+        kubectl("get pods,pvc,events -o wide >/var/log/kept/" + name + "_events");
         kubectl("delete statefulsets,deployments,pods --all");
         kubectl("delete --wait=false namespace " + name);
         kubectl("delete --wait=false pv -l class=" + name);
