@@ -52,7 +52,6 @@ public final class Prove {
         """;
 
     private static final String PAGE = "docs/proof.md";
-    private static final String HOLDS = "holds";
     private static final int EXIT_SKIPPED = 77;
 
     private Prove() {}
@@ -174,7 +173,7 @@ public final class Prove {
                     : Optional.empty();
             if (recorded.isPresent()) {
                 System.out.println(proof.word() + ", as recorded: " + recorded.orElseThrow());
-                proved &= recorded.orElseThrow().startsWith(HOLDS);
+                proved &= recorded.orElseThrow().startsWith(ProofProgress.HOLDS);
                 continue;
             }
             if (options.isTimeUp()) {
@@ -220,8 +219,7 @@ public final class Prove {
         boolean held = runParts(proof, server, options, progress, count, commit);
         if (!options.resumes()) Files.deleteIfExists(file);
         int done = progress.done();
-        String verdict =
-                !held ? "REFUTED after " + done : done == count ? HOLDS : "holds so far, " + done + " of " + count;
+        String verdict = held ? progress.verdict(options.seed, count) : "REFUTED after " + done;
         String commits = held ? progress.commits() : commit;
         System.out.println(proof.word() + " on " + server.name() + ", " + commits + ", seeds from " + options.seed
                 + ": " + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)");
@@ -262,8 +260,8 @@ public final class Prove {
                     var _ = verdicts.submit(() -> new Verdict(part, proof.run(placed, temp, seed, part.count())));
                 }
                 Verdict verdict = verdicts.take().get();
+                progress.add(verdict.part, commit, verdict.wrong.isEmpty());
                 if (verdict.wrong.isEmpty()) {
-                    progress.add(verdict.part, commit);
                     System.out.println(proof.word() + " on " + server.name() + ": " + progress.done() + " of " + count);
                 } else {
                     held = false;
