@@ -204,6 +204,21 @@ class PlannedStopTest {
     }
 
     @Test
+    void aMemberThatHasJustStartedGivesItsLeaderAFullElectionTimeout() throws Exception {
+        Host leader = found(3);
+        Host follower = script.follower();
+        for (int restart = 0; restart < 5; restart++) { // each start draws another timeout
+            stop(follower);
+            script.start(follower);
+            script.awaitReady();
+            written.add(follower);
+            leader.pause(800 * MILLI);
+            script.run(SECOND);
+        }
+        assertEachWriteWasAppliedOnce();
+    }
+
+    @Test
     void restartsInTurnBesideRandomPausesFailNoWrite() throws Exception {
         found(3);
         SplittableRandom random = script.world.stream("pauses");

@@ -20,8 +20,6 @@ public final class Loyalty {
 
     /** Below the minimum election timeout of 1 s by more than the maximum clock drift. */
     private static final long LOYAL_NANOS = 800_000_000L;
-    /** A starting member fast-forwards its ticks once, as in etcd, and may then time out on its leader early. */
-    private static final long YOUNG_NANOS = 8_000_000_000L;
 
     private record Request(Life life, long candidate, long term) {}
 
@@ -29,8 +27,6 @@ public final class Loyalty {
 
     private record Heard(long leader, long term, long nanos) {}
 
-    /** When each process received its first message. */
-    private final Map<Life, Long> firstNanos = new HashMap<>();
     /** Each process's last contact from the leader of its term. */
     private final Map<Life, Heard> leaders = new HashMap<>();
     /** When each vote request first arrived. */
@@ -40,7 +36,6 @@ public final class Loyalty {
 
     /** Called when a member receives a message. */
     public void received(Life life, Message message, long nowNanos) {
-        firstNanos.putIfAbsent(life, nowNanos);
         if (movesToItsTerm(message)) forget(life, message.term());
         switch (message.type()) {
             case APP, HEARTBEAT -> {
@@ -86,8 +81,7 @@ public final class Loyalty {
         @Nullable Heard heard = leaders.get(life);
         @Nullable Long asked = askedNanos.get(new Request(life, message.to(), message.term()));
         if (heard == null || asked == null || handedOver.contains(new Candidacy(message.to(), message.term()))) return;
-        boolean young = asked - firstNanos.getOrDefault(life, asked) < YOUNG_NANOS;
-        if (young || heard.nanos() > asked || nowNanos - heard.nanos() >= LOYAL_NANOS) return;
+        if (heard.nanos() > asked || nowNanos - heard.nanos() >= LOYAL_NANOS) return;
         // the rule does not protect a removed leader
         if (life.member().membership().removed().contains(heard.leader())) return;
         throw new Violation(

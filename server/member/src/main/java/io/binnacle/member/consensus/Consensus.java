@@ -416,7 +416,7 @@ final class Consensus implements Agent {
     }
 
     private int tick() {
-        int ticks = pace.take(peers);
+        int ticks = pace.take(peers, leader.leaderChanges() > 0);
         if (ticks == 0) return 0;
         for (int done = 0; done < ticks; done++) admission.tick();
         pace.clearDoubt(leadership().local(), reads);

@@ -57,7 +57,7 @@ final class Pace {
     }
 
     /** Returns the number of ticks due. */
-    int take(Peers peers) {
+    int take(Peers peers, boolean metLeader) {
         long now = clock.nanoTime();
         if (now - nextNanos < 0) return 0;
         if (tickedNanos == startedNanos && peers.count() > 0) {
@@ -71,30 +71,29 @@ final class Pace {
         if (now - nextNanos >= 0) nextNanos = now + tickNanos;
         if (now - tickedNanos >= SURE_TICKS * tickNanos) doubtful = true;
         tickedNanos = now;
-        return advance && shallAdvance(now, peers) ? ticks + Math.max(0, electionTicks - 2) : ticks;
+        return advance ? ticks + skippedTicks(now, peers, metLeader) : ticks;
     }
 
     /**
-     * Once a starting or restarting member hears from its peers, it waits less than a full election timeout for their
-     * leader.
+     * Once a starting member hears from its peers, it waits less than a full election timeout for their leader. One
+     * that has already met a leader skips no ticks, or it would give that leader up after a short pause.
      */
-    private boolean shallAdvance(long now, Peers peers) {
+    private int skippedTicks(long now, Peers peers, boolean metLeader) {
         boolean late = now - startedNanos >= ADVANCE_NANOS;
         int active = late ? 0 : peers.active();
         boolean heard = active > 1;
         advance = !late && !heard;
-        if (heard) {
-            int ticks = Math.max(0, electionTicks - 2);
-            LOG.atInfo()
-                    .addKeyValue("local-member-id", hexId)
-                    .addKeyValue("forward-ticks", ticks)
-                    .addKeyValue("forward-duration", GoDuration.format(ticks * tickNanos))
-                    .addKeyValue("election-ticks", electionTicks)
-                    .addKeyValue("election-timeout", GoDuration.format(electionTicks * tickNanos))
-                    .addKeyValue("active-remote-members", active)
-                    .log("initialized peer connections; fast-forwarding election ticks");
-        }
-        return heard;
+        if (!heard) return 0;
+        int ticks = metLeader ? 0 : Math.max(0, electionTicks - 2);
+        LOG.atInfo()
+                .addKeyValue("local-member-id", hexId)
+                .addKeyValue("forward-ticks", ticks)
+                .addKeyValue("forward-duration", GoDuration.format(ticks * tickNanos))
+                .addKeyValue("election-ticks", electionTicks)
+                .addKeyValue("election-timeout", GoDuration.format(electionTicks * tickNanos))
+                .addKeyValue("active-remote-members", active)
+                .log("initialized peer connections; fast-forwarding election ticks");
+        return ticks;
     }
 
     /** Confirms leadership with a quorum if it is in doubt. */
