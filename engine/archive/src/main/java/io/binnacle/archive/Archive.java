@@ -297,6 +297,8 @@ public final class Archive implements Closeable {
         for (Timeline timeline : catalog.timelines()) {
             if (timeline.id() > ledger.timeline()) facts.add(timeline.origin());
         }
+        // Without this, what was accepted for lost timelines would apply to the adopted ones.
+        if (ledger.configured().serial() > 0) facts.addAll(Profile.of(ledger).facts());
         facts.addAll(items);
         return Collections.unmodifiableList(facts);
     }

@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the newest state counts as restorable, and that each fault has a way out. */
 class HealthTest extends ArchiveCase {
@@ -133,6 +135,25 @@ class HealthTest extends ArchiveCase {
         archive.accept(2);
         assertThat(restore().revision()).isEqualTo(19);
         assertThat(History.pruner(archive, NEWEST).prune().deleted()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAcceptanceEndsWithTheRecordsOfItsTimeline(boolean aBaseIsLeft) throws IOException {
+        Item base = history.begin(archive, 9);
+        beginStranger(archive, 1, History.CLUSTER, 1);
+        archive.accept(2);
+        List<StoredObject> expired = store.list("", "");
+        archive.configure(2, profile -> profile.withMembers(3)); // the surviving record repeats all settings
+        for (StoredObject object : expired) {
+            if (!aBaseIsLeft || !object.name().equals(base.path())) store.delete(object.name());
+        }
+
+        Archive reopened = history.open(store);
+        reopened.adopt();
+        if (!aBaseIsLeft) history.begin(reopened, 9);
+        beginStranger(reopened, 1, History.CLUSTER, 2);
+        assertThat(faults()).contains(ArchiveHealth.Kind.STRANGER);
     }
 
     @Test

@@ -56,7 +56,15 @@ public final class Profile {
     }
 
     static Profile of(Fact.Configured recorded, @Nullable Tip tip) {
-        return new Profile(recorded, recorded.values(), tip);
+        long acceptableMax = tip == null ? 0 : tip.timeline() + 1;
+        return new Profile(recorded, recorded.values(), tip)
+                .forgettingAbove(ACCEPTED, acceptableMax)
+                .forgettingAbove(CONFIRMED, acceptableMax);
+    }
+
+    /** Settings can outlive the records of their timelines, whose numbers are then given to new ones. */
+    private Profile forgettingAbove(String name, long timelineMax) {
+        return number(name) > timelineMax ? with(name, 0) : this;
     }
 
     /** The cluster of the newest timeline; 0 if unknown. */
@@ -232,11 +240,11 @@ public final class Profile {
      * @param vouched whether it is known to be meant, as after a restore
      */
     public Profile beginning(long timeline, boolean foreign, boolean vouched) {
-        Profile begun = withMembers(0).with(PLACE, "").with(RIVALS, "");
+        Profile begun = withMembers(0).with(PLACE, "").with(RIVALS, "").forgettingAbove(STRANGER, timeline - 1);
         if (vouched || accepted() >= timeline) {
             return begun.with(STRANGER, 0).with(ACCEPTED, Math.max(timeline, accepted()));
         }
-        return foreign && stranger() == 0 ? begun.with(STRANGER, timeline) : begun;
+        return foreign && begun.stranger() == 0 ? begun.with(STRANGER, timeline) : begun;
     }
 
     /** The facts to append for this profile; none if the journal has it already. */
