@@ -156,6 +156,9 @@ final class Operators {
         if (succeeded) promises.checkGreen(run.site);
         if (run.failures.stream().noneMatch(ACCEPT.asPredicate())) {
             owner = succeeded && world.services.isEmpty() ? run.site.cluster : null;
+        } else if (promises.wasBackedUp(run.site.cluster)
+                && world.archive().profile().stranger() != 0) {
+            owner = null; // an original has returned, so an operator must choose between it and its copy
         }
         return succeeded;
     }

@@ -36,6 +36,8 @@ final class Promises {
     /** The clusters that may begin a timeline although they do not descend from the newest state. */
     private final Set<ModelCluster> restored = new HashSet<>();
 
+    private final Set<ModelCluster> backedUp = new HashSet<>();
+
     private boolean anyMayBegin;
     private boolean damaged;
 
@@ -52,6 +54,10 @@ final class Promises {
 
     void restored(ModelCluster cluster) {
         restored.add(cluster);
+    }
+
+    boolean wasBackedUp(ModelCluster cluster) {
+        return backedUp.contains(cluster);
     }
 
     void accepted() {
@@ -85,6 +91,7 @@ final class Promises {
                 .filter(cluster -> keys.equals(cluster.keys(plan.revision())))
                 .toList();
         require(!origins.isEmpty(), "what status calls restorable is no cluster's state: " + keys);
+        backedUp.addAll(origins);
         Instant written = keys.keySet().stream()
                 .map(key -> world.written.getOrDefault(key, Instant.EPOCH))
                 .max(Comparator.naturalOrder())
