@@ -157,6 +157,20 @@ class HealthTest extends ArchiveCase {
     }
 
     @Test
+    void aTimelineWhoseFirstRecordHasExpiredGetsItsClusterBack() throws IOException {
+        history.begin(archive, 9);
+        verify();
+        List<StoredObject> expired = store.list("", "");
+        history.base(archive, 10);
+        for (StoredObject object : expired) store.delete(object.name());
+
+        Archive reopened = history.open(store);
+        assertThat(reopened.profile().clusterId()).isZero();
+        reopened.recordMembers(History.CLUSTER, 3);
+        assertThat(history.open(store).profile().clusterId()).isEqualTo(History.CLUSTER);
+    }
+
+    @Test
     void restoringTheDisplacedTimelineEndsTheObjectionEvenAfterADrill() throws IOException {
         history.begin(archive, 9);
         beginStranger(archive, 1, 2, 20);

@@ -66,15 +66,7 @@ public final class Catalog {
         List<Timeline> grouped = new ArrayList<>();
         items.forEach((id, own) -> grouped.add(new Timeline(
                 id,
-                origins.getOrDefault(
-                        id,
-                        new Fact.Began(
-                                id,
-                                0,
-                                0,
-                                0,
-                                "found in the store",
-                                own.getFirst().time())),
+                origins.getOrDefault(id, Fact.Began.found(own.getFirst(), 0)),
                 own.stream().filter(item -> item.name().base()).toList(),
                 own.stream().filter(item -> !item.name().base()).toList(),
                 List.copyOf(seen.getOrDefault(id, List.of())))));

@@ -28,6 +28,11 @@ public sealed interface Fact
         /** How the reason begins after a restore. One that left no record has no parent to show it. */
         public static final String RESTORED = "the cluster was restored";
 
+        /** Stands in for a beginning that has no record, given the timeline's first object. */
+        public static Began found(Item first, long clusterId) {
+            return new Began(first.timeline(), clusterId, 0, 0, "found in the store", first.time());
+        }
+
         public boolean byRestore() {
             return parent != 0 || reason.startsWith(RESTORED);
         }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The facts that are in force after some record. Guarded by its {@link Journal}. */
@@ -227,13 +228,18 @@ public final class Ledger {
 
     /** The newest timeline's beginning again, now with its cluster; nothing if that is known already. */
     public List<Fact> claim(long cluster) {
+        if (clusterId != 0) return List.of();
         for (Fact fact : history) {
-            if (clusterId == 0 && fact instanceof Fact.Began began && began.timeline() == timeline) {
+            if (fact instanceof Fact.Began began && began.timeline() == timeline) {
                 return List.of(new Fact.Began(
                         timeline, cluster, began.parent(), began.parentRevision(), began.reason(), began.time()));
             }
         }
-        return List.of();
+        return Stream.concat(bases.values().stream(), deltas.values().stream())
+                .filter(item -> item.timeline() == timeline)
+                .min(Item.BY_REVISION)
+                .map(first -> List.<Fact>of(Fact.Began.found(first, cluster)))
+                .orElse(List.of());
     }
 
     /** Whether a timeline that begins at a revision is another cluster's than the newest, or starts below its end. */
