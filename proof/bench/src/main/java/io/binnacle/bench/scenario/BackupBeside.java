@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /**
  * Measures what a backup on the same machine costs the server's clients.
- * The backup runs as the manual advises for a machine without a core to spare
+ * The backup runs as the manual advises for a machine without a core to spare.
  */
 final class BackupBeside implements Scenario {
 

@@ -32,7 +32,7 @@ final class Everyday implements Scenario {
         return "three members whose syncs take 2 ms longer, a watch on each, and a client that knows all three: 100"
                 + " puts of 2 KB and 100 linearizable gets a second. \"Young\" is the first 20 s. \"Warm\" is the 20 s"
                 + " that end two minutes after a burst, which is 100 s at twelve times the load and stores 250 MB."
-                + " \"Idle\" is the next five minutes, with no request. CPU and memory are per member";
+                + " \"Idle\" is the next two minutes, with no request. CPU and memory are per member";
     }
 
     @Override
@@ -47,7 +47,7 @@ final class Everyday implements Scenario {
                 figures.add("young: ", day.load(PER_SECOND, 0, 20));
                 figures.add("burst: ", day.load(BURST_FACTOR * PER_SECOND, 0, 100));
                 figures.add("warm: ", day.load(PER_SECOND, 100, 20));
-                figures.add("idle: ", day.costs(300));
+                figures.add("idle: ", day.costs(120));
             } finally {
                 watches.forEach(OpenWatch::close);
             }

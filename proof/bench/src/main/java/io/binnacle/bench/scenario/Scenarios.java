@@ -86,7 +86,6 @@ public final class Scenarios {
                         "put-lone", "h2load, 1 × 1, puts of 256 bytes to one key, server warm", PUT, 20_000, true),
                 new MillionKeys(),
                 new Lists(),
-                new ColdReads(),
                 new ClusterStart(),
                 new Disks(),
                 new Everyday(),
