@@ -56,7 +56,7 @@ class RecordedHttpIT {
             "profiling:(5|7|8)", "404 Unknown profile\n");
 
     @ParameterizedTest
-    @ValueSource(strings = {"restore", "failed", "tls", "profiling"})
+    @ValueSource(strings = {"failed", "tls", "profiling"})
     void aShortScenarioReplays(String name, @TempDir Path home) throws Exception {
         replay(name, home);
     }
@@ -70,6 +70,7 @@ class RecordedHttpIT {
         List<DynamicTest> tests = new ArrayList<>();
         for (String name : List.of(
                 "lifecycle",
+                "restore",
                 "wrapper",
                 "leases",
                 "no-store",
