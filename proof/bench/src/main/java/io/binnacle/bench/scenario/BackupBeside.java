@@ -31,6 +31,12 @@ final class BackupBeside implements Scenario {
             + " that only uses the CPU. The backup has idle priority and `" + BackupBed.GENTLE_LIMIT + "`";
     }
 
+    /** On two cores, etcd leaves no idle time under this load, so a backup at idle priority would hardly advance. */
+    @Override
+    public boolean compares() {
+        return false;
+    }
+
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
         Figures figures = new Figures();
