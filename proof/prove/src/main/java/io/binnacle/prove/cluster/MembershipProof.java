@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Adds, moves and removes members under continuous writes. The cluster grows from one member to five, including a
@@ -158,10 +159,11 @@ public final class MembershipProof {
         }
         members.ctl(survivor, "put", "before", "loss").output();
         others.forEach(cluster::kill);
+        // The server knows the client's deadline, so either of them may notice first that it has passed.
         expect(
                 "a put without a quorum",
                 members.ctl(survivor, "--command-timeout=3s", "put", "x", "y"),
-                "context deadline exceeded");
+                "context deadline exceeded|etcdserver: request timed out");
         expect(
                 "a change without a quorum",
                 members.ctl(survivor, "--command-timeout=3s", "member", "remove", Long.toHexString(1)),
@@ -179,8 +181,9 @@ public final class MembershipProof {
         drill.note("quorum found again");
     }
 
-    private void expect(String what, ToolRun run, String error) {
-        if (run.exit() == 0 || !run.stderr().contains(error)) drill.fail(what + ": " + run);
+    private void expect(String what, ToolRun run, String errorPattern) {
+        boolean isNamed = Pattern.compile(errorPattern).matcher(run.stderr()).find();
+        if (run.exit() == 0 || !isNamed) drill.fail(what + ": " + run);
     }
 
     /**
