@@ -65,6 +65,10 @@ record Incident(
         return new Incident(row, title, traits, flags, etcdFlags, prepare, fault, end, cure);
     }
 
+    String heading() {
+        return row + ". " + title;
+    }
+
     boolean has(Trait trait) {
         return traits.contains(trait);
     }

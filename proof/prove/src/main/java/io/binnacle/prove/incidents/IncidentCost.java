@@ -1,7 +1,11 @@
 package io.binnacle.prove.incidents;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,25 +28,23 @@ record IncidentCost(
         long lost) {
 
     static final String HEADER = """
-        | incident | server | ended by itself | outage | failed requests | wrong reads | p99 | steps by hand | writes lost |
-        |---|---|---:|---:|---:|---:|---:|---:|---:|
+        | incident | ended by itself | outage, s | failed requests | wrong reads | p99, ms | steps by hand | writes lost |
+        |---|---:|---:|---:|---:|---:|---:|---:|
         """;
 
-    /** A row under {@link #HEADER}. */
-    String line(String incident, String server) {
-        return String.format(
-                Locale.ROOT,
-                "| %s | %s | %s | %.1f s | %d | %d | %d ms | %d%s | %d |",
-                incident,
-                server,
-                endedAfter == null ? "no" : endedAfter.toSeconds() + " s",
-                outage.toMillis() / 1000.0,
-                failed,
-                wrong,
-                p99.toMillis(),
-                steps,
-                cured ? "" : ", in vain",
-                lost);
+    /** A row under {@link #HEADER}. Each cell has one value for each server, as in "0.5 / 0.0". */
+    static String line(String incident, List<IncidentCost> byServer) {
+        return Stream.<Function<IncidentCost, Object>>of(
+                        cost -> cost.endedAfter == null ? "no" : cost.endedAfter.toSeconds() + " s",
+                        cost -> String.format(Locale.ROOT, "%.1f", cost.outage.toMillis() / 1000.0),
+                        IncidentCost::failed,
+                        IncidentCost::wrong,
+                        cost -> cost.p99.toMillis(),
+                        cost -> cost.steps + (cost.cured ? "" : ", in vain"),
+                        IncidentCost::lost)
+                .map(column ->
+                        byServer.stream().map(column).map(Object::toString).collect(Collectors.joining(" / ")))
+                .collect(Collectors.joining(" | ", "| " + incident + " | ", " |"));
     }
 
     /** How this breaks Binnacle's promise; empty if it keeps it. */

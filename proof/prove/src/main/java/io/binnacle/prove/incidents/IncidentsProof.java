@@ -8,10 +8,10 @@ import io.binnacle.prove.process.ServerCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -28,7 +28,7 @@ public final class IncidentsProof {
 
     private record Run(Incident incident, ServerCommand server) {
         String title() {
-            return incident.row() + ". " + incident.title();
+            return incident.heading() + ", " + server.name();
         }
 
         boolean isOurs() {
@@ -38,7 +38,7 @@ public final class IncidentsProof {
 
     private final RealEtcd tools;
     private final Path directory;
-    private final Map<Run, String> lines = new ConcurrentHashMap<>();
+    private final Map<Run, IncidentCost> costs = new ConcurrentHashMap<>();
     private final Map<Run, String> violations = new ConcurrentHashMap<>();
 
     private IncidentsProof(RealEtcd tools, Path directory) {
@@ -62,10 +62,11 @@ public final class IncidentsProof {
     /** Plays these rows on each server, prints the table and saves it, and returns what went wrong. */
     public static Optional<String> run(List<String> rows, List<ServerCommand> servers, RealEtcd tools, Path directory)
             throws IOException {
-        List<Run> runs = new ArrayList<>();
-        for (Incident incident : all()) {
-            if (rows.contains(incident.row())) servers.forEach(server -> runs.add(new Run(incident, server)));
-        }
+        List<Incident> chosen =
+                all().stream().filter(each -> rows.contains(each.row())).toList();
+        List<Run> runs = chosen.stream()
+                .flatMap(incident -> servers.stream().map(server -> new Run(incident, server)))
+                .toList();
         IncidentsProof proof = new IncidentsProof(tools, directory);
         try (ExecutorService ours = Executors.newSingleThreadExecutor();
                 ExecutorService etcd = Executors.newFixedThreadPool(ETCD_PLAYS_AT_ONCE)) {
@@ -74,18 +75,29 @@ public final class IncidentsProof {
             }
         }
         runs.stream().filter(run -> run.incident().has(Trait.ALONE)).forEach(proof::play);
-        StringBuilder table = new StringBuilder(IncidentCost.HEADER);
-        StringBuilder wrong = new StringBuilder();
-        for (Run run : runs) {
-            String line = proof.lines.get(run);
-            String violation = proof.violations.getOrDefault(run, line == null ? "it has no outcome" : "");
-            if (line != null) table.append(line).append('\n');
-            if (!violation.isEmpty())
-                wrong.append("\n" + run.title() + ", " + run.server().name() + ": " + violation + "\n");
-        }
+        String table = proof.table(chosen, servers);
         System.out.print("\n" + table);
         Files.writeString(Repository.root().resolve("proof/prove/target/incidents.md"), table);
+        StringBuilder wrong = new StringBuilder();
+        for (Run run : runs) {
+            String violation =
+                    proof.violations.getOrDefault(run, proof.costs.containsKey(run) ? "" : "it has no outcome");
+            if (!violation.isEmpty()) wrong.append("\n" + run.title() + ": " + violation + "\n");
+        }
         return wrong.isEmpty() ? Optional.empty() : Optional.of(wrong.toString());
+    }
+
+    /** The table in the form of {@code docs/proof.md}. It lacks the incidents that a server could not finish. */
+    private String table(List<Incident> incidents, List<ServerCommand> servers) {
+        StringBuilder table = new StringBuilder(IncidentCost.HEADER);
+        for (Incident incident : incidents) {
+            List<IncidentCost> byServer = servers.stream()
+                    .map(server -> costs.get(new Run(incident, server)))
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (byServer.size() == servers.size()) table.append(IncidentCost.line(incident.heading(), byServer) + "\n");
+        }
+        return table.toString();
     }
 
     /** A run that cannot be finished fails the proof, but the other runs continue. */
@@ -94,15 +106,15 @@ public final class IncidentsProof {
         try {
             try (Scene scene = new Scene(run.incident(), run.server(), tools, Files.createDirectory(place))) {
                 IncidentCost outcome = IncidentRun.of(run.incident(), scene);
-                String line = outcome.line(run.title(), run.server().name());
+                String line = IncidentCost.line(run.title(), List.of(outcome));
                 System.out.println(outcome.cured() ? line : line + "\n" + outcome.problem());
-                lines.put(run, line);
+                costs.put(run, outcome);
                 if (run.isOurs()) violations.put(run, outcome.violation(run.incident()));
             }
             Directories.delete(place);
         } catch (Exception failed) {
             violations.put(run, "it could not be played: " + failed);
-            System.out.println(run.title() + ", " + run.server().name() + ": " + violations.get(run));
+            System.out.println(run.title() + ": " + violations.get(run));
         }
     }
 }
