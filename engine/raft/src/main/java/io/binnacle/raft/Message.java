@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The type determines which fields are on the wire. {@code from} is always present, and so is {@code term} except in
  * PROP and READ_INDEX. The remaining fields by type are APP: index, logTerm, commit, entries (if any); APP_RESP: index,
  * plus reject, rejectHint and logTerm in a rejection; VOTE, PRE_VOTE: index, logTerm, context (if any); their
- * responses: reject if true; HEARTBEAT: commit, context (if any); HEARTBEAT_RESP: context (if any); SNAP: snapshot;
- * PROP, READ_INDEX: entries; READ_INDEX_RESP: index, entries.
+ * responses: reject if true, plus commit and logTerm from a removed member; HEARTBEAT: commit, context (if any);
+ * HEARTBEAT_RESP: context (if any); SNAP: snapshot; PROP, READ_INDEX: entries; READ_INDEX_RESP: index, entries.
  *
  * @param from the sender; in TRANSFER_LEADER, the transfer target
  * @param term the sender's term; 0 in local messages, PROP and READ_INDEX
- * @param logTerm the term of the entry at {@code index}, or at {@code rejectHint} in a rejecting APP_RESP
+ * @param logTerm the term of the entry at {@code index}, at {@code rejectHint} in a rejecting APP_RESP, or at
+ *     {@code commit} in a rejected vote
  * @param index the entry before {@code entries}, the candidate's last entry, the last matching entry, or the read index
  * @param entries the entries to propose, append or apply
  * @param commit the sender's commit index
@@ -66,9 +67,10 @@ public record Message(
         return new Message(type, to, from, term, 0, index, EntrySlice.EMPTY, 0, null, false, 0, null, 0, List.of());
     }
 
-    /** A rejection with no payload. */
-    public static Message refusal(MessageType type, long to, long from, long term) {
-        return new Message(type, to, from, term, 0, 0, EntrySlice.EMPTY, 0, null, true, 0, null, 0, List.of());
+    /** A rejected vote or pre-vote. It reports that the entry (logTerm, commit) is committed, unless both are 0. */
+    public static Message refusal(MessageType type, long to, long from, long term, long logTerm, long commit) {
+        return new Message(
+                type, to, from, term, logTerm, 0, EntrySlice.EMPTY, commit, null, true, 0, null, 0, List.of());
     }
 
     /** A response that rejects an APP. */

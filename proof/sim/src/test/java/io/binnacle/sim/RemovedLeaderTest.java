@@ -10,7 +10,13 @@ import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
+import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.raft.Role;
+import io.binnacle.raft.confchange.ConfChange;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -84,6 +90,39 @@ class RemovedLeaderTest {
                     .as("cut after %d ms", 6 * after)
                     .isPositive();
         }
+    }
+
+    /** etcd stays without a leader: the removed member cannot campaign, and refuses its vote to a shorter log. */
+    @Test
+    void theOtherOfTwoLearnsOfTheCommitFromARemovedMemberThatReturnsWithALongerLog() throws Exception {
+        Script script = Script.strict(Seed.value());
+        script.net.overrides.latencyNanos = 5 * MILLI;
+        script.found(2);
+        script.core.settle();
+        Host leaves = script.leader();
+        Host stays = script.follower();
+        script.put(leaves, "k", "acknowledged");
+        long id = script.member(leaves).id();
+        RaftNode old = ConsensusProbe.raft(script.member(leaves));
+        RaftNode other = ConsensusProbe.raft(script.member(stays));
+        long removal = old.lastIndex() + 1;
+        old.proposeConfChange(new ConfChange(77, true, ConfChangeType.REMOVE_NODE, id, null));
+        script.member(leaves).agents().wakeCore();
+        script.until("the other has the removal", () -> other.lastIndex() == removal);
+        script.net.cut(leaves, stays, true);
+        script.core.put(leaves, "k", "never committed");
+        script.until("it has ended", () -> script.deaths.containsKey(leaves));
+        assertThat(script.deaths.get(leaves)).isInstanceOf(Life.Removed.class);
+        script.net.cut(leaves, stays, false);
+        script.run(10 * SECOND);
+        assertThat(old.lastIndex()).isGreaterThan(other.lastIndex());
+        assertThat(other.role()).as("it waits for the removed member").isEqualTo(Role.PRE_CANDIDATE);
+
+        script.start(leaves);
+        script.until("the other leads", () -> script.core.leadership(stays).local());
+
+        assertThat(script.get(stays, "k").getKvs(0).getValue()).isEqualTo(Script.utf8("acknowledged"));
+        assertThat(script.put(stays, "k", "after")).isPositive();
     }
 
     @Test

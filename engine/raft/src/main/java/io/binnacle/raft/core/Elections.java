@@ -137,10 +137,26 @@ final class Elections {
         core.becomeFollower(core.term(), NodeId.NONE);
     }
 
-    /** Rejects a vote request with our own term, so that a stale candidate learns it. */
+    /**
+     * Rejects a vote request with our own term, so that a stale candidate learns it. A removed member adds its commit
+     * index. It cannot lead again, and the candidate may need its vote until it learns that the removal is committed.
+     */
     void refuse(Message m) {
         core.info(describe(m, " rejected ", " from "));
-        core.outbox.sendAfterAppend(Message.refusal(m.type().voteResponse(), m.from(), core.id, core.term()));
+        long commit = core.tracker.progressOf(core.id) == null ? core.log.committed() : 0;
+        core.outbox.sendAfterAppend(Message.refusal(
+                m.type().voteResponse(), m.from(), core.id, core.term(), core.log.termOrZero(commit), commit));
+    }
+
+    /**
+     * Takes the commit index from a rejected vote of any term, if our log has that entry: both logs then agree up to
+     * it, thesis §3.5. The campaign ends, since the entries may change the configuration.
+     */
+    void learnCommit(Message m) {
+        boolean campaigns = core.role() == Role.CANDIDATE || core.role() == Role.PRE_CANDIDATE;
+        if (!campaigns || !core.log.tryCommit(m.logTerm(), m.commit())) return;
+        core.info(Core.hex(core.id) + " learned commit index " + m.commit() + " from " + Core.hex(m.from()));
+        core.becomeFollower(core.term(), NodeId.NONE);
     }
 
     /** Logs that a vote request was ignored because the leader is still alive. */

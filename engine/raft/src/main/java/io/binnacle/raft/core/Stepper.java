@@ -26,6 +26,7 @@ final class Stepper {
     }
 
     StepResult step(Message m) {
+        if (m.type() == MessageType.VOTE_RESP || m.type() == MessageType.PRE_VOTE_RESP) elections.learnCommit(m);
         if (m.term() != 0) { // 0: local, or not tied to a term
             if (Long.compareUnsigned(m.term(), core.term()) > 0) {
                 if (!adoptTerm(m)) return StepResult.OK;

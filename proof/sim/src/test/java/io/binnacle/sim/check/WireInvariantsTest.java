@@ -37,7 +37,7 @@ final class WireInvariantsTest {
     void twoVotesInATermAreFoundAndTheSameVoteTwiceIsNone() {
         invariants.sent(Message.bare(MessageType.VOTE_RESP, 1, 5, 3));
         invariants.sent(Message.bare(MessageType.VOTE_RESP, 1, 5, 3));
-        invariants.sent(Message.refusal(MessageType.VOTE_RESP, 2, 5, 3));
+        invariants.sent(Message.refusal(MessageType.VOTE_RESP, 2, 5, 3, 0, 0));
 
         finds(Message.bare(MessageType.VOTE_RESP, 2, 5, 3), "votes for");
     }
