@@ -258,7 +258,7 @@ final class Simulation implements Cluster, LifeWatcher {
                 }
                 world.runUntil(world.now() + STEP_NANOS);
             }
-            WholeState.judgeDisk(host);
+            WholeState.judge(host);
         }
     }
 

@@ -12,6 +12,7 @@ import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Lease;
+import io.binnacle.member.apply.Member;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberLimits;
@@ -22,6 +23,7 @@ import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.TransportFactory;
 import io.binnacle.mvcc.KvExecutor;
+import io.binnacle.raft.ConfState;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +67,18 @@ final class WholeState {
             }
         }
         return null;
+    }
+
+    /** Checks that a member's Raft core counts the voters and learners that its database lists. */
+    static void judgeQuorum(Host host) {
+        Map<Boolean, List<Long>> byLearner = member(host).membership().members().stream()
+                .collect(Collectors.partitioningBy(
+                        Member::learner, Collectors.mapping(Member::id, Collectors.toList())));
+        ConfState listed = ConfState.of(byLearner.get(false), byLearner.get(true));
+        ConfState counted = member(host).raft().confState();
+        if (!counted.isEquivalentTo(listed)) {
+            throw new Violation(NAME, "host " + host.number() + " lists " + listed + ", but counts " + counted);
+        }
     }
 
     /** Whether everything a member has applied is in its file. */
@@ -113,8 +128,9 @@ final class WholeState {
         return value == null ? "nothing" : value.length() <= SHOWN ? value : value.substring(0, SHOWN) + "…";
     }
 
-    /** Checks a member's database file and the state a new process recovers from its disk. */
-    static void judgeDisk(Host host) {
+    /** Checks a member's quorum, its database file, and the state a new process recovers from its disk. */
+    static void judge(Host host) {
+        judgeQuorum(host);
         SimDisk disk = host.disk().fork(new SplittableRandom(host.number()));
         LocalMember running = member(host);
         try {

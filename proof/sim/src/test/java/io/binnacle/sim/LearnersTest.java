@@ -9,6 +9,7 @@ import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.world.Host;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,34 @@ class LearnersTest {
         assertThat(script.core.listing(joined).learner()).isTrue();
         assertThat(script.core.listing(joined).peerUrls()).containsExactly("http://127.0.0.1:9999");
         assertThat(script.core.listing(joined).name()).isEqualTo("m4");
+    }
+
+    /** The core takes a snapshot's configuration at once, while the apply loop may still hold an older change. */
+    @Test
+    void aMemberThatAppliesTheAdditionAfterASnapshotWithThePromotionCountsItsVote() throws Exception {
+        script.keepLog(10, 5, 1 << 20);
+        script.found(3);
+        script.core.settle();
+        Host leader = script.leader();
+        Host slow = script.follower();
+        RaftNode raft = ConsensusProbe.raft(script.member(slow));
+        script.core.stall(slow, "apply", 600 * SECOND);
+        script.core.change(leader, ConfChangeType.ADD_LEARNER_NODE, ID, CoreCalls.learner(ID, 4));
+        long added = script.core.applied(leader);
+        script.until("it knows that the addition is committed", () -> raft.committed() >= added);
+        script.isolate(slow, true);
+        Host joined = script.join();
+        script.until("the learner serves", script.member(joined).health()::isReady);
+        script.core.change(leader, ConfChangeType.ADD_NODE, ID, CoreCalls.promotion(ID));
+        script.core.putAll(leader, 100, "v");
+        script.isolate(slow, false);
+        script.until("it has taken a snapshot", () -> raft.confState().voters().contains(ID));
+
+        slow.resume();
+        script.core.settle();
+
+        WholeState.judgeQuorum(slow);
+        assertThat(raft.confState().voters()).hasSize(4).contains(ID);
     }
 
     /** Forcing a new cluster must also remove learners, a problem reported against etcd. */

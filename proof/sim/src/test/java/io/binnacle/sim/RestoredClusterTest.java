@@ -147,7 +147,7 @@ class RestoredClusterTest {
         for (Host host : script.hosts) {
             assertThat(script.get(host, "later").getKvs(0).getVersion()).isEqualTo(80);
             assertThat(script.get(host, "leased").getKvsList()).isEmpty();
-            WholeState.judgeDisk(host);
+            WholeState.judge(host);
         }
     }
 

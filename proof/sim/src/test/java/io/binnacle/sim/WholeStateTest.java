@@ -49,7 +49,7 @@ class WholeStateTest {
     @Test
     void membersThatHoldTheSamePass() {
         assertThat(WholeState.difference(script.hosts)).isNull();
-        assertThatCode(() -> script.hosts.forEach(WholeState::judgeDisk)).doesNotThrowAnyException();
+        assertThatCode(() -> script.hosts.forEach(WholeState::judge)).doesNotThrowAnyException();
     }
 
     @Test
@@ -66,7 +66,7 @@ class WholeStateTest {
                 Bytes.of(ByteBuffer.allocate(8).putLong(7).array()),
                 Bytes.of(Lease.newBuilder().setID(7).setTTL(60).build().toByteArray()));
 
-        assertThatThrownBy(() -> WholeState.judgeDisk(host))
+        assertThatThrownBy(() -> WholeState.judge(host))
                 .isInstanceOf(Violation.class)
                 .hasMessageContaining("lease 7");
     }
@@ -77,6 +77,6 @@ class WholeStateTest {
         // each page's type field
         for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(DatabaseDamage.DATABASE, at + 8, 6);
 
-        assertThatThrownBy(() -> WholeState.judgeDisk(host)).isInstanceOf(Violation.class);
+        assertThatThrownBy(() -> WholeState.judge(host)).isInstanceOf(Violation.class);
     }
 }

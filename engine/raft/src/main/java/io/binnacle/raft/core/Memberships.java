@@ -27,31 +27,35 @@ final class Memberships {
     /** Activates a stored configuration. */
     void restore(ConfState stored) {
         Changer.Changed restored = Changer.restore(core.tracker, core.log.lastIndex(), stored);
-        ConfState reached = switchTo(restored.configuration(), restored.progress());
+        switchTo(restored.configuration(), restored.progress());
+        ConfState reached = restored.configuration().confState();
         Check.that(stored.isEquivalentTo(reached), "membership %s was restored as %s", stored, reached);
     }
 
-    /** Activates a change as its entry is applied. */
-    ConfState apply(ConfChangeV2 change) {
+    /**
+     * Activates a change as its entry is applied. No entry is handed out while a received snapshot is pending, so a
+     * change that arrives then is older than the snapshot, whose configuration is already active.
+     */
+    void apply(ConfChangeV2 change) {
+        if (core.log.hasUnstableSnapshot()) return;
         Changer changer = new Changer(core.tracker, core.log.lastIndex());
-        return switch (changer.change(change)) {
+        switch (changer.change(change)) {
             case Changer.Changed(Configuration configuration, ProgressMap progress) ->
                 switchTo(configuration, progress);
             case Changer.Refused(String reason) -> throw new IllegalStateException(reason); // members would diverge
-        };
+        }
     }
 
-    private ConfState switchTo(Configuration configuration, ProgressMap progress) {
+    private void switchTo(Configuration configuration, ProgressMap progress) {
         core.tracker.switchTo(configuration, progress);
         core.info(Core.hex(core.id) + " switched to configuration " + configuration);
-        ConfState stored = configuration.confState();
         Progress own = progress.get(core.id);
-        if (!core.isLeader()) return stored;
+        if (!core.isLeader()) return;
         if (own == null || own.isLearner()) {
             if (core.options.stepDownOnRemoval()) core.becomeFollower(core.term(), NodeId.NONE);
-            return stored;
+            return;
         }
-        if (configuration.incoming().isEmpty()) return stored;
+        if (configuration.incoming().isEmpty()) return;
 
         if (core.tryCommit()) { // a smaller quorum may already be satisfied
             reads.onCommit();
@@ -62,7 +66,6 @@ final class Memberships {
         if (core.transferee() != NodeId.NONE && !configuration.voters().contains(core.transferee())) {
             core.abortTransfer();
         }
-        return stored;
     }
 
     /**

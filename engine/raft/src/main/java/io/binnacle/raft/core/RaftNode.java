@@ -257,13 +257,12 @@ public final class RaftNode {
 
     /**
      * Activates a membership change. Call this when applying its entry, before acknowledging the entry. Do not call it
-     * for a change the application rejects.
+     * for a change the application rejects, nor after acknowledging a snapshot that covers the entry.
      *
-     * @return the configuration to store with subsequent snapshots
      * @throws IllegalStateException if the change is impossible, which means the members' logs have diverged
      */
-    public ConfState applyConfChange(MembershipChange change) {
-        return memberships.apply(change.asV2());
+    public void applyConfChange(MembershipChange change) {
+        memberships.apply(change.asV2());
     }
 
     // Accessors.

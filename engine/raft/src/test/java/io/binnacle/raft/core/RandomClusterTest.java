@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class RandomClusterTest {
 
     private static final long SEED = Seed.value();
-    private static final int GROUPS = Seed.count(20);
+    private static final int GROUPS = Seed.count(20, 5_000);
     private static final int STEPS = 6_000;
 
     @Test

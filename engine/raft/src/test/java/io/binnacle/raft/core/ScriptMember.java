@@ -47,7 +47,8 @@ final class ScriptMember implements Storage {
         for (Entry entry : entries) {
             ConfState members = newest.meta().confState();
             if (entry.changesMembership()) {
-                members = node.applyConfChange(MembershipChange.of(entry.type(), entry.data()));
+                node.applyConfChange(MembershipChange.of(entry.type(), entry.data()));
+                members = node.confState();
             }
             newest = new Snapshot(new SnapshotMeta(members, entry.index(), entry.term()), null);
         }

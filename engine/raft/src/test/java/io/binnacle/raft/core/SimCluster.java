@@ -177,6 +177,7 @@ final class SimCluster {
                 network.add(response);
             }
         }
+        laws.checkVoters(member);
     }
 
     private void deliverOne() {

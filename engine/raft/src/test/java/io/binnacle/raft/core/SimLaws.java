@@ -1,6 +1,7 @@
 package io.binnacle.raft.core;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.ReadState;
 import io.binnacle.raft.Role;
@@ -35,6 +36,14 @@ final class SimLaws {
                         member.term(entry.index()) == entry.term(),
                         "leader " + member.id + " of term " + member.node.term() + " lacks " + entry);
             }
+        }
+    }
+
+    /** A member that has applied all it knows to be committed counts the voters of its state machine. */
+    void checkVoters(SimMember member) {
+        ConfState applied = member.state().meta().confState();
+        if (member.state().index() == member.node.committed() && !applied.isEquivalentTo(member.node.confState())) {
+            throw new AssertionError(member.id + " has applied " + applied + ", but counts " + member.node.confState());
         }
     }
 

@@ -15,7 +15,9 @@ import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.Storage;
+import io.binnacle.raft.confchange.Changer;
 import io.binnacle.raft.confchange.MembershipChange;
+import io.binnacle.raft.tracker.Tracker;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -104,11 +106,24 @@ final class SimMember implements Storage {
             if (entry.index() <= state.index()) continue; // already covered by a snapshot
             ConfState members = state.meta().confState();
             if (entry.changesMembership()) {
-                members = node.applyConfChange(MembershipChange.of(entry.type(), entry.data()));
+                MembershipChange change = MembershipChange.of(entry.type(), entry.data());
+                node.applyConfChange(change);
+                members = changed(members, change);
             }
             Bytes digest = laws.applied(this, entry, state);
             state = new Snapshot(new SnapshotMeta(members, entry.index(), entry.term()), digest);
         }
+    }
+
+    /** The state machine keeps its own membership, since the node's is ahead while a snapshot waits to be stored. */
+    private static ConfState changed(ConfState members, MembershipChange change) {
+        Tracker tracker = new Tracker(1, 1);
+        Changer.Changed before = Changer.restore(tracker, 0, members);
+        tracker.switchTo(before.configuration(), before.progress());
+        return switch (new Changer(tracker, 0).change(change.asV2())) {
+            case Changer.Changed after -> after.configuration().confState();
+            case Changer.Refused(String reason) -> throw new AssertionError(reason);
+        };
     }
 
     void fetchOne() {

@@ -8,6 +8,7 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.applyloop.Proposal;
 import io.binnacle.member.transport.Transport;
+import io.binnacle.raft.ConfState;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.confchange.ConfChange;
@@ -148,6 +149,11 @@ public final class RaftControl {
         } else {
             then.accept(NodeId.NONE);
         }
+    }
+
+    /** The voters and learners that the core counts. Use only on the core thread. */
+    public ConfState confState() {
+        return consensus.raft().confState();
     }
 
     /** Whether this member leads, and another voter has stored more of the log. Use only on the core thread. */
