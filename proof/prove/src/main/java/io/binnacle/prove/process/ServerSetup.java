@@ -41,9 +41,11 @@ public record ServerSetup(
     private static final int PORT_FIRST = 14_100;
 
     private static final int PORTS = 15_900;
-    // Proof processes running at the same time start at different ports.
+    /** The range divided by the golden ratio, so that processes with nearby pids begin far apart. */
+    private static final int PORTS_PER_PID = 9_827;
+
     private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger((int) (ProcessHandle.current().pid() * 61 % PORTS));
+            new AtomicInteger((int) (ProcessHandle.current().pid() * PORTS_PER_PID % PORTS));
 
     public ServerSetup {
         identity = List.copyOf(identity);
