@@ -31,13 +31,13 @@ import io.binnacle.sim.world.Violation;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,10 +71,10 @@ final class WholeState {
 
     /** Checks that a member's Raft core counts the voters and learners that its database lists. */
     static void judgeQuorum(Host host) {
-        Map<Boolean, List<Long>> byLearner = member(host).membership().members().stream()
-                .collect(Collectors.partitioningBy(
-                        Member::learner, Collectors.mapping(Member::id, Collectors.toList())));
-        ConfState listed = ConfState.of(byLearner.get(false), byLearner.get(true));
+        List<Long> voters = new ArrayList<>();
+        List<Long> learners = new ArrayList<>();
+        for (Member each : member(host).membership().members()) (each.learner() ? learners : voters).add(each.id());
+        ConfState listed = ConfState.of(voters, learners);
         ConfState counted = member(host).raft().confState();
         if (!counted.isEquivalentTo(listed)) {
             throw new Violation(NAME, "host " + host.number() + " lists " + listed + ", but counts " + counted);
