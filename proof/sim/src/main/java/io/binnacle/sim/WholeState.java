@@ -12,12 +12,12 @@ import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Lease;
-import io.binnacle.member.apply.Member;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.snapshots.StartState;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
@@ -31,7 +31,6 @@ import io.binnacle.sim.world.Violation;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,10 +70,7 @@ final class WholeState {
 
     /** Checks that a member's Raft core counts the voters and learners that its database lists. */
     static void judgeQuorum(Host host) {
-        List<Long> voters = new ArrayList<>();
-        List<Long> learners = new ArrayList<>();
-        for (Member each : member(host).membership().members()) (each.learner() ? learners : voters).add(each.id());
-        ConfState listed = ConfState.of(voters, learners);
+        ConfState listed = StartState.confStateOf(member(host).membership());
         ConfState counted = member(host).raft().confState();
         if (!counted.isEquivalentTo(listed)) {
             throw new Violation(NAME, "host " + host.number() + " lists " + listed + ", but counts " + counted);
