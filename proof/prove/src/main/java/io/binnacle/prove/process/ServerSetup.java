@@ -1,16 +1,8 @@
 package io.binnacle.prove.process;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,15 +29,7 @@ public record ServerSetup(
             "--advertise-client-urls=http://localhost:2379",
             "--bcrypt-cost=4");
 
-    /** Above the peer ports that are stored in the data of earlier releases. */
-    private static final int PORT_FIRST = 14_100;
-
-    private static final int PORTS = 15_900;
-    /** The range divided by the golden ratio, so that processes with nearby pids begin far apart. */
-    private static final int PORTS_PER_PID = 9_827;
-
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger((int) (ProcessHandle.current().pid() * PORTS_PER_PID % PORTS));
+    private static final PortPool PORTS = new PortPool(ProcessHandle.current().pid());
 
     public ServerSetup {
         identity = List.copyOf(identity);
@@ -140,25 +124,8 @@ public record ServerSetup(
         return all;
     }
 
-    /**
-     * A currently unused port below the ephemeral range, in which an outgoing connection could take the port while its
-     * server is down between runs. Another process may still take it first, in which case the start fails with a clear
-     * error.
-     */
+    /** An unused port that no other test or proof on this host gets. */
     public static int freePort() {
-        for (int tries = 0; tries < PORTS; tries++) {
-            int port = PORT_FIRST + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS);
-            // The probe must not listen: a process that is being started inherits it, and would keep the server out.
-            try (Socket probe = new Socket(Proxy.NO_PROXY)) {
-                probe.setReuseAddress(true);
-                probe.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port));
-                return port;
-            } catch (BindException taken) {
-                // try the next port
-            } catch (IOException e) {
-                throw new UncheckedIOException("no loopback", e);
-            }
-        }
-        throw new IllegalStateException("no free loopback port from " + PORT_FIRST + " on");
+        return PORTS.take();
     }
 }

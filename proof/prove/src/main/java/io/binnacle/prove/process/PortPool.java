@@ -1,0 +1,78 @@
+package io.binnacle.prove.process;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Hands out loopback ports that no other pool on this host hands out, even while no server listens on them. They lie
+ * below the ephemeral range, where no outgoing connection takes them either. Thread-safe.
+ *
+ * <p>A pool claims a block of ports by binding the block's first port for UDP. The claim ends with the process.
+ */
+final class PortPool implements AutoCloseable {
+    static final int BLOCK_PORTS = 50;
+    /** A long proof gives up its oldest blocks, whose servers are long gone, so that others find room. */
+    private static final int CLAIMS_MAX = 20;
+
+    /** Above the peer ports that are stored in the data of earlier releases. */
+    private static final int PORT_FIRST = 14_100;
+
+    private static final int PORTS = 15_900;
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral(ServerSetup.LOOPBACK);
+
+    private final Deque<DatagramSocket> claims = new ArrayDeque<>();
+    private int nextOffset;
+
+    PortPool(long firstBlock) {
+        this.nextOffset = Math.floorMod(firstBlock, PORTS / BLOCK_PORTS) * BLOCK_PORTS;
+    }
+
+    synchronized int take() {
+        try {
+            for (int tries = 0; tries < PORTS; tries++) {
+                int port = PORT_FIRST + nextOffset;
+                boolean beginsBlock = nextOffset % BLOCK_PORTS == 0;
+                boolean ours = !beginsBlock || claim(port);
+                nextOffset = (nextOffset + (ours ? 1 : BLOCK_PORTS)) % PORTS;
+                if (ours && isFree(port)) return port;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("no loopback", e);
+        }
+        throw new IllegalStateException("no free loopback port from " + PORT_FIRST + " on");
+    }
+
+    private boolean claim(int port) throws IOException {
+        try {
+            claims.addLast(new DatagramSocket(port, LOOPBACK));
+        } catch (BindException taken) {
+            return false;
+        }
+        if (claims.size() > CLAIMS_MAX) claims.removeFirst().close();
+        return true;
+    }
+
+    private static boolean isFree(int port) throws IOException {
+        // The probe must not listen: a process that is being started inherits it, and would keep the server out.
+        try (Socket probe = new Socket(Proxy.NO_PROXY)) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(LOOPBACK, port));
+            return true;
+        } catch (BindException taken) {
+            return false;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        claims.forEach(DatagramSocket::close);
+    }
+}
