@@ -29,6 +29,7 @@ import io.binnacle.member.consensus.RaftControl;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import java.util.ArrayList;
@@ -144,6 +145,12 @@ final class CoreCalls {
         Write write = proposeChange(through, type, id, context);
         script.until("the membership has changed", write::done);
         assertThat(write.outcome).isInstanceOf(Outcome.Done.class);
+    }
+
+    /** Waits until the leader knows that a member has all of its log. */
+    void awaitMatch(long id) {
+        RaftNode leader = ConsensusProbe.raft(script.member(script.leader()));
+        script.until("it has all of the log", () -> leader.match(id) == leader.lastIndex());
     }
 
     /** Proposes a change of the membership that gives a member the peer URLs it already has. */

@@ -104,7 +104,7 @@ class KeptLogTest {
     }
 
     @Test
-    void aMemberThatLoadsForLongTakesOnlyTheEntriesThatFitItsMemory() throws Exception {
+    void aMemberThatLoadsForLongStoresAllEntriesAndKeepsOnlyThoseThatFitItsMemory() throws Exception {
         script.keepLog(50, 20, 40_000);
         script.found(3);
         Host leader = script.leader();
@@ -115,7 +115,6 @@ class KeptLogTest {
         script.net.overrides.beforeSnapshot = (_, transfer) -> held.add(transfer);
         script.start(away);
         script.until("a transfer", () -> !held.isEmpty());
-        long snapshot = script.core.applied(leader);
         script.core.stall(away, "apply", 20 * SECOND);
         script.net.overrides.beforeSnapshot = (_, transfer) -> transfer.run();
         held.forEach(Runnable::run);
@@ -123,8 +122,9 @@ class KeptLogTest {
 
         write(leader, 60);
 
-        assertThat(script.member(away).raft().admission().lastIndex() - snapshot)
-                .isBetween(10L, 250L);
+        script.core.awaitMatch(script.member(away).id());
+        assertThat(script.core.applied(away)).isLessThan(script.core.applied(leader) - 600);
+        assertThat(ConsensusProbe.logBytesInMemory(script.member(away))).isBetween(30_000L, 40_000L);
         script.run(20 * SECOND);
         script.core.settle();
         assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));

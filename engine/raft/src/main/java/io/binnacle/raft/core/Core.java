@@ -12,6 +12,7 @@ import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.RaftLogger.Level;
 import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.Role;
+import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.log.RaftLog;
 import io.binnacle.raft.tracker.Progress;
 import io.binnacle.raft.tracker.ProgressMap;
@@ -164,7 +165,7 @@ final class Core {
     /** Whether this member may campaign: it is a current voter, and its log is not about to be replaced. */
     boolean isPromotable() {
         Progress own = tracker.progressOf(id);
-        return own != null && !own.isLearner() && !log.hasUnstableSnapshot();
+        return own != null && !own.isLearner() && log.snapshotStage() != SnapshotStage.RECEIVED;
     }
 
     // Leadership.

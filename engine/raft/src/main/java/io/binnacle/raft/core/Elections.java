@@ -52,9 +52,12 @@ final class Elections {
         campaign(campaign);
     }
 
-    /** With a committed but unapplied change, this member could count a majority of the wrong configuration. */
+    /**
+     * With a committed but unapplied change, this member could count a majority of the wrong configuration. The changes
+     * that a snapshot covers are in its configuration, even before it is installed.
+     */
     private boolean hasUnappliedMembershipChange() {
-        long low = core.log.applied() + 1;
+        long low = Math.max(core.log.applied() + 1, core.log.firstIndex());
         long end = core.log.committed() + 1;
         while (low < end) {
             LogRead read = core.log.entries(low, end, SCAN_PAGE_BYTES);

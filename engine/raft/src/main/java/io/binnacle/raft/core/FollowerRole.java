@@ -128,7 +128,7 @@ final class FollowerRole {
 
     private void onSnapshot(Message m) {
         Snapshot snapshot = m.snapshot() == null ? Snapshot.EMPTY : m.snapshot();
-        if (memberships.install(snapshot)) {
+        if (memberships.receive(snapshot)) {
             core.info(Core.hex(core.id) + " [commit: " + core.log.committed() + "] restored snapshot"
                     + Memberships.describe(snapshot));
             acknowledge(m.from(), core.log.lastIndex());

@@ -5,13 +5,14 @@ import io.binnacle.raft.ConfState;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.Snapshot;
+import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.confchange.Changer;
 import io.binnacle.raft.confchange.ConfChangeV2;
 import io.binnacle.raft.tracker.Configuration;
 import io.binnacle.raft.tracker.Progress;
 import io.binnacle.raft.tracker.ProgressMap;
 
-/** Activates configurations: on restart, when a change is applied, and when a snapshot is installed. */
+/** Activates configurations: on restart, when a change is applied, and when a snapshot is received. */
 final class Memberships {
 
     private final Core core;
@@ -33,11 +34,11 @@ final class Memberships {
     }
 
     /**
-     * Activates a change as its entry is applied. No entry is handed out while a received snapshot is pending, so a
-     * change that arrives then is older than the snapshot, whose configuration is already active.
+     * Activates a change as its entry is applied. No entry is handed out until a received snapshot is installed, so a
+     * change that arrives before then is older than the snapshot, whose configuration is already active.
      */
     void apply(ConfChangeV2 change) {
-        if (core.log.hasUnstableSnapshot()) return;
+        if (core.log.snapshotStage() != SnapshotStage.INSTALLED) return;
         Changer changer = new Changer(core.tracker, core.log.lastIndex());
         switch (changer.change(change)) {
             case Changer.Changed(Configuration configuration, ProgressMap progress) ->
@@ -71,7 +72,7 @@ final class Memberships {
     /**
      * Replaces the log with a snapshot, unless the log already covers it or this member is not in its configuration.
      */
-    boolean install(Snapshot snapshot) {
+    boolean receive(Snapshot snapshot) {
         if (snapshot.index() <= core.log.committed()) return false;
         if (core.role() != Role.FOLLOWER) {
             core.warn(Core.hex(core.id) + " attempted to restore snapshot as leader; should never happen");

@@ -15,6 +15,7 @@ import io.binnacle.raft.RaftConfig;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.Ready;
 import io.binnacle.raft.Role;
+import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.SoftState;
 import io.binnacle.raft.StepResult;
 import io.binnacle.raft.Storage;
@@ -252,12 +253,23 @@ public final class RaftNode {
     /** Synchronous mode: reports that the last Ready has been fully processed. */
     public void advance() {
         Check.that(!core.options.asyncStorageWrites(), "advance() in asynchronous mode");
-        for (Message message : readies.takeOnAdvance()) stepper.step(message);
+        for (Message message : readies.takeOnAdvance()) {
+            stepper.step(message);
+            if (message.snapshot() != null) snapshotInstalled(message.snapshot().index());
+        }
+    }
+
+    /**
+     * Asynchronous mode: reports that the state machine has reached a stored snapshot. It must have finished the
+     * entries that were handed out before.
+     */
+    public void snapshotInstalled(long index) {
+        stepper.appliedTo(index, 0);
     }
 
     /**
      * Activates a membership change. Call this when applying its entry, before acknowledging the entry. Do not call it
-     * for a change the application rejects, nor after acknowledging a snapshot that covers the entry.
+     * for a change the application rejects, nor after installing a snapshot that covers the entry.
      *
      * @throws IllegalStateException if the change is impossible, which means the members' logs have diverged
      */
@@ -343,7 +355,12 @@ public final class RaftNode {
         return follower.disownsLeader();
     }
 
-    /** The last entry that is both applied and known to be in the storage. */
+    /** How far the last received snapshot has come. */
+    public SnapshotStage snapshotStage() {
+        return core.log.snapshotStage();
+    }
+
+    /** The last entry that is both applied and known to be in the storage, once a received snapshot is installed. */
     public long appliedAndStable() {
         return Math.min(applied(), core.log.stableIndex());
     }

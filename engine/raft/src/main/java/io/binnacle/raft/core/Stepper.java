@@ -119,9 +119,7 @@ final class Stepper {
     }
 
     private void onStoredSnapshot(@Nullable Snapshot snapshot) {
-        if (snapshot == null) return;
-        core.log.stableSnapshotTo(snapshot.index());
-        appliedTo(snapshot.index(), 0);
+        if (snapshot != null) core.log.stableSnapshotTo(snapshot.index());
     }
 
     private void onApplied(EntrySlice entries) {

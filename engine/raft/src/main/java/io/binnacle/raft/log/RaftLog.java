@@ -7,6 +7,7 @@ import io.binnacle.raft.LogRead;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.RaftLogger.Level;
 import io.binnacle.raft.Snapshot;
+import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.Storage;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,9 @@ public final class RaftLog {
      * short; cleared by {@link #appliedTo} once there is room.
      */
     private boolean applyingPaused;
+
+    /** The index of the last received snapshot, or 0; at most {@link #committed}. Set by {@link #restore}. */
+    private long received;
 
     /** Creates a log over the storage. Entries after its snapshot are not yet considered committed. */
     public RaftLog(Storage storage, RaftLogger logger, boolean applyUnstable, long applyingBytesMax) {
@@ -266,11 +270,6 @@ public final class RaftLog {
         return unstable.nextSnapshot();
     }
 
-    /** Whether a received snapshot is not yet known to be persisted. */
-    public boolean hasUnstableSnapshot() {
-        return unstable.snapshot() != null;
-    }
-
     /** Marks all unstable data as handed out. */
     public void acceptUnstable() {
         unstable.acceptInProgress();
@@ -300,7 +299,7 @@ public final class RaftLog {
 
     /** Whether there are committed entries to hand out, as far as can be determined without reading them. */
     public boolean hasNextCommitted() {
-        return !applyingPaused && !hasUnstableSnapshot() && applying < maxAppliable();
+        return !applyingPaused && snapshotStage() == SnapshotStage.INSTALLED && applying < maxAppliable();
     }
 
     /** The next committed entries to hand out; may be {@link LogRead.Missing#PENDING}. */
@@ -346,10 +345,15 @@ public final class RaftLog {
 
     // Snapshots.
 
-    /** The latest snapshot, or null if temporarily unavailable. */
+    /** How far the last received snapshot has come. */
+    public SnapshotStage snapshotStage() {
+        if (applied >= received) return SnapshotStage.INSTALLED;
+        return unstable.snapshot() == null ? SnapshotStage.STORED : SnapshotStage.RECEIVED;
+    }
+
+    /** The snapshot to send to a member that needs compacted entries, or null if temporarily unavailable. */
     public @Nullable Snapshot snapshot() {
-        Snapshot pending = unstable.snapshot();
-        return pending != null ? pending : storage.snapshot();
+        return snapshotStage() == SnapshotStage.INSTALLED ? storage.snapshot() : null;
     }
 
     /** Replaces the whole log with a snapshot. */
@@ -361,6 +365,7 @@ public final class RaftLog {
                             + snapshot.term() + "]");
         }
         committed = snapshot.index();
+        received = snapshot.index();
         unstable.restore(snapshot);
     }
 

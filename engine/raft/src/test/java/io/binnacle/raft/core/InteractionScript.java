@@ -5,6 +5,7 @@ import io.binnacle.raft.ConfState;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.HardState;
 import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.RaftConfig;
 import io.binnacle.raft.RaftLimits;
@@ -269,7 +270,13 @@ final class InteractionScript {
         inFlight = rest;
         for (Message m : delivered) {
             output.print((drop ? "dropped: " : "") + Describe.message(m) + "\n");
-            if (!drop) printUnlessOk(member(to).node.step(m));
+            if (drop) continue;
+            RaftNode node = member(to).node;
+            printUnlessOk(node.step(m));
+            // the scripts' state machine loads a snapshot as it is stored
+            if (m.type() == MessageType.STORAGE_APPEND_RESP && m.snapshot() != null) {
+                node.snapshotInstalled(m.snapshot().index());
+            }
         }
         return !delivered.isEmpty();
     }

@@ -143,6 +143,7 @@ final class SimCluster {
         for (ReadState state : ready.readStates()) laws.answered(state);
         if (!member.isAsync()) {
             member.store(ready.hardState(), ready.entries(), ready.snapshot());
+            member.install(ready.snapshot());
             member.apply(ready.committedEntries());
         }
         for (Message message : ready.messages()) {
@@ -159,14 +160,20 @@ final class SimCluster {
         Message work = member.appendWork.poll();
         if (work == null) return;
         member.store(new HardState(work.term(), work.vote(), work.commit()), work.entries(), work.snapshot());
+        if (work.snapshot() != null) member.applyWork.add(work);
         respond(member, work);
     }
 
     private void applyOne(SimMember member) {
         Message work = member.applyWork.poll();
         if (work == null) return;
-        member.apply(work.entries());
-        respond(member, work);
+        if (work.snapshot() == null) {
+            member.apply(work.entries());
+            respond(member, work);
+        } else {
+            member.install(work.snapshot());
+            member.node.snapshotInstalled(work.snapshot().index());
+        }
     }
 
     private void respond(SimMember member, Message work) {

@@ -60,6 +60,7 @@ final class SimMember implements Storage {
         appendWork.clear();
         applyWork.clear();
         fetches.clear();
+        install(base);
         node = start();
     }
 
@@ -85,10 +86,6 @@ final class SimMember implements Storage {
             disk.clear();
             base = snapshot;
             memory.applySnapshot(snapshot);
-            if (snapshot.index() > state.index()) {
-                state = snapshot;
-                laws.installed(this, snapshot);
-            }
         }
         if (entries.isEmpty()) return;
         disk.tailMap(entries.get(0).index(), true).clear();
@@ -101,9 +98,15 @@ final class SimMember implements Storage {
         memory.append(entries);
     }
 
+    /** Takes the state machine to a stored snapshot. */
+    void install(@Nullable Snapshot snapshot) {
+        if (snapshot == null || snapshot.index() <= state.index()) return;
+        state = snapshot;
+        laws.installed(this, snapshot);
+    }
+
     void apply(EntrySlice entries) {
         for (Entry entry : entries) {
-            if (entry.index() <= state.index()) continue; // already covered by a snapshot
             ConfState members = state.meta().confState();
             if (entry.changesMembership()) {
                 MembershipChange change = MembershipChange.of(entry.type(), entry.data());

@@ -259,7 +259,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         replies.compactions().replaced();
         snapshots.taken(machine.appliedIndex());
         answerAll();
-        owner.applied(result.batch(), List.of(), replies.takeChangeAnswers());
+        owner.applied(result.batch(), machine.takeChanges(), replies.takeChangeAnswers());
     }
 
     private void publish(boolean sliced) {

@@ -14,6 +14,7 @@ import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.UnreadableEntry;
 import io.binnacle.member.snapshots.AppliedPosition;
 import io.binnacle.member.snapshots.Replica;
+import io.binnacle.member.snapshots.StartState;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.raft.Entry;
@@ -93,11 +94,18 @@ public final class StateMachine {
         appliedBefore = backend.appliedIndex();
     }
 
-    /** Continues from an installed snapshot and returns the previous replica. */
+    /**
+     * Continues from an installed snapshot and returns the previous replica. After a crash, etcd may send a database
+     * that is ahead of its snapshot. The entries in between are skipped, so their membership changes count as applied
+     * now.
+     */
     Replica replace(Replica next, Snapshot snapshot) {
         Replica old = replica;
         next.auth().keepLogins(old.auth());
         load(next, snapshot.index(), snapshot.term());
+        if (!replayed())
+            appliedChanges.addAll(StartState.changes(
+                    snapshot.meta().confState(), next.membership().state()));
         return old;
     }
 

@@ -3,12 +3,19 @@ package io.binnacle.member.cluster;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.NodeId;
+import io.binnacle.raft.SnapshotStage;
 
 /**
  * Hands leadership over while this member must not keep it. A leader with suspect keys sends no database, so a new
- * member could not catch up under it. One with a stalled disk stops taking entries once its buffers fill.
+ * member could not catch up under it. One with a stalled disk stops taking entries once its buffers fill. One that
+ * is still installing a snapshot replicates for the others, but can renew no lease and change no member.
  */
 public final class StepDown extends Duty {
+    /** An heir may be stopping, so one try is too few. It may be installing too, so the tries must end. */
+    private static final int TRIES_IN_INSTALL_MAX = 3;
+
+    private int triesInInstall;
+
     /** One transfer is tried per stall, or members whose databases all stall would pass leadership around. */
     private boolean triedInStall;
 
@@ -31,6 +38,7 @@ public final class StepDown extends Duty {
 
     @Override
     protected void turn() {
+        if (member.raft().snapshotStage() == SnapshotStage.INSTALLED) triesInInstall = 0;
         long now = member.health().diskWaitNanos();
         if (now == diskWaitNanos) return;
         // A core that missed samples was itself blocked on the disk. It runs again, so that stall is over.
@@ -46,11 +54,19 @@ public final class StepDown extends Duty {
     protected boolean isNeeded() {
         if (!member.raft().leadership().local()) return false;
         return member.health().isSuspect()
+                || installs()
                 || (!member.health().state().mayLead()
                         && member.health().isDiskStalled()
                         && !triedInStall
                         && othersStore
                         && DiskWatchdog.isDispensable(member));
+    }
+
+    /** Waits for the term's first commit, which shows who has the log. */
+    private boolean installs() {
+        return member.raft().snapshotStage() != SnapshotStage.INSTALLED
+                && triesInInstall < TRIES_IN_INSTALL_MAX
+                && member.raft().leadsWithCommit();
     }
 
     @Override
@@ -60,7 +76,9 @@ public final class StepDown extends Duty {
 
     private void transfer(Long heir) {
         if (heir == NodeId.NONE || !isNeeded()) return;
-        if (!member.health().isSuspect()) {
+        if (installs()) {
+            triesInInstall++;
+        } else if (!member.health().isSuspect()) {
             if (!member.autopilot().take(Action.HAND_OVER, DiskWatchdog.reason(member.health()))) return;
             triedInStall = true;
             member.counts().slowDiskTransfers.increment();

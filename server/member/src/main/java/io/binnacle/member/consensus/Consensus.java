@@ -11,6 +11,7 @@ import io.binnacle.member.applyloop.Proposal;
 import io.binnacle.member.applyloop.RequestEnds;
 import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.health.Health;
+import io.binnacle.member.health.Reopening;
 import io.binnacle.member.log.ChangeCommits;
 import io.binnacle.member.log.KeptLog;
 import io.binnacle.member.log.LogFetches;
@@ -21,10 +22,10 @@ import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
-import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.ReadState;
 import io.binnacle.raft.Ready;
+import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
@@ -76,13 +77,12 @@ final class Consensus implements Agent {
     private final LogFetches fetches;
     private final long timeoutNanos;
     private final long applyLagMax;
+    private final boolean standsIn;
 
     private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
     private final Queue<AppliedBatch> appliedBatches = new MpscVarHandleArrayQueue<>(ApplyLoop.BATCHES_MAX);
     /** Batches waiting for space in the apply loop's queue. Bounded by the core's limit on unapplied bytes. */
     private final ArrayDeque<Message> toApply = new ArrayDeque<>();
-    /** These are acknowledged to the core when the install completes. */
-    private final InstallBacklog installing;
 
     /** Batches handed to the apply loop and not yet taken from {@link #appliedBatches}. */
     private int applying;
@@ -137,7 +137,7 @@ final class Consensus implements Agent {
         this.pace = new Pace(clock, setup.timing(), raft.id());
         this.timeoutNanos = setup.timing().requestTimeoutNanos();
         this.applyLagMax = limits.applyLag();
-        this.installing = new InstallBacklog(setup.log().logBytesMax());
+        this.standsIn = health.standsIn();
         this.committed = raft.committed();
         publishLeadership();
     }
@@ -323,37 +323,18 @@ final class Consensus implements Agent {
         int work = 0;
         for (Message batch = appends.nextStored(); batch != null; batch = appends.nextStored()) {
             leader.logStored();
-            // the acknowledged data is durable even if a snapshot is not yet installed
             outbound.send(batch.responses());
-            if (batch.snapshot() != null) {
-                if (installing.isEmpty()) apply(batch);
-                installing.add(batch);
-            } else if (!installing.isEmpty()) {
-                installing.add(batch);
-            } else {
-                acknowledge(batch);
+            Snapshot snapshot = batch.snapshot();
+            if (snapshot != null) {
+                if (standsIn) throw new Reopening("the leader has sent it a database");
+                kept.replaced(snapshot);
+                apply(batch);
             }
+            log.append(batch.entries());
+            respond(batch);
             work++;
         }
         return work;
-    }
-
-    /** Appends a stored batch to the in-memory log, then acknowledges it to the core. */
-    private void acknowledge(Message batch) {
-        if (batch.snapshot() != null) kept.replaced(batch.snapshot());
-        log.append(batch.entries());
-        respond(batch);
-    }
-
-    /**
-     * Called when the apply loop has installed the first queued snapshot. Acknowledges it and all batches up to the
-     * next snapshot.
-     */
-    private void installed() {
-        Message next = installing.installed(this::acknowledge);
-        if (next != null) apply(next);
-        peers.replace(apply.published().membership());
-        publishLeadership();
     }
 
     private int takeApplied() {
@@ -361,14 +342,16 @@ final class Consensus implements Agent {
         for (AppliedBatch batch = appliedBatches.poll(); batch != null; batch = appliedBatches.poll()) {
             work++;
             applying--;
-            if (batch.batch().type() == MessageType.STORAGE_APPEND) {
-                installed();
-                continue;
-            }
+            Snapshot snapshot = batch.batch().snapshot();
+            if (snapshot != null) raft.snapshotInstalled(snapshot.index());
             for (ConfChange change : batch.changes()) putInForce(change);
-            respond(batch.batch());
+            if (snapshot == null) {
+                respond(batch.batch());
+            } else {
+                peers.replace(apply.published().membership());
+            }
             batch.then().run();
-            if (!batch.changes().isEmpty()) {
+            if (snapshot != null || !batch.changes().isEmpty()) {
                 peers.follow(apply.published().membership());
                 admission.campaignIfAlone();
                 publishLeadership();
@@ -397,7 +380,7 @@ final class Consensus implements Agent {
         int work = 0;
         for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
             leader.heard(next);
-            if (departure.passes(next) && installing.admits(next)) admission.step(next);
+            if (departure.passes(next)) admission.step(next);
         }
         for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) {
             raft.reportUnreachable(id);

@@ -51,6 +51,7 @@ import io.binnacle.wal.SnapFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Builds a member's state and agents from its open database and log. Each instance is used once. */
@@ -298,7 +299,7 @@ public final class MemberAssembly {
     private MemoryStorage storage(Membership.State members, int entries, long logCommit, MemoryStorage.Fetcher fetcher)
             throws IOException {
         MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.log().logBytesMax(), fetcher);
-        HardState saved = log.wal().contents().state();
+        HardState saved = Objects.requireNonNullElse(log.wal().contents().state(), new HardState(0, 0, 0));
         long commit = logCommit;
         // A stand-in misses changes of membership. A core that knows no voters votes, but never campaigns.
         ConfState voters = unreadable.isEmpty() ? StartState.confStateOf(members) : ConfState.of(List.of(), List.of());
@@ -311,10 +312,10 @@ public final class MemberAssembly {
         long held = backend.consistentIndex();
         if (held > commit && held <= storage.lastIndex() && storage.term(held) == backend.consistentTerm()) {
             commit = held;
-            // Persisted with the next sync; a snapshot above the log's commit index would be ignored.
-            if (saved != null) log.wal().append(new HardState(saved.term(), saved.vote(), commit), List.of());
         }
-        if (saved != null) storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
+        // Persisted with the next sync; a snapshot above the log's commit index would be ignored.
+        if (commit > saved.commit()) log.wal().append(new HardState(saved.term(), saved.vote(), commit), List.of());
+        storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
         return storage;
     }
 

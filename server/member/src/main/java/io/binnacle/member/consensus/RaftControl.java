@@ -11,6 +11,7 @@ import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
+import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
@@ -160,6 +161,16 @@ public final class RaftControl {
     public boolean trailsAVoter() {
         RaftNode raft = consensus.raft();
         return raft.confState().voters().stream().anyMatch(voter -> raft.match(voter) > raft.match(raft.id()));
+    }
+
+    /** How far the last snapshot from a leader has come. Use only on the core thread. */
+    public SnapshotStage snapshotStage() {
+        return consensus.raft().snapshotStage();
+    }
+
+    /** Whether this member leads and has committed an entry in its term. Use only on the core thread. */
+    public boolean leadsWithCommit() {
+        return consensus.raft().leadsWithCommit();
     }
 
     /** Starts an election without waiting for the timeout, unless there is a leader or votes are being counted. */

@@ -1,8 +1,12 @@
 package io.binnacle.member.log;
 
+import io.binnacle.api.raftpb.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.Message;
+import io.binnacle.raft.confchange.ConfChange;
+import io.binnacle.raft.confchange.MembershipChange;
+import io.binnacle.wal.WalContents;
 
 /**
  * Recognizes the commit indexes that must be durable before anyone acts on them. A lost commit index is normally
@@ -18,6 +22,30 @@ public final class ChangeCommits {
     public ChangeCommits(long committed, long lastIndex) {
         this.committed = committed;
         this.lastChange = lastIndex;
+    }
+
+    /**
+     * The commit index that a log proves, or that its hard state names if that is higher. A power cut can keep entries
+     * and lose the hard state behind them. A member that then counted the voters of two changes ago could be elected by
+     * a minority. But a leader appends a change only once the one before is committed.
+     *
+     * <p>A leader's change has a request id. Those that found, restore or force a cluster have none, and prove nothing:
+     * they are written together, so only some of them may have reached the disk.
+     */
+    public static long commitOf(WalContents log) {
+        long commit = log.state() == null ? 0 : log.state().commit();
+        long before = 0;
+        for (Entry entry : log.entries()) {
+            if (entry.type() != EntryType.CONF_CHANGE.number()) continue;
+            if (before > commit && isProposed(entry)) commit = before;
+            before = entry.index();
+        }
+        return commit;
+    }
+
+    private static boolean isProposed(Entry entry) {
+        return MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change
+                && change.id() != 0;
     }
 
     /** Takes the next batch for the log, and returns whether it may commit a change. */

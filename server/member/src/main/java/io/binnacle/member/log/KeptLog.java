@@ -5,6 +5,7 @@ import io.binnacle.io.Clock;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Snapshot;
+import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.core.RaftNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -147,7 +148,7 @@ public final class KeptLog {
     }
 
     private void cut(long upTo) {
-        if (upTo < log.firstIndex()) return;
+        if (upTo < log.firstIndex() || raft.snapshotStage() != SnapshotStage.INSTALLED) return;
         // offered to members that need older entries
         log.createSnapshot(raft.appliedAndStable(), raft.confState(), null);
         log.compact(upTo);

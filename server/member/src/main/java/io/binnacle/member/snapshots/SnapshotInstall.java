@@ -98,7 +98,6 @@ public final class SnapshotInstall {
 
     /** Starts installing the database of a stored snapshot. */
     public void begin(Message batch) {
-        if (standsIn) throw new Reopening("the leader has sent it a database");
         underWay = true;
         Snapshot snapshot = Check.present(batch.snapshot());
         Path file = DataLayout.received(setup.storage().dataDir(), snapshot.index());

@@ -30,6 +30,25 @@ public final class StartState {
         return ConfState.of(voters, learners);
     }
 
+    /** The changes that lead from a configuration to these members. Removals come last, so a voter is always left. */
+    public static List<ConfChange> changes(ConfState from, Membership.State members) {
+        List<ConfChange> changes = new ArrayList<>();
+        for (Member member : members.members()) {
+            // A voter is never demoted, though a database of etcd 3.5 may lack its promotion.
+            if (from.voters().contains(member.id())) continue;
+            if (member.learner() && from.learners().contains(member.id())) continue;
+            ConfChangeType type = member.learner() ? ConfChangeType.ADD_LEARNER_NODE : ConfChangeType.ADD_NODE;
+            changes.add(new ConfChange(0, false, type, member.id(), null));
+        }
+        for (List<Long> ids : List.of(from.voters(), from.learners())) {
+            for (long id : ids) {
+                if (members.member(id) == null)
+                    changes.add(new ConfChange(0, false, ConfChangeType.REMOVE_NODE, id, null));
+            }
+        }
+        return changes;
+    }
+
     /**
      * The members added by these entries, committed or not. Provides peers for a member that joined but stopped before
      * applying anything.

@@ -2,12 +2,12 @@ package io.binnacle.member.start;
 
 import io.binnacle.api.raftpb.ConfState;
 import io.binnacle.api.raftpb.Entry;
-import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
+import io.binnacle.member.log.ChangeCommits;
 import io.binnacle.member.log.OpenLog;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.confchange.ConfChange;
@@ -46,8 +46,7 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
         long self = log.memberId();
         WalSnapshot at = log.at();
         WalContents contents = log.wal().contents();
-        HardState state = contents.state() == null ? new HardState(0, 0, 0) : contents.state();
-        long commit = Math.max(state.commit(), consistentIndex);
+        long commit = Math.max(ChangeCommits.commitOf(contents), consistentIndex);
         List<Entry> kept = new ArrayList<>();
         for (Entry entry : contents.entries()) {
             if (entry.index() <= commit) kept.add(entry);
@@ -61,10 +60,11 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
                     .log("discarding uncommitted WAL entries");
         }
         long last = kept.isEmpty() ? at.index() : kept.getLast().index();
+        long term = contents.state() == null ? 0 : contents.state().term();
         List<Entry> added = new ArrayList<>();
         for (Bytes change : changes(self, peerUrls, members(at.confState(), kept))) {
             last++;
-            added.add(new Entry(CONF_CHANGE, true, state.term(), last, change));
+            added.add(new Entry(CONF_CHANGE, true, term, last, change));
         }
         LOG.atInfo()
                 .addKeyValue("cluster-id", Member.hex(log.clusterId()))

@@ -23,6 +23,7 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberAssembly;
 import io.binnacle.member.consensus.StorageVersion;
 import io.binnacle.member.health.DatabaseMark;
+import io.binnacle.member.log.ChangeCommits;
 import io.binnacle.member.log.OpenLog;
 import io.binnacle.member.setup.MemberListener;
 import io.binnacle.member.setup.MemberSetup;
@@ -121,7 +122,7 @@ public final class MemberStart {
             OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
             if (hasLog && setup.cluster().pod() != null) {
                 WalContents contents = log.wal().contents();
-                List<Member> members = LoggedMembers.of(backend, contents.entries(), commitOf(contents));
+                List<Member> members = LoggedMembers.of(backend, contents.entries(), ChangeCommits.commitOf(contents));
                 losses.raiseDisplaced(log.clusterId(), log.memberId(), members);
             }
             LocalMember member = assemble(backend, keys, log);
@@ -195,7 +196,7 @@ public final class MemberStart {
             members.forEach(replica.membership()::put);
             WalContents contents = log.wal().contents();
             LocalMember member = new MemberAssembly(setup, world, backend, log, counts, listener, policy)
-                    .assembleStandIn(replica, contents.entries().size(), commitOf(contents), why);
+                    .assembleStandIn(replica, contents.entries().size(), ChangeCommits.commitOf(contents), why);
             done = true;
             return member;
         } finally {
@@ -206,17 +207,13 @@ public final class MemberStart {
         }
     }
 
-    private static long commitOf(WalContents contents) {
-        return contents.state() == null ? 0 : contents.state().commit();
-    }
-
     private LocalMember assemble(Backend backend, StoredKeys keys, OpenLog log) throws StartError, IOException {
         MemberCounts counts = new MemberCounts();
         MemberAssembly assembly = new MemberAssembly(setup, world, backend, log, counts, listener, policy);
         Replica replica = restoreReplica(backend, keys, log, counts);
         if (!setup.cluster().forceNewCluster() || log.founded()) {
             WalContents contents = log.wal().contents();
-            return assembly.assemble(replica, contents.entries().size(), commitOf(contents));
+            return assembly.assemble(replica, contents.entries().size(), ChangeCommits.commitOf(contents));
         }
         ForcedCluster forced = ForcedCluster.of(
                 log,

@@ -1,0 +1,188 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.MILLI;
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
+import io.binnacle.io.DataLayout;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.sim.DiskFault;
+import io.binnacle.io.sim.DiskOperation;
+import io.binnacle.member.consensus.ConsensusProbe;
+import io.binnacle.member.snapshots.StartState;
+import io.binnacle.member.transport.SnapshotSource;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
+import io.binnacle.raft.Snapshot;
+import io.binnacle.raft.SnapshotMeta;
+import io.binnacle.raft.SnapshotStage;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.core.RaftNode;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a member does between receiving a snapshot and installing it. */
+class PendingSnapshotTest {
+
+    private static final long INSTALL_NANOS = 600 * SECOND;
+
+    private final Script script = Script.strict(Seed.value());
+
+    @Test
+    void aMemberThatInstallsASnapshotIsElectedIfOnlyItCanBeAndThenHandsOver() throws Exception {
+        Host installing = installingWithTheLongestLog();
+        Host other =
+                script.others(installing).stream().filter(Host::isUp).findAny().orElseThrow();
+        long began = script.world.now();
+
+        assertThat(script.leader()).isSameAs(installing);
+        script.until("the other leads", () -> script.leading() == other);
+        script.api.keepAlive(other, script.api.grant(other, 0, 60));
+
+        assertThat(script.world.now() - began).isLessThan(5 * SECOND);
+        assertThat(script.api.value(other, "k")).isEqualTo("last");
+        assertThat(raft(installing).snapshotStage()).isEqualTo(SnapshotStage.STORED);
+        installing.resume();
+        script.startAll();
+        script.converged();
+    }
+
+    @Test
+    void theOthersServeUnderALeaderThatInstallsASnapshot() throws Exception {
+        Host installing = installingWithTheLongestLog();
+        Host other =
+                script.others(installing).stream().filter(Host::isUp).findAny().orElseThrow();
+        script.net.overrides.drops = message -> message.type() == MessageType.TIMEOUT_NOW;
+        script.run(10 * SECOND);
+
+        long began = script.world.now();
+        for (int second = 0; second < 5; second++) {
+            script.put(other, "k", "v" + second);
+            assertThat(script.api.value(other, "k")).isEqualTo("v" + second);
+            script.run(SECOND);
+        }
+
+        assertThat(script.world.now() - began)
+                .as("no hand-over pauses them any more")
+                .isLessThan(5200 * MILLI);
+        assertThat(script.leading()).isSameAs(installing);
+        installing.resume();
+        script.startAll();
+        script.converged();
+    }
+
+    @Test
+    void aFollowerWhoseApplyIsAheadOfItsLogFinishesABatchAfterReceivingASnapshot() throws Exception {
+        script.keepLog(10, 5, 1 << 20);
+        script.found(3);
+        Host leader = script.leader();
+        Host slow = script.follower();
+        delayLog(slow, 20 * MILLI);
+        while (!script.member(slow).agents().logIsAside()) script.put(slow, "k", "v");
+        script.run(SECOND);
+        delayLog(slow, 10 * SECOND);
+        script.core.stall(slow, "apply", INSTALL_NANOS);
+        script.core.putAll(leader, 50, "v");
+        script.run(100 * MILLI);
+        script.isolate(slow, true);
+        script.core.putAll(leader, 100, "v");
+        script.isolate(slow, false);
+        script.until("it has received a snapshot", () -> raft(slow).snapshotStage() == SnapshotStage.RECEIVED);
+
+        slow.disk().faults(_ -> null);
+        slow.resume();
+
+        script.converged();
+    }
+
+    /** After a crash, etcd can send a database that is ahead of the index which its message names. */
+    @Test
+    void theCoreTakesItsMembersFromADatabaseThatIsAheadOfItsSnapshot() throws Exception {
+        script.keepLog(10, 5, 1 << 20);
+        script.found(3);
+        Host leader = script.leader();
+        Host behind = script.follower();
+        script.core.change(leader, ConfChangeType.ADD_LEARNER_NODE, 4, CoreCalls.learner(4, 4));
+        script.isolate(behind, true);
+        script.core.putAll(leader, 100, "v");
+        script.run(SECOND);
+        RaftNode sender = raft(leader);
+        var named = new SnapshotMeta(sender.confState(), sender.applied(), sender.term());
+        Bytes document = StartState.document(script.member(leader).membership());
+        script.core.change(leader, ConfChangeType.REMOVE_NODE, 4, null);
+        script.core.change(leader, ConfChangeType.ADD_LEARNER_NODE, 5, CoreCalls.learner(5, 5));
+        receiveDatabase(behind, named.index());
+
+        RaftNode receiver = raft(behind);
+        receiver.step(Message.install(receiver.id(), sender.id(), sender.term(), new Snapshot(named, document)));
+        script.member(behind).agents().wakeCore();
+        script.until("it is installed", () -> receiver.snapshotStage() == SnapshotStage.INSTALLED);
+
+        assertThat(receiver.confState().learners()).containsExactly(5L);
+        sender.reportSnapshot(receiver.id(), true);
+        script.converged();
+        assertThat(receiver.confState().learners()).containsExactly(5L);
+    }
+
+    /** Reconnects a host, and stores the database that the leader would send under another index. */
+    private void receiveDatabase(Host host, long index) throws IOException {
+        List<SnapshotSource> pinned = new ArrayList<>();
+        script.net.overrides.beforeSnapshot = (database, _) -> pinned.add(database);
+        script.isolate(host, false);
+        script.until("a database is pinned", () -> !pinned.isEmpty());
+        ByteBuffer bytes = ByteBuffer.allocate((int) pinned.getFirst().length());
+        pinned.getFirst().read(0, bytes);
+        pinned.getFirst().close();
+        try (DiskFile out =
+                host.disk().open(DataLayout.received(Path.of("/d/data"), index), Disk.Open.CREATE_OR_TRUNCATE)) {
+            out.write(0, bytes.flip());
+        }
+    }
+
+    /** One of three members, which has stored a snapshot and takes ten minutes to install it. */
+    private Host installing() throws IOException {
+        script.keepLog(10, 5, 64 << 10);
+        script.found(3);
+        Host leader = script.leader();
+        Host host = script.follower();
+        script.isolate(host, true);
+        script.core.putAll(leader, 100, "v");
+        script.run(SECOND);
+        script.core.stall(host, "apply", INSTALL_NANOS);
+        script.isolate(host, false);
+        script.core.awaitMatch(raft(host).id());
+        return host;
+    }
+
+    /** The same, after the leader has died. Its last write has reached only this member. */
+    private Host installingWithTheLongestLog() throws IOException {
+        Host host = installing();
+        Host leader = script.leader();
+        Host other = script.others(leader, host).getFirst();
+        script.isolate(other, true);
+        script.put(leader, "k", "last");
+        leader.kill(false);
+        script.isolate(other, false);
+        return host;
+    }
+
+    private RaftNode raft(Host host) {
+        return ConsensusProbe.raft(script.member(host));
+    }
+
+    private static void delayLog(Host host, long nanos) {
+        host.disk().faults(op -> syncsLog(op) ? new DiskFault.Delay(nanos) : null);
+    }
+
+    static boolean syncsLog(DiskOperation op) {
+        return op.kind() == DiskOperation.Kind.SYNC && op.path().toString().contains("/wal/");
+    }
+}
