@@ -20,7 +20,7 @@ class IndexRoomTest {
     @ParameterizedTest
     @CsvSource({"100, true", "1000000, false"})
     void aFollowerReopensOnTheSnapshotOnlyIfTwoIndexesDoNotFit(long indexBytes, boolean reopens) throws Exception {
-        MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 5000, 1 << 30, indexBytes);
+        MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 1 << 30, indexBytes);
         script.keepLog(50, 20, 40_000);
         script.found(3, host -> host.bounds(new Bounds(limits, 10_000, 1 << 20, MILLI)));
         Host leader = script.leader();

@@ -12,7 +12,7 @@ import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** A leader finds a learner ready, and is deposed before the promotion is in its log. The next leader judges anew. */
+/** A leader finds a learner ready, and the promotion has to wait. Whoever leads when its turn comes judges anew. */
 class LatePromotionTest {
 
     private static final long PATIENCE_NANOS = 30 * Script.SECOND;
@@ -55,6 +55,25 @@ class LatePromotionTest {
 
         assertThat(answer).isInstanceOf(Rpc.Failed.class).asString().contains("in sync with leader");
         assertThat(script.member(script.leader()).membership().voters()).isEqualTo(3);
+    }
+
+    @Test
+    void aLearnerThatFallsBehindWhileItsPromotionIsQueuedIsNotPromoted() {
+        script.run(Script.SECOND);
+        Host leader = script.leader();
+        script.net.overrides.latencyNanos = Script.SECOND / 10;
+        script.puts(leader, "k", 20); // so that one more entry leaves the learner within a tenth of the log
+        script.core.update(leader, PATIENCE_NANOS, _ -> {});
+        var promote = MemberPromoteRequest.newBuilder().setID(id).build();
+        var promotion =
+                script.send(leader, "Cluster/MemberPromote", promote, MemberPromoteResponse.parser(), PATIENCE_NANOS);
+        script.run(Script.SECOND / 20);
+        learner.kill(false);
+        script.core.putAll(leader, 20, "v");
+        script.until("the promotion is answered", () -> promotion.answer != null);
+
+        assertThat(promotion.get()).asString().contains("in sync with leader");
+        assertThat(script.member(leader).membership().voters()).isEqualTo(3);
     }
 
     @Test

@@ -116,6 +116,7 @@ class LearnersTest {
         script.core.change(host, ConfChangeType.ADD_LEARNER_NODE, ID, record);
         script.join();
         script.awaitReady();
+        script.core.awaitMatch(ID);
         script.core.change(host, ConfChangeType.ADD_NODE, ID, CoreCalls.promotion(ID));
         CoreCalls.Write put = script.core.put(host, "k", "v");
         script.until("it is written", put::done);

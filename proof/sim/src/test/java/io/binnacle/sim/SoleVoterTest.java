@@ -71,6 +71,7 @@ class SoleVoterTest {
                 .as("with a learner beside it")
                 .isTrue();
 
+        script.core.awaitMatch(id);
         script.core.proposeChange(alone, ConfChangeType.ADD_NODE, id, CoreCalls.promotion(id));
         withoutApply(
                 alone,

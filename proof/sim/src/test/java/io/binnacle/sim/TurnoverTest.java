@@ -14,6 +14,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.membership.MembershipRoute;
 import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -89,6 +90,25 @@ class TurnoverTest {
             script.isolate(c, false);
             script.run(SECOND);
         }
+
+        assertThat(cluster.ids()).as("the members").contains(old);
+    }
+
+    @Test
+    void aMemberThatReturnsWhileItsRemovalIsQueuedStays() throws IOException {
+        Host leader = script.leader();
+        script.isolate(c, true);
+        succeed(true);
+        script.isolate(c, true);
+        script.run(PATIENCE_NANOS - 2 * SECOND);
+        script.net.overrides.drops = message -> message.type() == MessageType.APP;
+        script.core.update(leader, 30 * SECOND, _ -> {}); // keeps the next change in the queue
+        script.until("the removal is decided", () -> script.core.actions(leader).contains("remove-member"));
+
+        script.isolate(c, false);
+        script.run(SECOND);
+        script.net.overrides.drops = _ -> false;
+        script.run(5 * SECOND);
 
         assertThat(cluster.ids()).as("the members").contains(old);
     }

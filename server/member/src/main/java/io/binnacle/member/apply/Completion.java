@@ -11,8 +11,8 @@ public interface Completion {
     void complete(Outcome outcome);
 
     /**
-     * Whether the caller is still waiting for the outcome. Checked, on any agent's thread, before a long-delayed
-     * command enters the log.
+     * Whether the caller is still waiting for the outcome. Checked on the core thread, while a membership change is
+     * queued and as it leaves the queue.
      */
     default boolean wanted() {
         return true;

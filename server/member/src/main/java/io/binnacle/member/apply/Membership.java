@@ -57,6 +57,12 @@ public final class Membership {
         public int voters() {
             return (int) members.stream().filter(member -> !member.learner()).count();
         }
+
+        /** Whether this member votes and no other does. */
+        public boolean isLastVoter(long id) {
+            Member member = member(id);
+            return member != null && !member.learner() && voters() == 1;
+        }
     }
 
     private final Backend backend;
@@ -121,16 +127,21 @@ public final class Membership {
         return member.learner() && learners >= learnersMax ? Refusal.TOO_MANY_LEARNERS : null;
     }
 
-    /** Checks that a member may be removed; returns null if allowed. */
+    /** Checks that a member may be removed; returns null if allowed. etcd panics as it removes the last voter. */
     @Nullable
     Refusal mayRemove(long id) {
-        return removed.contains(id) || !members.containsKey(id) ? Refusal.MEMBER_NOT_FOUND : null;
+        if (!has(id)) return Refusal.MEMBER_NOT_FOUND;
+        return state.isLastVoter(id) ? Refusal.NOT_ENOUGH_STARTED : null;
+    }
+
+    private boolean has(long id) {
+        return members.containsKey(id) && !removed.contains(id);
     }
 
     /** Checks that a member may use these peer URLs; returns null if allowed. */
     @Nullable
     Refusal mayUpdate(Member member) {
-        if (mayRemove(member.id()) != null) return Refusal.MEMBER_NOT_FOUND;
+        if (!has(member.id())) return Refusal.MEMBER_NOT_FOUND;
         return usesUrlOfAnother(member) ? Refusal.PEER_URL_EXISTS : null;
     }
 

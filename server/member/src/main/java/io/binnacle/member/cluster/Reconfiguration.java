@@ -10,11 +10,14 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.rpc.Loop;
+import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -24,14 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds, removes, updates and promotes members: runs the prechecks in etcd's order, then proposes a log entry. Each
- * callback runs once, on any thread. Thread-safe.
+ * Adds, removes, updates and promotes members: runs the prechecks in etcd's order, then proposes a log entry. The
+ * leader runs them again as the entry enters the log, whoever proposed it. Each callback runs once, on any thread.
+ * Thread-safe.
  */
 public final class Reconfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconfiguration.class);
     /** Fraction of the leader's log, in tenths, that a learner needs for promotion. */
     private static final long READY_TENTHS = 9;
+    /** How long a member must have been connected to count as healthy. */
+    private static final long HEALTHY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final LocalMember member;
     private final LeaderCalls leader;
@@ -44,6 +50,7 @@ public final class Reconfiguration {
         this.member = member;
         this.leader = leader;
         this.strict = strict;
+        member.raft().checkChanges(this::recheck);
     }
 
     /** The outcome of a membership change. */
@@ -88,17 +95,8 @@ public final class Reconfiguration {
 
     /** Adds a member. Here and below, {@code deadlineNanos} is the caller's deadline on this member's clock. */
     public void add(Member newcomer, long deadlineNanos, Caller then) {
-        Refusal refusal = strict ? check().mayAdd(newcomer.learner()) : null;
+        Refusal refusal = mayAdd(check(HEALTHY_NANOS), newcomer.learner(), newcomer.toJson());
         if (refusal != null) {
-            String why = refusal == Refusal.NOT_ENOUGH_STARTED
-                    ? "rejecting member add request; not enough healthy members"
-                    : "rejecting member add request; local member has not been connected to majority peers, "
-                            + "reconfigure breaks active quorum";
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", Member.hex(member.id()))
-                    .addKeyValue("requested-member-add", newcomer.toJson().toUtf8())
-                    .addKeyValue("error", refusal.toString())
-                    .log(why);
             then.accept(new Result.Refused(refusal));
             return;
         }
@@ -114,17 +112,8 @@ public final class Reconfiguration {
 
     /** Removes a member, possibly this one. */
     public void remove(long id, long deadlineNanos, Caller then) {
-        Refusal refusal = strict ? check().mayRemove(id) : null;
+        Refusal refusal = mayRemove(check(HEALTHY_NANOS), id);
         if (refusal != null) {
-            String why = refusal == Refusal.NOT_ENOUGH_STARTED
-                    ? "rejecting member remove request; not enough healthy members"
-                    : "rejecting member remove request; local member has not been connected to all peers, "
-                            + "reconfigure breaks active quorum";
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", Member.hex(member.id()))
-                    .addKeyValue("requested-member-remove", Member.hex(id))
-                    .addKeyValue("error", refusal.toString())
-                    .log(why);
             then.accept(new Result.Refused(refusal));
             return;
         }
@@ -136,20 +125,13 @@ public final class Reconfiguration {
      * crash every etcd process that applies the change. A cluster's only member may set any value.
      */
     public void update(long id, List<String> peerUrls, long deadlineNanos, Caller then) {
-        Membership.State cluster = member.membership();
-        boolean othersHear = cluster.members().size() > 1 && cluster.member(id) != null;
-        if (othersHear && urlsOf(peerUrls) == null) {
-            then.accept(new Result.Refused(Refusal.MEMBER_BAD_URLS));
+        Bytes updated = new Member(id, peerUrls, false, "", List.of()).toJson();
+        Refusal refusal = mayUpdate(id, updated);
+        if (refusal != null) {
+            then.accept(new Result.Refused(refusal));
             return;
         }
-        propose(
-                ConfChangeType.UPDATE_NODE,
-                id,
-                new Member(id, peerUrls, false, "", List.of()).toJson(),
-                Leadership.ANY_TERM,
-                deadlineNanos,
-                then,
-                then);
+        propose(ConfChangeType.UPDATE_NODE, id, updated, Leadership.ANY_TERM, deadlineNanos, then, then);
     }
 
     /**
@@ -210,6 +192,38 @@ public final class Reconfiguration {
         return counts;
     }
 
+    /**
+     * The leader's check of any member's change, against the members as the earlier changes have left them. The asked
+     * member has demanded connections of five seconds. Here any connection counts, or a leader that has just started
+     * would refuse what etcd allows. What apply refuses in any case is left to it.
+     */
+    private @Nullable Refusal recheck(ConfChange change) {
+        ReconfigurationCheck check = check(0);
+        long id = change.nodeId();
+        Member known = check.cluster().member(id);
+        Bytes context = Objects.requireNonNullElse(change.context(), Bytes.EMPTY);
+        if (check.cluster().removed().contains(id)) return null;
+        return switch (change.type()) {
+            case ADD_NODE -> {
+                if (known == null) yield mayAdd(check, false, context);
+                yield known.learner() ? mayPromote(id, member.raft().matches().byId()) : null;
+            }
+            case REMOVE_NODE -> mayRemove(check, id);
+            case ADD_LEARNER_NODE -> null; // the quorum stays as it is
+            case UPDATE_NODE -> mayUpdate(id, context);
+        };
+    }
+
+    private @Nullable Refusal mayAdd(ReconfigurationCheck check, boolean learner, Bytes newcomer) {
+        Refusal refusal = strict ? check.mayAdd(learner) : null;
+        return logged(refusal, "add", "requested-member-add", newcomer.toUtf8(), "majority");
+    }
+
+    private @Nullable Refusal mayRemove(ReconfigurationCheck check, long id) {
+        Refusal refusal = strict || check.cluster().isLastVoter(id) ? check.mayRemove(id) : null;
+        return logged(refusal, "remove", "requested-member-remove", Member.hex(id), "all");
+    }
+
     private @Nullable Refusal mayPromote(long id, Map<Long, Long> matches) {
         Long leaders = matches.get(member.id());
         if (leaders == null) return Refusal.NOT_LEADER;
@@ -222,23 +236,41 @@ public final class Reconfiguration {
                     .log("rejecting promote learner: learner is not ready");
             return Refusal.LEARNER_NOT_READY;
         }
-        Refusal refusal = strict ? check().mayPromote() : null;
-        if (refusal != null) {
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", Member.hex(member.id()))
-                    .addKeyValue("requested-member-remove-id", Member.hex(id))
-                    .addKeyValue("error", refusal.toString())
-                    .log("rejecting member promote request; not enough healthy members");
+        Refusal refusal = strict ? check(0).mayPromote() : null;
+        return logged(refusal, "promote", "requested-member-remove-id", Member.hex(id), "");
+    }
+
+    private @Nullable Refusal mayUpdate(long id, Bytes updated) {
+        Membership.State cluster = member.membership();
+        if (cluster.members().size() == 1 || cluster.member(id) == null) return null;
+        try {
+            return urlsOf(Member.fromJson(updated).peerUrls()) == null ? Refusal.MEMBER_BAD_URLS : null;
+        } catch (IOException malformed) {
+            return Refusal.MEMBER_BAD_URLS;
         }
+    }
+
+    /** Logs a refusal in etcd's words, and returns it. {@code peers} says which ones should have been connected. */
+    private @Nullable Refusal logged(
+            @Nullable Refusal refusal, String request, String key, String subject, String peers) {
+        if (refusal == null) return null;
+        String why = refusal == Refusal.NOT_ENOUGH_STARTED
+                ? "not enough healthy members"
+                : "local member has not been connected to " + peers + " peers, reconfigure breaks active quorum";
+        LOG.atWarn()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue(key, subject)
+                .addKeyValue("error", refusal.toString())
+                .log("rejecting member " + request + " request; " + why);
         return refusal;
     }
 
-    private ReconfigurationCheck check() {
+    private ReconfigurationCheck check(long healthyNanos) {
         return new ReconfigurationCheck(
                 member.membership(),
                 member.id(),
                 member.raft()::activeSince,
-                member.clock().nanoTime());
+                member.clock().nanoTime() - healthyNanos);
     }
 
     private void propose(

@@ -8,19 +8,17 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checks that {@code --strict-reconfig-check} runs before a membership change is proposed: enough members must have
+ * The checks that {@code --strict-reconfig-check} runs on a membership change: enough members must have
  * started, and enough must have been connected for a while, to keep a quorum afterwards. Reflects one member's view at
  * one point in time.
  *
  * @param cluster the members
  * @param self this member, which always counts as connected
  * @param activeSince the time since which a member has been connected, or {@link Transport#INACTIVE} if it is not
- * @param nowNanos the current time on the same clock
+ * @param healthySinceNanos a member counts as connected if it has been since this time, on the same clock
  */
-record ReconfigurationCheck(Membership.State cluster, long self, LongUnaryOperator activeSince, long nowNanos) {
-
-    /** How long a member must have been connected to count as healthy. */
-    static final long HEALTHY_NANOS = 5_000_000_000L;
+record ReconfigurationCheck(
+        Membership.State cluster, long self, LongUnaryOperator activeSince, long healthySinceNanos) {
 
     /** Returns why a voter or learner cannot be added, or null if it can. */
     @Nullable
@@ -74,7 +72,7 @@ record ReconfigurationCheck(Membership.State cluster, long self, LongUnaryOperat
 
     private boolean isHealthy(long id) {
         long since = activeSince.applyAsLong(id);
-        return since != Transport.INACTIVE && nowNanos - since > HEALTHY_NANOS;
+        return since != Transport.INACTIVE && healthySinceNanos - since >= 0;
     }
 
     private static int quorum(int members) {

@@ -203,7 +203,7 @@ final class Consensus implements Agent {
 
     /** Proposes a membership change. Returns false, with no effect, if the inbox is full. */
     boolean propose(Proposal proposal, ConfChange change) {
-        return execute(() -> proposals.add(proposal, change));
+        return execute(() -> changes().add(proposal, change));
     }
 
     /** Runs a task on this agent. Returns false if the inbox is full or the agent has stopped. */
@@ -219,6 +219,11 @@ final class Consensus implements Agent {
     /** What lets peers' messages reach the core. Use only on the core thread. */
     Admission admission() {
         return admission;
+    }
+
+    /** The queued membership changes. Use only on the core thread. */
+    MemberChanges changes() {
+        return proposals.changes();
     }
 
     Departure departure() {
@@ -380,7 +385,7 @@ final class Consensus implements Agent {
         int work = 0;
         for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
             leader.heard(next);
-            if (departure.passes(next)) admission.step(next);
+            if (departure.passes(next) && !changes().takeRefusal(next)) admission.step(next);
         }
         for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) {
             raft.reportUnreachable(id);

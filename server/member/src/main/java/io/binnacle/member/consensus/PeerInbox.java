@@ -1,6 +1,5 @@
 package io.binnacle.member.consensus;
 
-import io.binnacle.base.HeapShares;
 import io.binnacle.io.Waker;
 import io.binnacle.member.snapshots.SnapshotInstall;
 import io.binnacle.member.transport.DiallingPeer;
@@ -19,8 +18,11 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues peer messages and transport reports for the consensus agent. Forwarded proposals have their own queue so that
- * they never delay heartbeats. Each queue is bounded in length, and the two share a byte limit.
+ * Queues peer messages and transport reports for the consensus agent.
+ *
+ * <p>Forwarded proposals wait here for as long as there is no leader. So they have a queue and a budget of their own,
+ * and never keep out the messages that elect one. Those are taken in every turn, and only the appends among them count
+ * against a budget. Appends go to followers and proposals to leaders, so both budgets are full only for a moment.
  */
 final class PeerInbox implements TransportInbox {
 
@@ -31,10 +33,9 @@ final class PeerInbox implements TransportInbox {
     private static final int PROPOSALS_MAX = 4096;
     /** Callers dial again and again, so those beyond this number are dropped. */
     private static final int CALLERS_MAX = 64;
-    /** Maximum queued entry data. A single message is allowed regardless of size. */
-    private static final long BYTES_MAX = HeapShares.PROCESS.peerInboxBytes();
 
     private final long self;
+    private final long bytesMax;
     private final LongPredicate removed;
     private final Waker waker;
     private final LongConsumer selfRemoved;
@@ -46,18 +47,27 @@ final class PeerInbox implements TransportInbox {
     private final Queue<SnapshotReport> snapshots = new ConcurrentLinkedQueue<>();
 
     private final Set<Long> unreachable = ConcurrentHashMap.newKeySet(); // at most one for each member
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong appendBytes = new AtomicLong();
+    private final AtomicLong proposalBytes = new AtomicLong();
 
     /**
      * Creates a member's inbox.
      *
+     * @param bytesMax the entry data that each budget allows. A single message may be larger
      * @param removed tests whether an id was removed from the cluster
      * @param waker wakes the consensus agent
      * @param selfRemoved called when a peer reports that this member was removed
      * @param install notified of incoming databases
      */
-    PeerInbox(long self, LongPredicate removed, Waker waker, LongConsumer selfRemoved, SnapshotInstall install) {
+    PeerInbox(
+            long self,
+            long bytesMax,
+            LongPredicate removed,
+            Waker waker,
+            LongConsumer selfRemoved,
+            SnapshotInstall install) {
         this.self = self;
+        this.bytesMax = bytesMax;
         this.removed = removed;
         this.waker = waker;
         this.selfRemoved = selfRemoved;
@@ -67,15 +77,23 @@ final class PeerInbox implements TransportInbox {
     @Override
     public boolean received(Message message) {
         if (message.to() != self || removed.test(message.from())) return false;
-        long size = message.entries().dataBytes();
-        if (bytes.addAndGet(size) > BYTES_MAX && bytes.get() != size) {
-            bytes.addAndGet(-size);
-            return false;
-        }
-        boolean taken = (message.type() == MessageType.PROP ? proposals : messages).offer(message);
-        if (!taken) bytes.addAndGet(-size);
+        long size = sizeOf(message);
+        long queued = budgetOf(message).addAndGet(size);
+        boolean fits = size == 0 || queued <= bytesMax || queued == size;
+        boolean taken = fits && (message.type() == MessageType.PROP ? proposals : messages).offer(message);
+        if (!taken) budgetOf(message).addAndGet(-size);
         waker.wake();
         return taken;
+    }
+
+    private AtomicLong budgetOf(Message message) {
+        return message.type() == MessageType.PROP ? proposalBytes : appendBytes;
+    }
+
+    /** A read index request or response has an entry too, but of a few bytes. */
+    private static long sizeOf(Message message) {
+        boolean counts = message.type() == MessageType.PROP || message.type() == MessageType.APP;
+        return counts ? message.entries().dataBytes() : 0;
     }
 
     @Override
@@ -146,7 +164,7 @@ final class PeerInbox implements TransportInbox {
     }
 
     private @Nullable Message taken(@Nullable Message message) {
-        if (message != null) bytes.addAndGet(-message.entries().dataBytes());
+        if (message != null) budgetOf(message).addAndGet(-sizeOf(message));
         return message;
     }
 }

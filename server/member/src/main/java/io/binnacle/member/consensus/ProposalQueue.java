@@ -13,7 +13,6 @@ import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.StepResult;
-import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.core.RaftNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,6 +27,12 @@ final class ProposalQueue {
     /** Maximum proposals waiting for a leader; further ones are rejected. */
     private static final int HELD_MAX = Consensus.INBOX_MAX;
 
+    /**
+     * Maximum entry data that a follower forwards in one turn, which the last entry may exceed. Its responses to
+     * heartbeats travel behind it, and a leader that misses those steps down.
+     */
+    private static final long FORWARD_BYTES_MAX = 1 << 20;
+
     private final RaftNode raft;
     private final PendingCalls pending;
     private final Transport transport;
@@ -35,11 +40,14 @@ final class ProposalQueue {
     private final RequestEnds ends;
     private final long timeoutNanos;
     private final long electionNanos;
+    private final List<Proposal> submitted = new ArrayList<>();
     private final List<Bytes> commands = new ArrayList<>();
     private final ArrayDeque<Proposal> waiting = new ArrayDeque<>();
     private final MemberChanges changes;
-    /** Whether any queued proposal had to wait for a leader. */
-    private boolean leaderless;
+    /** Whether any queued proposal is from an earlier turn, so that it may have ended. */
+    private boolean waited;
+    /** The entry data that the core has taken in this turn. */
+    private long turnBytes;
 
     private long electedNanos = Long.MIN_VALUE;
 
@@ -57,8 +65,7 @@ final class ProposalQueue {
         this.ends = ends;
         this.timeoutNanos = timing.requestTimeoutNanos();
         this.electionNanos = timing.electionNanos();
-        this.changes = new MemberChanges(
-                raft, new Succession(raft, transport, timeoutNanos), pending, ends, timeoutNanos, this::timeout);
+        this.changes = new MemberChanges(raft, transport, pending, ends, timeoutNanos, this::timeout);
     }
 
     void add(Proposal proposal) {
@@ -70,13 +77,16 @@ final class ProposalQueue {
         }
     }
 
-    void add(Proposal proposal, ConfChange change) {
-        changes.add(proposal, change);
+    /** The queued membership changes. */
+    MemberChanges changes() {
+        return changes;
     }
 
     /** Handles a proposal forwarded by another member. */
     void forwarded(Message proposal) {
-        if (!changes.hold(proposal, clock.nanoTime())) raft.step(proposal);
+        if (changes.hold(proposal, clock.nanoTime())) return;
+        turnBytes += proposal.entries().dataBytes();
+        raft.step(proposal);
     }
 
     /** Called when this member becomes leader. */
@@ -90,31 +100,34 @@ final class ProposalQueue {
      */
     boolean taken() {
         long leader = raft.leader();
-        return leader == raft.id() ? !raft.handsOver() : leader != NodeId.NONE && transport.takesProposals(leader);
+        if (leader == raft.id()) return !raft.handsOver();
+        return leader != NodeId.NONE && turnBytes < FORWARD_BYTES_MAX && transport.takesProposals(leader);
     }
 
-    /** Submits the queued proposals if they are being accepted. */
+    /** Submits the queued proposals that are being accepted, and ends the turn. */
     void propose() {
         if (changes.size() > 0) changes.propose(clock.nanoTime());
-        if (waiting.isEmpty()) return;
-        if (!taken()) {
-            leaderless = true;
-            return;
-        }
-        for (Proposal proposal : waiting) {
+        if (!waiting.isEmpty() && taken()) submit(raft.leader() == raft.id() ? Long.MAX_VALUE : FORWARD_BYTES_MAX);
+        waited = !waiting.isEmpty();
+        turnBytes = 0;
+    }
+
+    private void submit(long bytesMax) {
+        while (!waiting.isEmpty() && turnBytes < bytesMax) {
+            Proposal proposal = waiting.remove();
             if (!Leadership.stands(proposal.term(), raft)) {
                 refuse(proposal, Refusal.PROPOSAL_DROPPED);
-                continue;
+            } else if (!waited || pending.waits(proposal.id())) {
+                submitted.add(proposal);
+                commands.add(proposal.entry());
+                turnBytes += proposal.entry().length();
             }
-            // A new proposal cannot have completed yet, so the lookup is needed only after waiting for a leader.
-            if (!leaderless || pending.waits(proposal.id())) commands.add(proposal.entry());
         }
-        leaderless = false;
-        if (!commands.isEmpty() && raft.propose(commands) != StepResult.OK) {
-            for (Proposal proposal : waiting) refuse(proposal, Refusal.PROPOSAL_DROPPED);
+        if (raft.propose(commands) != StepResult.OK) {
+            for (Proposal proposal : submitted) refuse(proposal, Refusal.PROPOSAL_DROPPED);
         }
+        submitted.clear();
         commands.clear();
-        waiting.clear();
     }
 
     /** Fails timed-out proposals. Those the core never accepted get a distinct error. */

@@ -103,8 +103,9 @@ public final class RaftControl {
 
     /**
      * Proposes a membership change under a new request id. The change is queued while there is no leader or an earlier
-     * change is unapplied; once it is accepted, the normal request timeout applies. The outcome is reported after this
-     * member has applied the change and its core has put it into effect.
+     * change is unapplied. The leader then {@linkplain #checkChanges checks} it; once it is accepted, the normal
+     * request timeout applies. The outcome is reported after this member has applied the change and its core has put it
+     * into effect.
      *
      * @param nodeId the affected member
      * @param context the member's description for the entry, null for a removal
@@ -122,6 +123,11 @@ public final class RaftControl {
         } else {
             then.complete(new Outcome.Refused(Refusal.TOO_MANY_REQUESTS));
         }
+    }
+
+    /** Sets what this member, as the leader, asks of a change that is about to enter the log. Call before it runs. */
+    public void checkChanges(ChangeCheck check) {
+        consensus.changes().check(check);
     }
 
     /**
@@ -190,13 +196,20 @@ public final class RaftControl {
      */
     public record Matches(long term, Map<Long, Long> byId) {}
 
+    /** The match indexes. Use only on the core thread. */
+    public Matches matches() {
+        return matchesIn(consensus.raft().status());
+    }
+
     /** Reports the match indexes. Calls back on an agent's thread. */
     public void matches(Consumer<Matches> then) {
-        status(status -> {
-            Map<Long, Long> byId = new HashMap<>();
-            if (status != null) status.members().forEach(member -> byId.put(member.id(), member.match()));
-            then.accept(new Matches(status == null ? 0 : status.hardState().term(), byId));
-        });
+        status(status -> then.accept(status == null ? new Matches(0, Map.of()) : matchesIn(status)));
+    }
+
+    private static Matches matchesIn(Status status) {
+        Map<Long, Long> byId = new HashMap<>();
+        status.members().forEach(member -> byId.put(member.id(), member.match()));
+        return new Matches(status.hardState().term(), byId);
     }
 
     /**

@@ -3,9 +3,8 @@ package io.binnacle.member.consensus;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
-import io.binnacle.raft.confchange.ConfChangeSingle;
+import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
-import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.raft.core.RaftNode;
 import java.util.function.LongPredicate;
 
@@ -34,26 +33,16 @@ final class Succession {
      * Starts a leadership transfer if this change requires one first, and returns whether it is in progress. A transfer
      * lasts at most one election timeout.
      */
-    boolean comesBefore(MembershipChange change, long nowNanos) {
-        if (raft.role() != Role.LEADER || !removesThis(change) || isRecent(nowNanos)) return false;
+    boolean comesBefore(ConfChange change, long nowNanos) {
+        boolean removesThis = change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == raft.id();
+        boolean tried = begun && nowNanos - begunNanos < onceNanos;
+        if (raft.role() != Role.LEADER || !removesThis || tried) return false;
         long heir = heir(raft, transport, voter -> true);
         if (heir == NodeId.NONE) return false;
         begun = true;
         begunNanos = nowNanos;
         raft.transferLeader(heir);
         return raft.handsOver();
-    }
-
-    /** Whether a leadership transfer for a removal was started recently. */
-    boolean isRecent(long nowNanos) {
-        return begun && nowNanos - begunNanos < onceNanos;
-    }
-
-    private boolean removesThis(MembershipChange change) {
-        for (ConfChangeSingle single : change.asV2().changes()) {
-            if (single.type() == ConfChangeType.REMOVE_NODE && single.nodeId() == raft.id()) return true;
-        }
-        return false;
     }
 
     /**

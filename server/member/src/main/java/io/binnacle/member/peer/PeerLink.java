@@ -169,9 +169,13 @@ final class PeerLink {
         dropped(message);
     }
 
-    /** Without a stream, proposals wait in the core until a post is free, and then leave as one message. */
+    /**
+     * Proposals wait in the core unless the stream is nearly empty, since votes and responses to heartbeats queue
+     * behind them. Without a stream, they leave one post to those.
+     */
     boolean takesProposals() {
-        return messageWriter.get() != null || pipeline.proposals() < PeerLimits.PIPELINE_POSTS_MAX;
+        StreamWriter stream = messageWriter.get();
+        return stream == null ? pipeline.proposals() < PeerLimits.PIPELINE_POSTS_MAX - 1 : stream.isNearlyEmpty();
     }
 
     /** The writer for the stream that the peer has dialled, or null if there is none. Thread-safe. */

@@ -24,6 +24,7 @@ final class StreamWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamWriter.class);
     private static final int PIECE_BYTES = 64 * 1024;
+    private static final int NEARLY_EMPTY_BYTES = 2 << 20; // keeps the connection busy from one turn to the next
     private static final int SCRATCH_BYTES_MAX = 1 << 20; // larger buffers are not reused
 
     private final PeerLink link;
@@ -51,16 +52,21 @@ final class StreamWriter {
 
     /**
      * Queues a message. Returns false if the count or size limit is reached, though a single message of any size is
-     * allowed.
+     * allowed. The size limit never refuses a message without entries.
      */
     boolean offer(Message message) {
         long bytes = message.entries().dataBytes();
         long waiting = waitingBytes.get();
-        if (waiting > 0 && waiting + bytes > PeerLimits.STREAM_BYTES_MAX) return false;
+        if (bytes > 0 && waiting > 0 && waiting + bytes > PeerLimits.STREAM_BYTES_MAX) return false;
         if (bytes > 0) waitingBytes.addAndGet(bytes); // count it before it can be dequeued
         if (queue.offer(message)) return true;
         waitingBytes.addAndGet(-bytes);
         return false;
+    }
+
+    /** Whether a message that is queued now would leave soon. */
+    boolean isNearlyEmpty() {
+        return waitingBytes.get() < NEARLY_EMPTY_BYTES && queue.size() < PeerLimits.STREAM_MESSAGES_MAX / 2;
     }
 
     /** Triggers sending of any queued messages. */

@@ -10,13 +10,21 @@ import io.binnacle.mvcc.StoreLimits;
  * @param store the store's limits
  * @param logBatches maximum batches queued for the log writer
  * @param logBytes maximum bytes in those batches, which the last one may exceed
+ * @param inboxBytes maximum bytes of the appends that peers have sent and the core has not taken, and likewise of their
+ *     proposals
  * @param applyLag maximum entries by which apply may trail commit before new requests are rejected, as in etcd
  * @param catchupBytes the log retained for a member receiving a snapshot is limited to this plus twice the database
  *     size; beyond that, another snapshot is faster and the transfer is aborted
  * @param indexBytes the most that the member's key index and that of a received database may take together
  */
 public record MemberLimits(
-        StoreLimits store, int logBatches, long logBytes, long applyLag, long catchupBytes, long indexBytes) {
+        StoreLimits store,
+        int logBatches,
+        long logBytes,
+        long inboxBytes,
+        long applyLag,
+        long catchupBytes,
+        long indexBytes) {
 
     private static final long CATCHUP_BYTES = 1L << 30;
 
@@ -25,6 +33,7 @@ public record MemberLimits(
             StoreLimits.DEFAULT,
             4096,
             HeapShares.PROCESS.appendBytes(),
+            HeapShares.PROCESS.peerInboxBytes(),
             5000,
             CATCHUP_BYTES,
             HeapShares.PROCESS.indexBytes());
@@ -34,8 +43,15 @@ public record MemberLimits(
         Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
     }
 
-    /** Allows 4 KiB a batch on average, and uses the production limits for snapshots. */
+    /** Allows 4 KiB a batch on average, and as much in the inbox. Uses the production limits for snapshots. */
     public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
-        this(store, logBatches, logBatches * 4096L, applyLag, CATCHUP_BYTES, HeapShares.PROCESS.indexBytes());
+        this(
+                store,
+                logBatches,
+                logBatches * 4096L,
+                logBatches * 4096L,
+                applyLag,
+                CATCHUP_BYTES,
+                HeapShares.PROCESS.indexBytes());
     }
 }

@@ -38,7 +38,8 @@ class ReconfigurationCheckTest {
     private ReconfigurationCheck check() {
         Membership.State state =
                 new Membership.State(List.copyOf(members), Set.of(), null, new Membership.Downgrade(false, ""));
-        return new ReconfigurationCheck(state, SELF, id -> active.getOrDefault(id, Transport.INACTIVE), NOW);
+        return new ReconfigurationCheck(
+                state, SELF, id -> active.getOrDefault(id, Transport.INACTIVE), NOW - TimeUnit.SECONDS.toNanos(5));
     }
 
     @Test

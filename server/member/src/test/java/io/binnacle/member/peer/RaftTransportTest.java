@@ -261,7 +261,7 @@ class RaftTransportTest {
                 TestMember b = TestMember.start(2, folder)) {
             try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
                 a.transport.addPeer(2, List.of("http://127.0.0.1:" + silent.getLocalPort()));
-                a.transport.send(Collections.nCopies(PeerLimits.PIPELINE_POSTS_MAX, proposal(2)));
+                a.transport.send(Collections.nCopies(PeerLimits.PIPELINE_POSTS_MAX - 1, proposal(2)));
                 assertThat(a.transport.takesProposals(2)).isFalse();
 
                 b.transport.addPeer(1, a.urls());
@@ -356,6 +356,26 @@ class RaftTransportTest {
             for (int count = 0; count < 300; count++) batch.add(Message.append(4, 1, 1, 1, 0, large, 0));
             a.transport.send(batch);
             assertThat(a.unreachable.size()).isBetween(200, 236); // at least 64 were queued
+        }
+    }
+
+    @Test
+    void aSlowStreamHoldsBackProposalsAndStillQueuesAVote() throws Exception {
+        try (TestMember a = TestMember.start(1, folder);
+                Socket slow = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
+            a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
+            dialAsFour(slow, "");
+            TestMember.until("the stream", () -> fourIsAttached(a));
+            assertThat(a.transport.takesProposals(4)).isTrue();
+            Bytes data = Bytes.of(new byte[(int) PeerLimits.STREAM_BYTES_MAX + 1]);
+            Message large = Message.carrying(MessageType.PROP, 4, 1, EntrySlice.of(Entry.proposed(data)));
+
+            a.transport.send(List.of(large, Message.bare(MessageType.VOTE, 4, 1, 1)));
+            assertThat(a.unreachable).as("reports of dropped messages").isEmpty();
+
+            TestMember.until("the connection has taken them", () -> a.transport.takesProposals(4));
+            a.transport.send(List.of(large));
+            assertThat(a.transport.takesProposals(4)).isFalse();
         }
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.member.apply.Completion;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
@@ -71,11 +72,16 @@ public final class MembershipDuty extends Duty {
         activities = now;
         observedTerm = status.hardState().term();
         committed = status.hardState().commit();
+        Change change = unasked();
+        if (change != null) begin(change, this::unasked, outcome -> {});
+    }
+
+    /** The change that the rules call for without a request. */
+    private @Nullable Change unasked() {
         MembershipRules rules = rules();
-        Change change = rules.promotion();
-        if (change == null)
-            change = rules.departure(id -> id == member.id() || member.raft().activeSince(id) != Transport.INACTIVE);
-        if (change != null) begin(change, outcome -> {});
+        Change promotion = rules.promotion();
+        if (promotion != null) return promotion;
+        return rules.departure(id -> id == member.id() || member.raft().activeSince(id) != Transport.INACTIVE);
     }
 
     private MembershipRules rules() {
@@ -104,7 +110,7 @@ public final class MembershipDuty extends Duty {
                 outcome instanceof Outcome.Refused(Refusal why)
                         ? Response.waits(why.text())
                         : new Response(Kind.GRANTED, asker.id(), ""));
-        enqueue(() -> carryOut(rules().on(asker, oldAnswers, newAnswers), answer, changed), then);
+        enqueue(() -> carryOut(() -> rules().on(asker, oldAnswers, newAnswers), answer, changed), then);
     }
 
     private void enqueue(Runnable request, Consumer<MembershipResponse> then) {
@@ -120,7 +126,7 @@ public final class MembershipDuty extends Duty {
 
     /** Goes on from the removal to the addition without another request, so that the place is not left empty. */
     private void replace(MembershipRequest.Replace asker, Consumer<MembershipResponse> then) {
-        carryOut(rules().on(asker), decision -> then.accept(answer(decision, asker.resumes())), outcome -> {
+        carryOut(() -> rules().on(asker), decision -> then.accept(answer(decision, asker.resumes())), outcome -> {
             if (outcome instanceof Outcome.Refused(Refusal why)) {
                 boolean byAnother = why == Refusal.MEMBER_NOT_FOUND;
                 then.accept(answer(Response.waits(why.text()), asker.resumes() || !byAnother));
@@ -134,14 +140,14 @@ public final class MembershipDuty extends Duty {
         return new MembershipResponse(decision, acted, member.membership().members());
     }
 
-    private void carryOut(MembershipDecision decision, Consumer<Response> answer, Consumer<Outcome> changed) {
-        switch (decision) {
+    private void carryOut(Supplier<MembershipDecision> rule, Consumer<Response> answer, Consumer<Outcome> changed) {
+        switch (rule.get()) {
             case Response response -> answer.accept(response);
             case Change change -> {
                 if (!member.autopilot().allows(change.action())) {
                     answer.accept(Response.refuses(change.action().label() + " is off on "
                             + member.setup().attributes().name()));
-                } else if (!begin(change, changed)) {
+                } else if (!begin(change, rule::get, changed)) {
                     answer.accept(Response.waits("another change is under way or was just made"));
                 }
             }
@@ -165,9 +171,10 @@ public final class MembershipDuty extends Duty {
 
     /**
      * Proposes a change, unless one is in flight or the action is cooling down. Additions, removals and promotions rest
-     * on what this leader has observed, so they are dropped if its term ends first.
+     * on what this leader has observed, so they are dropped if its term ends first. Any change is dropped if its rule
+     * no longer calls for it when its turn comes.
      */
-    private boolean begin(Change change, Consumer<Outcome> then) {
+    private boolean begin(Change change, Supplier<@Nullable MembershipDecision> rule, Consumer<Outcome> then) {
         check(change);
         if (changing || member.health().state().isDamaged()) return false;
         if (!member.autopilot().take(change.action(), change.reason())) return false;
@@ -184,7 +191,19 @@ public final class MembershipDuty extends Duty {
             then.accept(outcome);
         });
         long deadlineNanos = member.clock().nanoTime() + member.setup().timing().requestTimeoutNanos();
-        member.raft().proposeConfChange(change.type(), id, context, within, deadlineNanos, ended::accept);
+        member.raft().proposeConfChange(change.type(), id, context, within, deadlineNanos, new Completion() {
+            @Override
+            public void complete(Outcome outcome) {
+                ended.accept(outcome);
+            }
+
+            @Override
+            public boolean wanted() {
+                return rule.get() instanceof Change now
+                        && now.action() == change.action()
+                        && now.member().id() == id;
+            }
+        });
         return true;
     }
 }
