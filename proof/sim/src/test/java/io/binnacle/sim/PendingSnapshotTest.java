@@ -89,6 +89,8 @@ class PendingSnapshotTest {
         while (!script.member(slow).agents().logIsAside()) script.put(slow, "k", "v");
         script.run(SECOND);
         delayLog(slow, 10 * SECOND);
+        script.put(leader, "k", "keeps the disk busy, so that the next entries need another write");
+        script.run(100 * MILLI);
         script.core.stall(slow, "apply", INSTALL_NANOS);
         script.core.putAll(leader, 50, "v");
         script.run(100 * MILLI);
