@@ -33,6 +33,12 @@ public final class Lease {
     private boolean ended; // guarded by this
     private boolean renewed; // under this leader; guarded by this
 
+    /**
+     * Whether this leader has seen it expired. That is final for its term, whatever time a later caller has read from
+     * the clock, because a revocation may be on its way. Guarded by this.
+     */
+    private boolean expired;
+
     Lease(long id, long ttlSeconds, long checkpointedSeconds, long knownAtIndex) {
         this.knownAtIndex = knownAtIndex;
         this.id = id;
@@ -92,14 +98,14 @@ public final class Lease {
     }
 
     /**
-     * Calls the listener once when the lease ends, or immediately on this thread if it already has. The listener is
-     * also called if this member stops managing leases, which {@link Leases#renew} then reports.
+     * Calls the listener once when this expired lease ends, or when this member stops managing leases, which
+     * {@link Leases#renew} then reports. If either has happened already, it is called at once on this thread.
      *
      * @return an action that unregisters the listener, to run if the caller stops waiting early
      */
     public Runnable whenEnded(Runnable listener) {
         synchronized (this) {
-            if (!ended) {
+            if (expired && !ended) {
                 if (endListeners == null) endListeners = new LinkedHashSet<>();
                 endListeners.add(listener);
                 return () -> forget(listener);
@@ -131,14 +137,31 @@ public final class Lease {
         this.dueNanos = dueNanos;
     }
 
-    void expiryNanos(long expiryNanos) {
-        this.expiryNanos = expiryNanos;
+    /** Starts its clock under this leader. A renewal that raced with the end of an earlier term counts for nothing. */
+    void start(long untilNanos) {
+        synchronized (this) {
+            renewed = false;
+            expired = false;
+            expiryNanos = untilNanos;
+        }
     }
 
-    void renew(long untilNanos) {
+    /** Whether it has expired under this leader. From then on, no renewal succeeds. */
+    boolean expire(long nowNanos) {
         synchronized (this) {
+            expired |= expiryNanos <= nowNanos;
+            return expired;
+        }
+    }
+
+    /** Moves its expiry, unless it has expired. Returns whether it did. */
+    boolean renew(long nowNanos, long untilNanos) {
+        synchronized (this) {
+            if (expire(nowNanos)) return false;
+            // Of two renewals, the one that has read the clock first may come second.
+            if (!renewed || untilNanos > expiryNanos) expiryNanos = untilNanos;
             renewed = true;
-            expiryNanos = untilNanos;
+            return true;
         }
     }
 
@@ -147,6 +170,7 @@ public final class Lease {
         synchronized (this) {
             long before = expiryNanos;
             renewed = false;
+            expired = false;
             expiryNanos = NEVER;
             return before;
         }

@@ -120,11 +120,12 @@ public final class Leases implements LeaseBook {
         if (ttlSeconds > TTL_SECONDS_MAX) return new Grant.Denied(Refusal.LEASE_TTL_TOO_LARGE);
         if (byId.containsKey(id)) return new Grant.Denied(Refusal.LEASE_EXISTS);
         Lease lease = new Lease(id, Math.max(ttlSeconds, ttlSecondsMin), 0, backend.appliedIndex() + 1);
+        // before other threads can renew it
+        if (primary) schedule(lease, after(nowNanos, TimeUnit.SECONDS.toNanos(lease.ttlSeconds())));
         add(lease);
         store(lease, 0);
         counts.leasesGranted.increment();
         counts.leaseTtls.observe((double) lease.ttlSeconds());
-        if (primary) schedule(lease, after(nowNanos, TimeUnit.SECONDS.toNanos(lease.ttlSeconds())));
         return new Grant.Granted(lease.ttlSeconds());
     }
 
@@ -193,7 +194,6 @@ public final class Leases implements LeaseBook {
      * spread out.
      */
     public void promote(long extendNanos, long nowNanos) {
-        primary = true;
         due.clear();
         List<Lease> all = new ArrayList<>(byId.values());
         all.sort(Comparator.comparingLong(Leases::fullNanos).thenComparingLong(Lease::id));
@@ -211,6 +211,7 @@ public final class Leases implements LeaseBook {
             inWindow++;
             schedule(lease, Math.max(expiry, windowStart));
         }
+        primary = true; // last, or the times above would overwrite a renewal
     }
 
     /** Stops lease expiry when this member loses leadership. */
@@ -301,20 +302,23 @@ public final class Leases implements LeaseBook {
         if (!primary) return new Renewal.NotPrimary();
         Lease lease = byId.get(id);
         if (lease == null) return new Renewal.Unknown();
-        if (lease.remainingNanos(nowNanos) <= 0) return new Renewal.Expired(lease);
-        lease.renew(after(nowNanos, TimeUnit.SECONDS.toNanos(lease.ttlSeconds())));
+        long untilNanos = after(nowNanos, TimeUnit.SECONDS.toNanos(lease.ttlSeconds()));
+        if (!lease.renew(nowNanos, untilNanos)) return new Renewal.Expired(lease);
         if (!primary) return new Renewal.NotPrimary(); // a hand-over may have passed on the earlier time
         if (lease.checkpointedSeconds() > 0) return new Renewal.Checkpointed();
         counts.leasesRenewed.increment();
         return new Renewal.Renewed(lease.ttlSeconds());
     }
 
-    /** Returns up to {@code most} expired leases. A lease that still exists after a retry delay is returned again. */
+    /**
+     * Returns up to {@code most} expired leases, which this leader will not renew any more. A lease that still exists
+     * after a retry delay is returned again.
+     */
     public List<Long> takeExpired(int most, long nowNanos) {
         List<Long> expired = new ArrayList<>();
         while (expired.size() < most && !due.isEmpty() && due.first().dueNanos() <= nowNanos) {
             Lease lease = due.removeFirst();
-            if (lease.expiryNanos() > nowNanos) { // renewed meanwhile
+            if (!lease.expire(nowNanos)) { // renewed meanwhile
                 enqueue(lease, lease.expiryNanos());
                 continue;
             }
@@ -364,7 +368,7 @@ public final class Leases implements LeaseBook {
     }
 
     private void schedule(Lease lease, long expiryNanos) {
-        lease.expiryNanos(expiryNanos);
+        lease.start(expiryNanos);
         enqueue(lease, expiryNanos);
     }
 

@@ -64,6 +64,8 @@ class LeasesTest {
     @Test
     void aCallerThatStopsWaitingForTheEndOfALeaseIsForgotten() {
         grant(1, 10);
+        state.leases.promote(0, 0);
+        state.leases.takeExpired(1, 10 * SECOND);
         List<String> called = new ArrayList<>();
         Runnable impatient = found(1).whenEnded(() -> called.add("impatient"));
         Runnable patient = found(1).whenEnded(() -> called.add("patient"));
@@ -164,6 +166,59 @@ class LeasesTest {
 
         state.leases.demote();
         assertThat(state.leases.takeExpired(500, 1000 * SECOND)).isEmpty();
+    }
+
+    /** An event loop reads the clock, and the apply agent takes the lease before the loop goes on. */
+    @Test
+    void aLeaseThatWasGivenToTheRevokerIsNotRenewedByACallerWhoReadTheClockEarlier() {
+        state.leases.promote(0, 0);
+        grant(1, 10);
+        assertThat(state.leases.takeExpired(9, 10 * SECOND)).containsExactly(1L);
+
+        assertThat(state.leases.renew(1, 10 * SECOND - 1))
+                .as("the late renewal")
+                .isInstanceOf(Renewal.Expired.class);
+        assertThat(state.leases.takeExpired(9, 13 * SECOND))
+                .as("a failed revocation")
+                .containsExactly(1L);
+        revoke(1);
+        assertThat(state.leases.renew(1, 13 * SECOND)).isInstanceOf(Renewal.Unknown.class);
+    }
+
+    @Test
+    void aLeaseWhoseRevocationWasLostWithTheLeadershipLivesAndExpiresUnderTheNext() {
+        state.leases.promote(0, 0);
+        grant(1, 10);
+        state.leases.takeExpired(9, 10 * SECOND);
+        state.leases.demote();
+        state.leases.promote(0, 20 * SECOND);
+
+        assertThat(state.leases.renew(1, 21 * SECOND)).isEqualTo(new Renewal.Renewed(10));
+        assertThat(state.leases.takeExpired(9, 31 * SECOND - 1)).isEmpty();
+        assertThat(state.leases.takeExpired(9, 31 * SECOND)).containsExactly(1L);
+    }
+
+    @Test
+    void aRenewalDoesNotWaitForTheRevocationOfALeaderThatHasJustStopped() {
+        state.leases.promote(0, 0);
+        grant(1, 10);
+        assertThat(state.leases.renew(1, 10 * SECOND)).isInstanceOf(Renewal.Expired.class);
+        state.leases.demote();
+
+        List<Renewal> again = new ArrayList<>();
+        found(1).whenEnded(() -> again.add(state.leases.renew(1, 10 * SECOND)));
+        assertThat(again).as("the next attempt").containsExactly(new Renewal.NotPrimary());
+    }
+
+    @Test
+    void aRenewalThatIsOvertakenDoesNotShortenTheLaterOne() {
+        state.leases.promote(0, 0);
+        grant(1, 10);
+        state.leases.renew(1, 9 * SECOND);
+        state.leases.renew(1, 8 * SECOND);
+        assertThat(state.leases.takeExpired(9, 19 * SECOND - 1))
+                .as("expired early")
+                .isEmpty();
     }
 
     @Test
