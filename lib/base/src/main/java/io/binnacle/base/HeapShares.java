@@ -65,6 +65,14 @@ public record HeapShares(long heapBytes) {
         return clientBytes() / 20 * 3;
     }
 
+    /**
+     * For login tokens. They come out of the last quarter, which has little to spare in a heap of less than a GiB. The
+     * least is several tokens for each connection that a cluster of such members takes.
+     */
+    public long tokenBytes() {
+        return Math.max(Math.max(MIB, heapBytes / 256), (heapBytes - 1024 * MIB) / 32);
+    }
+
     /** For responses that sockets have not taken yet. This is direct memory, and comes on top of the heap. */
     public long socketBytes() {
         return Math.min(heapBytes / 16, 64 * MIB);

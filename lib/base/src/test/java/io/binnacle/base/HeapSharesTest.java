@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HeapSharesTest {
 
     @ParameterizedTest
-    @ValueSource(longs = {64, 128, 300, 1024, 4096, 65_536})
+    @ValueSource(longs = {64, 128, 300, 512, 1024, 2048, 4096, 65_536})
     void allSharesTogetherLeaveASixthOfTheHeap(long heapMiB) {
         HeapShares heap = new HeapShares(heapMiB << 20);
         long listeners = heap.bufferBytes() + heap.connectionBytes() + heap.callBytes();
@@ -19,7 +19,9 @@ class HeapSharesTest {
                 + heap.peerInboxBytes();
 
         long most = heap.heapBytes() / 6 * 5;
-        assertThat(listeners + writes + heap.watcherBytes()).as("a member").isLessThan(most);
+        assertThat(listeners + writes + heap.watcherBytes() + heap.tokenBytes())
+                .as("a member")
+                .isLessThan(most);
         assertThat(listeners + heap.relayBytes()).as("a proxy").isLessThan(most);
     }
 }

@@ -209,7 +209,11 @@ public final class Server implements AutoCloseable {
 
     private Metrics metrics(PeerSeries peerSeries) {
         var limits = new LimitSeries(shares, loops.buffers(), new SystemClock())
-                .ofMember(shares.peers().connections(), wired.watches().watcherBytes(), wired.indexBytes());
+                .ofMember(
+                        shares.peers().connections(),
+                        wired.watches().watcherBytes(),
+                        wired.indexBytes(),
+                        member.published().auth().tokens().bytes());
         return new Metrics(config, wired, disk, peerSeries, List.of(unexpected, certificates, limits));
     }
 

@@ -79,9 +79,11 @@ public final class LimitSeries implements Series.Family {
     }
 
     /** Also follows the limits that only a member has. */
-    public LimitSeries ofMember(Allowance peerConnections, Allowance watcherBytes, Allowance indexBytes) {
+    public LimitSeries ofMember(
+            Allowance peerConnections, Allowance watcherBytes, Allowance indexBytes, Allowance tokenBytes) {
         add("index_bytes", indexBytes, "the key index has no room; refusing writes that need it", MORE_HEAP);
         add("peer_connections", peerConnections, "too many peer connections; closing idle ones", MORE_OF_BOTH);
+        add("token_bytes", tokenBytes, "too many login tokens; dropping the longest unused", MORE_HEAP);
         add("watcher_bytes", watcherBytes, "too many watchers; refusing further ones", MORE_HEAP);
         LoggingEventBuilder line = LOG.atInfo();
         for (Limit limit : limits) line = line.addKeyValue(limit.name, limit.allowance.max());

@@ -21,7 +21,7 @@ class LimitSeriesTest {
         Allowance peers = new Allowance(1);
         Allowance watchers = new Allowance(10);
         LimitSeries series = new LimitSeries(HostShares.ofProcess(1), BufferBudget.ofProcess(), new SimClock(time, 0))
-                .ofMember(peers, watchers, new Allowance(1));
+                .ofMember(peers, watchers, new Allowance(1), new Allowance(5));
         CapturedLog lines = new CapturedLog(LimitSeries.class.getName(), Level.INFO);
         try (lines) {
             for (int second = 0; second <= 61; second++) {
@@ -42,6 +42,7 @@ class LimitSeriesTest {
         series.write(page);
         assertThat(page.toString().lines())
                 .contains(
+                        "binnacle_limit_max{limit=\"token_bytes\"} 5",
                         "binnacle_limit_max{limit=\"watcher_bytes\"} 10",
                         "binnacle_limit_used{limit=\"watcher_bytes\"} 7",
                         "binnacle_limit_reached_total{limit=\"watcher_bytes\"} 61",

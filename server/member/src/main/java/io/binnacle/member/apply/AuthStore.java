@@ -14,6 +14,7 @@ import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.text.RawText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -68,7 +69,7 @@ public final class AuthStore {
             throw Stored.damaged("auth", REVISION_KEY, new IOException(revision.length() + " bytes instead of 8"));
         }
         long at = revision == null ? 0 : revision.longAt(0);
-        SimpleTokens tokens = new SimpleTokens(tokenTtlNanos);
+        SimpleTokens tokens = new SimpleTokens(tokenTtlNanos, HeapShares.PROCESS.tokenBytes());
         AuthStore store = new AuthStore(backend, tokens, new AuthView(enabled, at, users, roles, tokens));
         // written on first start, as in etcd
         if (at == 0) store.writeRevision(new AuthView(enabled, 1, users, roles, tokens));

@@ -1,62 +1,109 @@
 package io.binnacle.member.apply;
 
-import java.util.Iterator;
-import java.util.Map;
+import io.binnacle.base.Allowance;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The login tokens valid on this member. Tokens are created when a login's entry is applied, so every member has the
- * same ones. They are kept only in memory and expire after going unused on this member for a while.
+ * The login tokens valid on this member. Tokens are created when a login's entry is applied, so every member gets the
+ * same ones. They are kept only in memory. One ends when it has gone unused on this member for a while, or for the
+ * longest of all when a new one needs its room. Its client then logs in again.
  *
  * <p>The apply agent creates and removes tokens; any thread may look up a token's user.
  */
 public final class SimpleTokens {
+    /** The heap of a login without the characters of its token and user. */
+    private static final int LOGIN_BYTES = 160;
 
-    private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /**
-     * Beyond this many tokens, an older one is evicted. Each costs a password check, so only an attack reaches this
-     * limit.
-     */
-    private static final int LOGINS_MAX = 1 << 20;
+    /** So many tokens that expire together do not hold up the apply agent. */
+    private static final int EXPIRY_STEPS_MAX = 4096;
 
     private static final class Login {
+        private final String token;
         private final String user;
         private volatile long usedNanos;
 
-        Login(String user, long usedNanos) {
+        /** The last use that its place in the queue reflects. Apply agent only. */
+        private long queuedNanos;
+
+        Login(String token, String user, long usedNanos) {
+            this.token = token;
             this.user = user;
             this.usedNanos = usedNanos;
+            this.queuedNanos = usedNanos;
+        }
+
+        long heapBytes() {
+            return LOGIN_BYTES + (long) Character.BYTES * (token.length() + user.length());
         }
     }
 
     private final ConcurrentHashMap<String, Login> byToken = new ConcurrentHashMap<>();
-    private final long ttlNanos;
-    /** Apply agent only. */
-    private long sweptNanos;
 
-    /** An unused token stays valid for {@code ttlNanos}. */
-    SimpleTokens(long ttlNanos) {
+    /**
+     * Apply agent only. A lookup takes no lock and does not move its login. So the first is the longest unused only if
+     * it has not been used since it was queued; otherwise it is queued again.
+     */
+    private final PriorityQueue<Login> byUse =
+            new PriorityQueue<>((a, b) -> Long.signum(a.queuedNanos - b.queuedNanos));
+
+    private final long ttlNanos;
+    private final Allowance bytes;
+
+    /** An unused token stays valid for {@code ttlNanos}, as long as all fit into {@code bytesMax}. */
+    SimpleTokens(long ttlNanos, long bytesMax) {
         this.ttlNanos = ttlNanos;
+        this.bytes = new Allowance(bytesMax);
+    }
+
+    /** The heap that the tokens may take. It is reached when a valid one is dropped. */
+    public Allowance bytes() {
+        return bytes;
     }
 
     String assign(String prefix, long index, String user, long nowNanos) {
-        if (nowNanos - sweptNanos >= SWEEP_NANOS) sweep(nowNanos);
-        Iterator<Map.Entry<String, Login>> any = byToken.entrySet().iterator();
-        if (byToken.size() >= LOGINS_MAX && any.hasNext()) {
-            any.next();
-            any.remove();
+        Login login = new Login(prefix + "." + index, user, nowNanos);
+        while (!byUse.isEmpty() && bytes.used() + login.heapBytes() > bytes.max()) {
+            Login first = byUse.remove();
+            // One that was queued at this instant goes anyway, or constant use would keep this loop from ending.
+            if (first.usedNanos != first.queuedNanos && nowNanos - first.queuedNanos > 0) {
+                enqueue(first);
+            } else {
+                if (!isOver(first, nowNanos)) bytes.reach();
+                drop(first);
+            }
         }
-        String token = prefix + "." + index;
-        byToken.put(token, new Login(user, nowNanos));
-        return token;
+        bytes.take(login.heapBytes());
+        byToken.put(login.token, login);
+        enqueue(login);
+        return login.token;
     }
 
-    private void sweep(long nowNanos) {
-        sweptNanos = nowNanos;
-        byToken.values().removeIf(login -> isOver(login, nowNanos));
+    /** Frees some of the tokens that have expired. Apply agent only. */
+    public void expire(long nowNanos) {
+        for (int step = 0; step < EXPIRY_STEPS_MAX; step++) {
+            if (byUse.isEmpty() || nowNanos - byUse.element().queuedNanos < ttlNanos) return;
+            Login first = byUse.remove();
+            if (isOver(first, nowNanos)) {
+                drop(first);
+            } else {
+                enqueue(first);
+            }
+        }
+    }
+
+    private void enqueue(Login login) {
+        login.queuedNanos = login.usedNanos;
+        byUse.add(login);
+    }
+
+    /** The caller takes it from the queue. */
+    private void drop(Login login) {
+        byToken.remove(login.token);
+        bytes.give(login.heapBytes());
     }
 
     private boolean isOver(Login login, long nowNanos) {
@@ -64,11 +111,16 @@ public final class SimpleTokens {
     }
 
     void forget(Set<String> users) {
-        if (!users.isEmpty()) byToken.values().removeIf(login -> users.contains(login.user));
+        if (!users.isEmpty()) forgetIf(login -> users.contains(login.user));
     }
 
     void forgetAll() {
-        byToken.clear();
+        forgetIf(login -> true);
+    }
+
+    private void forgetIf(Predicate<Login> ends) {
+        byUse.stream().filter(ends).forEach(this::drop);
+        byUse.removeIf(ends);
     }
 
     /**

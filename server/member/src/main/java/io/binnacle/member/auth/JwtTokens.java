@@ -1,6 +1,7 @@
 package io.binnacle.member.auth;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
@@ -22,12 +23,19 @@ public final class JwtTokens {
     private static final Base64.Decoder DECODER = Base64.getUrlDecoder();
     /** Size of the verified-token cache. Verification takes tens of microseconds, and every call carries a token. */
     private static final int CHECKED_MAX = 4096;
+    /** The heap of a cached token without its characters and those of its user. */
+    private static final int CHECKED_BYTES = 200;
+
     /** Maximum token length. */
     private static final int TOKEN_CHARS_MAX = 8192;
 
     private final JwtKey key;
     private final long ttlNanos;
+    private final long checkedBytesMax;
     private final ConcurrentHashMap<String, Claims> checked = new ConcurrentHashMap<>();
+
+    /** Guarded by this, as are the changes of that map. */
+    private long checkedBytes;
 
     /** The claims of a verified token. Times are seconds since 1970, or infinite if absent. */
     private record Claims(Identity who, double notBefore, double expiry) {
@@ -39,6 +47,11 @@ public final class JwtTokens {
 
     /** Signs and verifies tokens with the key. New tokens expire after {@code ttlNanos}. */
     public JwtTokens(JwtKey key, long ttlNanos) {
+        this(key, ttlNanos, HeapShares.PROCESS.tokenBytes());
+    }
+
+    JwtTokens(JwtKey key, long ttlNanos, long checkedBytesMax) {
+        this.checkedBytesMax = checkedBytesMax;
         this.key = key;
         this.ttlNanos = ttlNanos;
     }
@@ -73,10 +86,26 @@ public final class JwtTokens {
         if (claims == null) {
             claims = check(token);
             if (claims == null) return null;
-            if (checked.size() >= CHECKED_MAX) checked.clear(); // filled by many logins; start over
-            checked.put(token, claims);
+            remember(token, claims);
         }
         return claims.holdAt(wallMillis) ? claims.who() : null;
+    }
+
+    /** A member has either these or simple tokens, so they take the same share. A full cache starts over. */
+    private synchronized void remember(String token, Claims claims) {
+        long bytes = CHECKED_BYTES
+                + token.length()
+                + (long) Character.BYTES * claims.who().user().length();
+        if (checked.size() >= CHECKED_MAX || checkedBytes + bytes > checkedBytesMax) {
+            checked.clear();
+            checkedBytes = 0;
+        }
+        if (checked.put(token, claims) == null) checkedBytes += bytes;
+    }
+
+    /** The number of cached tokens. */
+    int cached() {
+        return checked.size();
     }
 
     private @Nullable Claims check(String token) {

@@ -2,8 +2,10 @@ package io.binnacle.member.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** A random token stays valid on every member as long as it is in use. */
@@ -11,7 +13,9 @@ class SimpleTokensTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final SimpleTokens tokens = new SimpleTokens(10 * SECOND);
+    private static final long BYTES_MAX = 10_000;
+
+    private final SimpleTokens tokens = new SimpleTokens(10 * SECOND, BYTES_MAX);
 
     @Test
     void aTokenIsItsPrefixAndTheIndexOfItsEntry() {
@@ -38,7 +42,9 @@ class SimpleTokensTest {
 
         String old = tokens.assign("p", 1, "alice", 0);
 
-        tokens.assign("p", 2, "bob", 11 * SECOND); // triggers a sweep
+        tokens.assign("p", 2, "bob", 1);
+        assertThat(tokens.userOf("p.2", 9 * SECOND)).isEqualTo("bob");
+        tokens.expire(11 * SECOND);
 
         assertThat(tokens.userOf(old, 0)).isNull();
         assertThat(tokens.userOf("p.2", 12 * SECOND)).isEqualTo("bob");
@@ -56,6 +62,7 @@ class SimpleTokensTest {
         assertThat(tokens.userOf(two, 0)).isNull();
         assertThat(tokens.userOf(other, 0)).isEqualTo("bob");
         tokens.forgetAll();
+        assertThat(tokens.bytes().used()).isZero();
         assertThat(tokens.userOf(other, 0)).isNull();
     }
 
@@ -64,5 +71,42 @@ class SimpleTokensTest {
         for (String text : new String[] {"", "abc", "a.b", "a.1.2", "a.", "a.-1"}) {
             assertThat(SimpleTokens.indexOf(text)).as(text).isEqualTo(-1);
         }
+    }
+
+    @Test
+    void aLoginBeyondTheShareDropsTheLongestUnused() {
+        AtomicInteger reached = new AtomicInteger();
+        tokens.bytes().onReached(reached::incrementAndGet);
+        String name = "n".repeat(1_500); // three of these fit
+        for (int index = 1; index <= 3; index++) tokens.assign("p", index, name, index);
+        tokens.userOf("p.2", 4);
+        tokens.userOf("p.1", 5);
+        assertThat(reached).hasValue(0);
+
+        tokens.assign("p", 4, name, 6);
+        assertThat(tokens.userOf("p.3", 7)).as("the longest unused").isNull();
+        tokens.assign("p", 5, name, 8);
+        assertThat(tokens.userOf("p.2", 9)).as("the longest unused").isNull();
+        for (String kept : List.of("p.1", "p.4", "p.5"))
+            assertThat(tokens.userOf(kept, 9)).isEqualTo(name);
+        assertThat(reached).hasValue(2);
+    }
+
+    @Test
+    void aTokenInUseOutlastsAFloodOfLoginsThatStaysWithinTheShare() {
+        String busy = tokens.assign("p", 0, "alice", 0);
+        for (int index = 1; index <= 10_000; index++) {
+            tokens.assign("p", index, "bob", index);
+            assertThat(tokens.bytes().used()).as("heap of the tokens").isBetween(1L, BYTES_MAX);
+            if (index % 10 == 0) assertThat(tokens.userOf(busy, index)).isEqualTo("alice");
+        }
+        tokens.expire(11 * SECOND);
+        assertThat(tokens.bytes().used()).isZero();
+    }
+
+    @Test
+    void theNewestTokenIsKeptEvenIfItAloneExceedsTheShare() {
+        String name = "n".repeat((int) BYTES_MAX);
+        assertThat(tokens.userOf(tokens.assign("p", 1, name, 0), 0)).isEqualTo(name);
     }
 }

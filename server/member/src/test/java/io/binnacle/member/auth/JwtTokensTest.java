@@ -127,4 +127,14 @@ class JwtTokensTest {
         assertThat(new JwtTokens(new JwtKey("EdDSA", null, one.getPublic()), TTL).verifiesOnly())
                 .isTrue();
     }
+
+    @Test
+    void verifiedTokensAreCachedOnlyWithinTheirShare() throws Exception {
+        JwtTokens tokens = new JwtTokens(secret("0123456789"), TTL, 50_000);
+        for (int login = 0; login < 30; login++) {
+            Identity who = new Identity(login + "n".repeat(5_000), 7);
+            assertThat(tokens.identify(tokens.sign(who, NOW), NOW)).isEqualTo(who);
+            assertThat(tokens.cached()).as("cached tokens").isBetween(1, 4);
+        }
+    }
 }
