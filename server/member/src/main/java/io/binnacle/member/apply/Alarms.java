@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Changed by the apply agent alone; {@link #active()} may be read by any thread.
  */
 public final class Alarms {
+    /** The heap of one alarm. */
+    public static final int ALARM_BYTES = 128;
 
     /**
      * The currently raised alarms.
@@ -28,6 +30,11 @@ public final class Alarms {
      */
     public record Active(List<AlarmMember> raised, boolean noSpace, boolean corrupt) {
         static final Active NONE = new Active(List.of(), false, false);
+
+        /** The heap that they take. A client may raise one for any member id and any type. */
+        public long heapBytes() {
+            return (long) raised.size() * ALARM_BYTES;
+        }
 
         /** Whether a CORRUPT alarm names this member. */
         public boolean blames(long member) {

@@ -4,6 +4,8 @@ import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.authpb.Role;
 import io.binnacle.api.authpb.User;
 import io.binnacle.base.Bytes;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,14 +21,27 @@ public final class AuthView {
     /** The user that must exist before authentication is switched on, and the role that permits everything. */
     public static final String ROOT = "root";
 
+    /** The heap of a user or role beside its text, in this view and in the next one. */
+    private static final int RECORD_BYTES = 400;
+
+    /** That of a permission, with its intervals. */
+    private static final int PERMISSION_BYTES = 320;
+
+    /** That of a role in a user's list. */
+    private static final int LISTED_BYTES = 48;
+
+    /** A name or key is held in its record, and up to three times in a map or in intervals. */
+    private static final int TEXT_COPIES = 4;
+
     private final boolean enabled;
     private final long revision;
     private final NavigableMap<String, User> users;
     private final NavigableMap<String, Role> roles;
-    /** Merged intervals by user name, filled on first use; bounded by the number of users. */
+    /** Merged intervals by role, filled on first use. By user, they would take the product of users and permissions. */
     private final ConcurrentHashMap<String, Granted> granted = new ConcurrentHashMap<>();
 
     private final SimpleTokens tokens;
+    private final long heapBytes;
 
     AuthView(
             boolean enabled,
@@ -39,6 +54,22 @@ public final class AuthView {
         this.users = users;
         this.roles = roles;
         this.tokens = tokens;
+        long bytes = 0;
+        for (User user : users.values()) {
+            bytes += heapBytes(user.getSerializedSize(), 0) + (long) LISTED_BYTES * user.getRolesCount();
+        }
+        for (Role role : roles.values()) bytes += heapBytes(role.getSerializedSize(), role.getKeyPermissionCount());
+        this.heapBytes = bytes;
+    }
+
+    /** The heap of a user or role that has this encoded length, and so many permissions. */
+    public static long heapBytes(int encodedBytes, int permissions) {
+        return RECORD_BYTES + (long) TEXT_COPIES * encodedBytes + (long) PERMISSION_BYTES * permissions;
+    }
+
+    /** The heap that all users and roles take, once all have been used. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
     private record Granted(KeyIntervals read, KeyIntervals write) {}
@@ -112,29 +143,37 @@ public final class AuthView {
         User user = users.get(who.user());
         if (user == null) return Refusal.PERMISSION_DENIED;
         if (hasRoot(user)) return null;
-        Granted of = granted.computeIfAbsent(who.user(), name -> collect(user));
-        KeyIntervals intervals = write ? of.write() : of.read();
-        return intervals.cover(key, rangeEnd) ? null : Refusal.PERMISSION_DENIED;
+        List<KeyIntervals> unions = new ArrayList<>(user.getRolesCount());
+        for (String role : user.getRolesList()) {
+            Granted of = granted.get(role);
+            if (of == null) of = granted.computeIfAbsent(role, this::collect);
+            unions.add(write ? of.write() : of.read());
+        }
+        return KeyIntervals.cover(unions, key, rangeEnd) ? null : Refusal.PERMISSION_DENIED;
     }
 
-    private Granted collect(User user) {
+    /** The number of intervals in the cache. */
+    int cachedIntervals() {
+        return granted.values().stream()
+                .mapToInt(of -> of.read().size() + of.write().size())
+                .sum();
+    }
+
+    private Granted collect(String role) {
         KeyIntervals.Builder read = new KeyIntervals.Builder();
         KeyIntervals.Builder write = new KeyIntervals.Builder();
-        for (String name : user.getRolesList()) {
-            Role role = roles.get(name);
-            if (role == null) continue;
-            for (Permission permission : role.getKeyPermissionList()) {
-                Bytes key = Bytes.of(permission.getKey().toByteArray());
-                Bytes end = Bytes.of(permission.getRangeEnd().toByteArray());
-                switch (permission.getPermType()) {
-                    case READ -> read.add(key, end);
-                    case WRITE -> write.add(key, end);
-                    case READWRITE -> {
-                        read.add(key, end);
-                        write.add(key, end);
-                    }
-                    case UNRECOGNIZED -> {} // stored as received, but grants nothing
+        for (Permission permission :
+                roles.getOrDefault(role, Role.getDefaultInstance()).getKeyPermissionList()) {
+            Bytes key = Bytes.of(permission.getKey().toByteArray());
+            Bytes end = Bytes.of(permission.getRangeEnd().toByteArray());
+            switch (permission.getPermType()) {
+                case READ -> read.add(key, end);
+                case WRITE -> write.add(key, end);
+                case READWRITE -> {
+                    read.add(key, end);
+                    write.add(key, end);
                 }
+                case UNRECOGNIZED -> {} // stored as received, but grants nothing
             }
         }
         return new Granted(read.build(), write.build());

@@ -37,12 +37,28 @@ final class KeyIntervals {
     }
 
     /**
-     * Whether the interval lies within the union. As in etcd, an interval that ends at or before its key is treated as
-     * that single key.
+     * Whether the interval lies within these unions together. As in etcd, an interval that ends at or before its key is
+     * treated as that single key.
      */
-    boolean cover(Bytes key, Bytes end) {
+    static boolean cover(List<KeyIntervals> unions, Bytes key, Bytes end) {
         Interval asked = Interval.of(key, end);
         if (asked.isEmpty()) asked = Interval.of(key, Bytes.EMPTY);
+        Bytes uncovered = key;
+        // Goes round until no union holds the first key that is still uncovered. Each hit passes an interval for good.
+        for (int at = 0, misses = 0; misses < unions.size(); at = (at + 1) % unions.size()) {
+            Interval held = unions.get(at).holding(uncovered);
+            if (held == null) {
+                misses++;
+                continue;
+            }
+            if (held.to() == null || (asked.to() != null && asked.to().compareTo(held.to()) <= 0)) return true;
+            uncovered = held.to();
+            misses = 0;
+        }
+        return false;
+    }
+
+    private @Nullable Interval holding(Bytes key) {
         int low = 0;
         int high = merged.length - 1;
         while (low < high) { // the last interval that begins at or before the key
@@ -53,10 +69,13 @@ final class KeyIntervals {
                 high = middle - 1;
             }
         }
-        if (merged.length == 0 || merged[low].from().compareTo(key) > 0) return false;
+        if (merged.length == 0 || merged[low].from().compareTo(key) > 0) return null;
         Bytes limit = merged[low].to();
-        if (limit == null) return true;
-        return asked.to() != null && asked.to().compareTo(limit) <= 0;
+        return limit == null || key.compareTo(limit) < 0 ? merged[low] : null;
+    }
+
+    int size() {
+        return merged.length;
     }
 
     /** Collects intervals in any order. */

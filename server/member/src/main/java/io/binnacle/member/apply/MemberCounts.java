@@ -12,6 +12,9 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class MemberCounts {
 
+    /** Clients may name any alarm, so only this many are counted. */
+    private static final int ALARMS_MAX = 1000;
+
     /** Identifies an alarm by type number and member. */
     public record AlarmOf(int type, long member) {}
 
@@ -75,7 +78,8 @@ public final class MemberCounts {
     }
 
     void alarmed(int type, long member, int change) {
-        alarms.computeIfAbsent(new AlarmOf(type, member), same -> new LongAdder())
-                .add(change);
+        AlarmOf alarm = new AlarmOf(type, member);
+        if (alarms.size() >= ALARMS_MAX && !alarms.containsKey(alarm)) return;
+        alarms.computeIfAbsent(alarm, same -> new LongAdder()).add(change);
     }
 }

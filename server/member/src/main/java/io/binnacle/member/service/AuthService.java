@@ -21,6 +21,7 @@ import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.AuthStore;
+import io.binnacle.member.apply.AuthView;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.auth.Passwords;
@@ -37,6 +38,9 @@ import java.util.function.Function;
 public final class AuthService {
 
     private static final String NAME = "etcdserverpb.Auth";
+
+    /** The length of a bcrypt hash in base64. */
+    private static final int HASH_CHARS = 80;
 
     private final Services services;
     private final Passwords passwords;
@@ -93,7 +97,20 @@ public final class AuthService {
     private void propose(Call call, Kind kind, Message request) {
         Identity who = services.identify(call);
         if (who == null) return;
+        // A request that apply will deny must not learn of the limit.
+        boolean grows = grows(request) && services.member().published().auth().mayAdminister(who) == null;
+        if (grows && !services.memory().admitsRecord(call, AuthView.heapBytes(request.getSerializedSize(), 1))) return;
         services.propose(call, kind, Bytes.of(request.toByteArray()), who);
+    }
+
+    /** A password can always be changed, but a client may send any text as its hash. */
+    private static boolean grows(Message request) {
+        return request instanceof AuthUserChangePasswordRequest change
+                ? change.getHashedPassword().length() > HASH_CHARS
+                : request instanceof AuthUserAddRequest
+                        || request instanceof AuthRoleAddRequest
+                        || request instanceof AuthUserGrantRoleRequest
+                        || request instanceof AuthRoleGrantPermissionRequest;
     }
 
     private void addRole(Call call, AuthRoleAddRequest request) {

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Refuses writes and leases that the heap could not hold. That must happen before they are proposed: once in the log, a
- * write would end every member, and end it again at each start. Thread-safe.
+ * Refuses writes, leases, users and alarms that the heap could not hold. That must happen before they are proposed:
+ * once in the log, a write would end every member, and end it again at each start. Thread-safe.
  */
 final class IndexMemory {
 
@@ -34,6 +34,9 @@ final class IndexMemory {
     private static final int DELETION_FACTOR = 8;
     /** A full member grants brief leases until they take this part of the limit. */
     private static final int BRIEF_PARTS = 64;
+
+    /** A full member takes users, roles and alarms until they take this part, so that it can still be administered. */
+    private static final int ADMIN_PARTS = 64;
 
     /** Between two compactions, deletions may grow a full index by this part of the limit. */
     private static final int OVERDRAFT_PARTS = 16;
@@ -56,7 +59,7 @@ final class IndexMemory {
         this.bytes = new Allowance(bytesMax, () -> MemoryUse.heldBytes(member.published()));
     }
 
-    /** The index, the leases, and what is reserved for writes that are not yet applied. */
+    /** The state, and what is reserved for writes that are not yet applied. */
     Allowance bytes() {
         return bytes;
     }
@@ -178,6 +181,17 @@ final class IndexMemory {
             return true;
         bytes.reach();
         refuse(call, use.advice());
+        return false;
+    }
+
+    /** Rejects a request that adds this much to the users, roles or alarms, unless it fits. */
+    boolean admitsRecord(Call call, long heapBytes) {
+        MemoryUse use = use();
+        MemoryUse after = new MemoryUse(
+                use.indexBytes(), use.leaseBytes(), use.adminBytes() + heapBytes, use.expiryBytes(), use.maxBytes());
+        if (!after.isFull() || after.adminBytes() <= bytes.max() / ADMIN_PARTS) return true;
+        bytes.reach();
+        refuse(call, after.advice());
         return false;
     }
 

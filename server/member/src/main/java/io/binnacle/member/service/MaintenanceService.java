@@ -24,6 +24,7 @@ import io.binnacle.backend.StoreHash;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Offload;
 import io.binnacle.io.Turns;
+import io.binnacle.member.apply.Alarms;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.KvRefusals;
 import io.binnacle.member.apply.Member;
@@ -115,6 +116,8 @@ public final class MaintenanceService {
         }
         Identity who = services.identify(call);
         if (who == null) return;
+        boolean raises = request.getAction() == AlarmRequest.AlarmAction.ACTIVATE;
+        if (raises && !services.memory().admitsRecord(call, Alarms.ALARM_BYTES)) return;
         boolean asksForSpace = request.getAlarm() == AlarmType.NONE || request.getAlarm() == AlarmType.NOSPACE;
         UnaryOperator<Outcome> shown = onlyShown && asksForSpace ? this::withFullMemory : UnaryOperator.identity();
         services.propose(call, Kind.ALARM, Bytes.of(request.toByteArray()), who, shown);

@@ -110,7 +110,7 @@ public final class Services {
         return memory;
     }
 
-    /** The heap that the key index and the leases may take. */
+    /** The heap that the key index, the leases, the users and the alarms may take. */
     public Allowance indexBytes() {
         return memory.bytes();
     }

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Users, roles and permissions change as in etcd; intervals are compared with a naive set of keys. */
@@ -79,6 +80,20 @@ class AuthStoreTest {
         assertThat(mayRead("closed", "b", "a"))
                 .as("an empty interval is judged like its key")
                 .isTrue();
+    }
+
+    @Test
+    void usersWhoShareARoleShareItsIntervals() {
+        addRootAndEnable();
+        applyAsRoot(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("shared"));
+        for (int key = 0; key < 10; key++) grant("shared", read("k" + key, ""));
+        List<String> users = List.of("a", "b", "c");
+        for (String user : users) {
+            addUser(user);
+            grantRole(user, "shared");
+        }
+        for (String user : users) assertThat(mayRead(user, "k1", "")).isTrue();
+        assertThat(state.auth.view().cachedIntervals()).as("cached intervals").isEqualTo(10);
     }
 
     @Test
@@ -194,28 +209,31 @@ class AuthStoreTest {
         keys.removeIf(key -> key.length() > 2);
         Bytes beyond = Bytes.of(new byte[] {9});
         for (int round = 0; round < Seed.count(3000); round++) {
-            KeyIntervals.Builder builder = new KeyIntervals.Builder();
+            List<KeyIntervals.Builder> roles = Stream.generate(KeyIntervals.Builder::new)
+                    .limit(1 + random.nextInt(3))
+                    .toList();
             TreeSet<Bytes> granted = new TreeSet<>();
             boolean open = false;
             for (int each = random.nextInt(5); each > 0; each--) {
                 Bytes key = keys.get(random.nextInt(keys.size()));
                 Bytes end = end(random, keys);
-                builder.add(key, end);
+                roles.get(random.nextInt(roles.size())).add(key, end);
                 granted.addAll(covered(universe, key, end));
                 open |= isOpen(end);
             }
-            KeyIntervals intervals = builder.build();
+            List<KeyIntervals> unions =
+                    roles.stream().map(KeyIntervals.Builder::build).toList();
             for (int asked = 0; asked < 20; asked++) {
                 Bytes key = keys.get(random.nextInt(keys.size()));
                 Bytes end = end(random, keys);
                 boolean judgedAsPoint = !end.isEmpty() && !isOpen(end) && end.compareTo(key) <= 0;
                 Set<Bytes> wanted = covered(universe, key, judgedAsPoint ? Bytes.EMPTY : end);
                 boolean naive = granted.containsAll(wanted) && (!isOpen(end) || open);
-                assertThat(intervals.cover(key, end))
+                assertThat(KeyIntervals.cover(unions, key, end))
                         .as("seed %d, round %d: %s to %s", seed, round, key, end)
                         .isEqualTo(naive);
             }
-            assertThat(intervals.cover(beyond, FROM)).isEqualTo(open);
+            assertThat(KeyIntervals.cover(unions, beyond, FROM)).isEqualTo(open);
         }
     }
 

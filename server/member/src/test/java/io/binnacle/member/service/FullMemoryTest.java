@@ -4,11 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleDeleteRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
@@ -19,8 +28,10 @@ import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.Allowance;
 import io.binnacle.base.Check;
 import io.binnacle.member.apply.Leases;
+import io.binnacle.member.auth.Passwords;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
@@ -28,6 +39,7 @@ import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
@@ -35,6 +47,7 @@ import io.binnacle.rpc.Status;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /** What a member takes and tells when keys or leases fill their memory. */
@@ -42,6 +55,7 @@ class FullMemoryTest {
 
     private static final int MEMORY_BYTES = 32 << 10;
     private static final int TRIES_MAX = 1_000;
+    private static final long SECOND = 1_000_000_000;
     private static final long HOUR = 3_600;
     private static final String NO_MEMORY = "etcdserver: not enough memory: ";
 
@@ -50,13 +64,25 @@ class FullMemoryTest {
     private final List<RpcMethod> methods = new ArrayList<>();
 
     FullMemoryTest() throws Exception {
-        member = sim.start();
+        MemberSetup usual = SimMember.setup(10_000);
+        MemberSetup.Apply briefTokens = new MemberSetup.Apply(usual.apply().slowNanos(), false, SECOND);
+        member = sim.start(
+                SimMember.emptyDisk(),
+                new MemberSetup(
+                        usual.attributes(),
+                        usual.cluster(),
+                        usual.timing(),
+                        usual.log(),
+                        usual.storage(),
+                        briefTokens));
         Identities identities = new Identities(member, new TokenScheme.Simple(new SecureRandom()), false);
         Services services = new Services(member, identities, 1 << 20, 128, Long.MAX_VALUE, MEMORY_BYTES);
         OtherMembers nobody = new OtherMembers((urls, method, path, headers, body, timeout, then) ->
                 then.accept(new PeerAnswer.Failed("there is nobody")));
         methods.addAll(new KvService(services, Runnable::run, 1_000).methods());
         methods.addAll(new LeaseService(services, new LeaderLeases(member, new LeaderCalls(member, nobody))).methods());
+        Passwords passwords = new Passwords(Runnable::run, new SecureRandom(), 4, 1);
+        methods.addAll(new AuthService(services, passwords, new Logins(services, passwords, Runnable::run)).methods());
         methods.addAll(new MaintenanceService(services, Runnable::run, unused -> {}).methods());
     }
 
@@ -125,6 +151,79 @@ class FullMemoryTest {
 
         sim.run(() -> leases.all().size() == lasting);
         assertThat(grant(-1, 15)).isEqualTo(Status.OK);
+    }
+
+    @Test
+    void usersAndRolesFillTheMemoryAndRemovalsAndNewPasswordsStillPass() throws Exception {
+        call("Auth/UserAdd", AuthUserAddRequest.newBuilder().setName("u").setPassword("old"));
+        call("Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName("r"));
+        fill(
+                "Auth/RoleGrantPermission",
+                number -> AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName("r")
+                        .setPerm(Permission.newBuilder().setKey(longKey(number))));
+        fill("Auth/RoleAdd", number -> AuthRoleAddRequest.newBuilder().setName("r" + number));
+        fill("Auth/UserAdd", number -> AuthUserAddRequest.newBuilder().setName("u" + number));
+        fill(
+                "Auth/UserGrantRole",
+                number -> AuthUserGrantRoleRequest.newBuilder().setUser("u").setRole("r"));
+        fill(
+                "Auth/UserChangePassword",
+                number ->
+                        AuthUserChangePasswordRequest.newBuilder().setName("u").setHashedPassword("abcd".repeat(100)));
+
+        call(
+                "Auth/UserChangePassword",
+                AuthUserChangePasswordRequest.newBuilder().setName("u").setPassword("new"));
+        call("Auth/RoleDelete", AuthRoleDeleteRequest.newBuilder().setRole("r"));
+        call("Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName("again"));
+    }
+
+    @Test
+    void alarmsFillTheMemoryAndOneThatIsClearedMakesRoom() throws Exception {
+        IntFunction<AlarmRequest.Builder> raise = number -> AlarmRequest.newBuilder()
+                .setAction(AlarmAction.ACTIVATE)
+                .setAlarmValue(7)
+                .setMemberID(number);
+        fill("Maintenance/Alarm", raise::apply);
+
+        call("Maintenance/Alarm", raise.apply(0).setAction(AlarmAction.DEACTIVATE));
+        call("Maintenance/Alarm", raise.apply(-1));
+    }
+
+    @Test
+    void aMemberThatIsFullOfKeysStillTakesAnAlarm() throws Exception {
+        fillWithKeys();
+        call(
+                "Maintenance/Alarm",
+                AlarmRequest.newBuilder().setAction(AlarmAction.ACTIVATE).setAlarm(AlarmType.NOSPACE));
+    }
+
+    @Test
+    void anExpiredTokenIsFreedWithoutAnotherLogin() throws Exception {
+        call("Auth/UserAdd", AuthUserAddRequest.newBuilder().setName("root").setPassword("pw"));
+        call(
+                "Auth/UserGrantRole",
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
+        call("Auth/AuthEnable", AuthEnableRequest.newBuilder());
+        call(
+                "Auth/Authenticate",
+                AuthenticateRequest.newBuilder().setName("root").setPassword("pw"));
+        Allowance tokens = member.published().auth().tokens().bytes();
+        assertThat(tokens.used()).isPositive();
+
+        long overNanos = member.clock().nanoTime() + 2 * SECOND;
+        sim.run(() -> member.clock().nanoTime() - overNanos > 0);
+        assertThat(tokens.used()).as("heap of expired tokens").isZero();
+    }
+
+    /** Repeats a request until it is refused for lack of memory. */
+    private void fill(String method, IntFunction<Message.Builder> request) throws Exception {
+        Status last = Status.OK;
+        for (int number = 0; number < 300 && last.ok(); number++) {
+            last = Check.present(ask(method, request.apply(number)).status);
+        }
+        assertThat(last.message()).as("the refusal of " + method).startsWith(NO_MEMORY + "there are too many users");
     }
 
     private void fillWithKeys() throws Exception {

@@ -16,6 +16,7 @@ final class MemoryLog {
         (full ? LOG.atWarn().addKeyValue("remedy", use.advice()) : LOG.atInfo())
                 .addKeyValue("index-bytes", use.indexBytes())
                 .addKeyValue("lease-bytes", use.leaseBytes())
+                .addKeyValue("admin-bytes", use.adminBytes())
                 .addKeyValue("max-bytes", use.maxBytes())
                 .log(full ? "memory is full; refusing puts and leases" : "memory has room again");
     }

@@ -9,12 +9,13 @@ class MemoryUseTest {
 
     /** So a warning at a lower ratio always comes first. */
     @ParameterizedTest
-    @CsvSource({"875, 0, 0", "0, 875, 0", "400, 475, 125", "290, 10, 700"})
-    void theMemoryIsFullAboveTheSameRatioWhateverFillsIt(long index, long leases, long expiry) {
-        MemoryUse last = new MemoryUse(index, leases, expiry, 1000);
+    @CsvSource({"875, 0, 0, 0", "0, 875, 0, 0", "0, 0, 875, 0", "400, 475, 0, 125", "290, 10, 0, 700"})
+    void theMemoryIsFullAboveTheSameRatioWhateverFillsIt(long index, long leases, long admin, long expiry) {
+        MemoryUse last = new MemoryUse(index, leases, admin, expiry, 1000);
 
         assertThat(last.ratio()).isEqualTo(0.875);
         assertThat(last.isFull()).isFalse();
-        assertThat(new MemoryUse(index + 1, leases, expiry, 1000).isFull()).isTrue();
+        assertThat(new MemoryUse(index + 1, leases, admin, expiry, 1000).isFull())
+                .isTrue();
     }
 }
