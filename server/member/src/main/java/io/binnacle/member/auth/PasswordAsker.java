@@ -9,10 +9,11 @@ import java.util.function.BooleanSupplier;
  * A caller waiting for a password to be hashed or verified.
  *
  * @param host the caller's host; calls from one host share its turn in the queue
+ * @param requestBytes the size of the request that is held while the job waits
  * @param waits whether the result is still needed; must be thread-safe
  * @param refused called, on any thread, if the job is rejected because the queue is full
  */
-public record PasswordAsker(String host, BooleanSupplier waits, Runnable refused) {
+public record PasswordAsker(String host, int requestBytes, BooleanSupplier waits, Runnable refused) {
 
     /** The length of the IPv6 prefix assumed to belong to a single owner. */
     private static final int NETWORK_BYTES = 8;

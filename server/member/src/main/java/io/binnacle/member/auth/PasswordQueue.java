@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * only one. When the queue is full, the host with the most jobs loses one. Use from one thread at a time.
  */
 final class PasswordQueue {
+    /** Requests up to this size are bounded by their number. An ordinary login has a twentieth of it. */
+    private static final int SMALL_BYTES = 1024;
+
+    /** Further large requests are rejected once those that wait have this size together. */
+    private static final int LARGE_BYTES_MAX = 1 << 20;
 
     /** A piece of work. */
     record Job(PasswordAsker asker, Runnable work) {}
@@ -29,7 +34,9 @@ final class PasswordQueue {
     /** Adds a job. Returns the job rejected for lack of space, which may be this one, or null. */
     @Nullable
     Job add(Job job) {
-        if (size == jobsMax) dropUnawaited();
+        boolean large = job.asker().requestBytes() > SMALL_BYTES;
+        if (size == jobsMax || large) dropUnawaited();
+        if (large && largeBytes() >= LARGE_BYTES_MAX) return job;
         Job loser = size == jobsMax ? lastOfLongest(job.asker().host()) : null;
         if (size == jobsMax) return job;
         hosts.computeIfAbsent(job.asker().host(), unused -> new ArrayDeque<>()).addLast(job);
@@ -48,6 +55,14 @@ final class PasswordQueue {
             if (job.asker().waits().getAsBoolean()) return job;
         }
         return null;
+    }
+
+    private long largeBytes() {
+        return hosts.values().stream()
+                .flatMap(ArrayDeque::stream)
+                .mapToLong(job -> job.asker().requestBytes())
+                .filter(bytes -> bytes > SMALL_BYTES)
+                .sum();
     }
 
     private void dropUnawaited() {

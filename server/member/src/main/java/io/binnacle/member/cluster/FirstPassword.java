@@ -74,7 +74,7 @@ public final class FirstPassword extends Duty {
         if (!auth.users().containsKey(ROOT)) {
             Runnable refused = () -> then.accept(new Outcome.Refused(Refusal.TOO_MANY_REQUESTS));
             passwords.hash(
-                    new PasswordAsker("", () -> true, refused),
+                    new PasswordAsker("", 0, () -> true, refused),
                     password,
                     hash -> propose.accept(
                             Kind.AUTH_USER_ADD,

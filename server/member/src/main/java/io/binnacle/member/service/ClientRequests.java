@@ -12,6 +12,9 @@ public final class ClientRequests {
     /** Maximum distinct versions. The values come from clients, so they must be bounded. */
     private static final int VERSIONS_MAX = 100;
 
+    /** A longer text is no version, and would be held for good. */
+    private static final int VERSION_BYTES_MAX = 256;
+
     private static final Bytes UNKNOWN = Bytes.utf8("unknown");
 
     private final Map<Bytes, LongAdder> unary = new ConcurrentHashMap<>();
@@ -27,7 +30,7 @@ public final class ClientRequests {
     /** Counts a call. The version is null if the client reported none. */
     public void count(@Nullable Bytes version, boolean stream) {
         Map<Bytes, LongAdder> counts = stream ? streams : unary;
-        Bytes key = version == null ? UNKNOWN : version;
+        Bytes key = version == null || version.length() > VERSION_BYTES_MAX ? UNKNOWN : version;
         LongAdder known = counts.get(key);
         if (known == null) {
             known = counts.computeIfAbsent(

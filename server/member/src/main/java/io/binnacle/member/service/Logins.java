@@ -135,6 +135,7 @@ public final class Logins {
         long deadline = call.deadlineNanos();
         return new PasswordAsker(
                 PasswordAsker.hostOf(call.remoteAddress()),
+                call.requestMessage().length(),
                 () -> call.wanted()
                         && (deadline == Long.MAX_VALUE || deadline - call.loop().nanoTime() > 0),
                 () -> call.loop().execute(() -> Services.refuse(call, Refusal.TOO_MANY_REQUESTS)));

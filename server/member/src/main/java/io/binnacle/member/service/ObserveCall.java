@@ -15,25 +15,20 @@ import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Status;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One Observe call: streams the current leader's key and its updates, then the next leader's. As in etcd, an internal
- * error ends the stream with an OK status. If a slow client leaves too many messages unread, the watch is cancelled and
+ * error ends the stream with an OK status. While a slow client takes no more messages, the watch is cancelled. It is
  * later resumed where it left off, or from the latest state if that revision has been compacted.
  */
 final class ObserveCall implements CallReceiver {
 
     private static final StrictWalk WALK = StrictWalk.of(LeaderRequest.class);
-    /** Maximum messages buffered for a slow client. */
-    private static final int WAITING_MAX = 64;
 
     private final Services services;
     private final InnerCalls calls;
     private final Call call;
-    private final Queue<LeaderResponse> waiting = new ArrayDeque<>();
     private @Nullable Candidacy queue;
     /** The leader key being watched, empty while there is no leader, and the revision to watch from. */
     private ByteString followed = ByteString.EMPTY;
@@ -104,7 +99,7 @@ final class ObserveCall implements CallReceiver {
     private void follow(Candidacy at, ByteString key, long revision) {
         followed = key;
         from = revision;
-        if (waiting.size() > WAITING_MAX / 2) {
+        if (!call.writable()) {
             paused = true; // resumes when the client reads
             return;
         }
@@ -125,12 +120,10 @@ final class ObserveCall implements CallReceiver {
             }
             tell(atRevision(response, event.getKv()), event.getKv());
             from = event.getKv().getModRevision() + 1;
-            if (waiting.size() >= WAITING_MAX) {
-                at.leaveWatch();
-                paused = true;
-                return;
-            }
         }
+        if (call.writable()) return;
+        at.leaveWatch();
+        paused = true;
     }
 
     /** The watch response's header, with the event's revision. */
@@ -140,17 +133,14 @@ final class ObserveCall implements CallReceiver {
                 .build();
     }
 
+    /** The transport counts what the client has not read, which a queue in this class would escape. */
     private void tell(ResponseHeader header, KeyValue pair) {
-        waiting.add(LeaderResponse.newBuilder().setHeader(header).setKv(pair).build());
-        writable();
+        call.send(Services.encode(LeaderResponse.newBuilder().setHeader(header).setKv(pair)));
     }
 
     @Override
     public void writable() {
-        while (!waiting.isEmpty() && !call.ended() && call.writable()) {
-            call.send(Bytes.of(waiting.remove().toByteArray()));
-        }
-        if (paused && waiting.isEmpty() && queue != null && !call.ended()) {
+        if (paused && queue != null && !call.ended()) {
             paused = false;
             follow(queue, followed, from);
         }
@@ -159,6 +149,5 @@ final class ObserveCall implements CallReceiver {
     @Override
     public void cancelled(Status why) {
         if (queue != null) queue.leaveWatch();
-        waiting.clear();
     }
 }

@@ -16,7 +16,11 @@ class PasswordQueueTest {
     private final PasswordQueue queue = new PasswordQueue(JOBS_MAX);
 
     private static Job job(String host) {
-        return new Job(new PasswordAsker(host, () -> true, () -> {}), () -> {});
+        return job(host, 50);
+    }
+
+    private static Job job(String host, int requestBytes) {
+        return new Job(new PasswordAsker(host, requestBytes, () -> true, () -> {}), () -> {});
     }
 
     private static String hostOf(@Nullable Job job) {
@@ -69,5 +73,16 @@ class PasswordQueueTest {
                 .isNotEqualTo(PasswordAsker.hostOf("[2001:db8:1:3::]:6"));
         assertThat(PasswordAsker.hostOf("[fe80::1%eth0]:5")).isEqualTo(PasswordAsker.hostOf("[fe80::2]:6"));
         assertThat(PasswordAsker.hostOf("@")).as("a Unix socket").isEmpty();
+    }
+
+    @Test
+    void largeRequestsWaitOnlyUpToTheirBytesAndKeepNoOrdinaryLoginOut() {
+        Job large = job("a", 1_500_000);
+        assertThat(queue.add(large)).isNull();
+        assertThat(queue.add(large)).as("the second large request").isSameAs(large);
+        assertThat(queue.add(job("a"))).isNull();
+
+        assertThat(queue.poll()).isSameAs(large);
+        assertThat(queue.add(large)).isNull();
     }
 }

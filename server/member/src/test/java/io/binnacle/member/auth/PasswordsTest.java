@@ -26,7 +26,7 @@ class PasswordsTest {
     private final List<String> hashes = new ArrayList<>();
     private final List<Boolean> answers = new ArrayList<>();
     private final AtomicInteger refused = new AtomicInteger();
-    private final PasswordAsker asker = new PasswordAsker("a", () -> true, refused::incrementAndGet);
+    private final PasswordAsker asker = new PasswordAsker("a", 0, () -> true, refused::incrementAndGet);
 
     private void runThreads() {
         for (Runnable work = threads.poll(); work != null; work = threads.poll()) work.run();
@@ -123,7 +123,7 @@ class PasswordsTest {
     @Test
     void onlyAFewAreUnderWayAndTheCrowdIsBounded() {
         boolean[] waits = {true};
-        PasswordAsker crowd = new PasswordAsker("a", () -> waits[0], refused::incrementAndGet);
+        PasswordAsker crowd = new PasswordAsker("a", 0, () -> waits[0], refused::incrementAndGet);
         for (int count = 0; count < 2 + 1024; count++) passwords.hash(crowd, "x", hashes::add);
         assertThat(threads).hasSize(2);
         assertThat(refused.get()).isZero();

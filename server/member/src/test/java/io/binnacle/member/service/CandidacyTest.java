@@ -12,10 +12,15 @@ import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.api.v3electionpb.LeaderRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.member.consensus.SimMember;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.FakeExchange;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
@@ -117,5 +122,55 @@ class CandidacyTest {
         watches.getLast()
                 .send(encoded(WatchResponse.newBuilder().addEvents(gone).build()));
         assertThat(heard).containsExactly("its turn at 10");
+    }
+
+    /** An observer's call that takes messages only while it is told to. */
+    private static final class Reader extends TestCall {
+        int messages;
+        boolean reads = true;
+
+        @Override
+        public Loop loop() {
+            return FakeExchange.INLINE;
+        }
+
+        @Override
+        public boolean writable() {
+            return reads;
+        }
+
+        @Override
+        public void send(Bytes message) {
+            messages++;
+        }
+
+        @Override
+        public void send(long length, MessageBody body) {
+            throw new AssertionError("a leader is sent whole");
+        }
+    }
+
+    @Test
+    void anObserverThatDoesNotReadKeepsNoMessagesOutsideItsTransportAndLosesNone() throws Exception {
+        InnerCalls calls = new InnerCalls(List.of(
+                method("KV", "Range", CallKind.UNARY, this::range),
+                method("Watch", "Watch", CallKind.BIDI, this::watch)));
+        Reader reader = new Reader();
+        ObserveCall observer = new ObserveCall(
+                TestCall.services(new SimMember().start(), 1 << 20, 128, Long.MAX_VALUE), calls, reader);
+        observer.message(encoded(
+                LeaderRequest.newBuilder().setName(ByteString.copyFromUtf8("l")).build()));
+
+        reader.reads = false;
+        Event proclaimed =
+                Event.newBuilder().setKv(OLDER.toBuilder().setModRevision(8)).build();
+        watches.getFirst()
+                .send(encoded(WatchResponse.newBuilder().addEvents(proclaimed).build()));
+        assertThat(watches.getFirst().ended()).as("the watch has ended").isTrue();
+        assertThat(reader.messages).isEqualTo(2);
+
+        reader.reads = true;
+        observer.writable();
+        assertThat(starts).containsExactly(7L, 9L);
     }
 }
