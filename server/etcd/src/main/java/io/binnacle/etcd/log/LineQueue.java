@@ -18,7 +18,10 @@ final class LineQueue {
 
     /** Maximum queued bytes. */
     private static final long BYTES_MAX = 4 << 20;
-    /** How long a line waits for queue space while the output is still making progress. */
+    /**
+     * How long all lines together wait for queue space, until the output has caught up. The callers include the threads
+     * that carry heartbeats, and clients decide how much is logged.
+     */
     private static final long ROOM_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** A line and the number of lines dropped before it. */
@@ -37,7 +40,7 @@ final class LineQueue {
     private long given;
     private long done;
     private long missing;
-    private boolean stuck;
+    private long patienceNanos = ROOM_NANOS;
     private boolean closed;
 
     private LineQueue(LineOutput output, LongFunction<byte[]> missingLine) {
@@ -64,7 +67,11 @@ final class LineQueue {
         lock.lock();
         try {
             BooleanSupplier room = () -> waiting.isEmpty() || waitingBytes + line.length <= BYTES_MAX;
-            if (!stuck) stuck = !await(room, ROOM_NANOS);
+            if (!room.getAsBoolean()) {
+                long began = System.nanoTime();
+                await(room, patienceNanos);
+                patienceNanos -= System.nanoTime() - began;
+            }
             if (!room.getAsBoolean()) {
                 missing++;
                 return;
@@ -127,7 +134,7 @@ final class LineQueue {
             lock.lock();
             try {
                 done++;
-                stuck = false;
+                if (waiting.isEmpty()) patienceNanos = ROOM_NANOS;
                 written.signalAll();
             } finally {
                 lock.unlock();

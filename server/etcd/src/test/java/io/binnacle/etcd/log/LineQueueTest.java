@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** Lines reach their output, and a stuck or failing output never blocks callers. */
@@ -24,6 +25,7 @@ class LineQueueTest {
         private Set<Integer> refused = Set.of();
         private Set<Integer> broken = Set.of();
         private int writes;
+        private volatile long writeNanos;
 
         @Override
         public void write(byte[] line) throws IOException {
@@ -32,6 +34,7 @@ class LineQueueTest {
             } catch (InterruptedException interrupted) {
                 throw new IllegalStateException(interrupted);
             }
+            LockSupport.parkNanos(writeNanos);
             String text = new String(line, StandardCharsets.UTF_8);
             int write = writes++;
             if (refused.contains(write)) throw new IOException("no space left");
@@ -79,6 +82,18 @@ class LineQueueTest {
         int kept = output.lines.size() - 2;
         assertThat(kept).as("4 MB wait").isBetween(40, 43);
         assertThat(output.lines.subList(kept, kept + 2)).containsExactly("missing " + (1_000 - kept), "after");
+    }
+
+    @Test
+    void aSlowOutputDoesNotSetThePaceOfThoseWhoLog() {
+        output.writeNanos = TimeUnit.MILLISECONDS.toNanos(20);
+        output.letGo.countDown();
+        byte[] line = bytes("x".repeat(500_000));
+        for (int i = 0; i < 100; i++) queue.put(line);
+        output.writeNanos = 0;
+        queue.flush(LONG_NANOS);
+
+        assertThat(output.lines.size()).as("lines that were waited for").isLessThan(50);
     }
 
     @Test
