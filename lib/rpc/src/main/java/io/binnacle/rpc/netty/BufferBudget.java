@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Queued output and incomplete or unread input share a part of the heap. The largest single message does not
  *       count, so that any legal one fits. Beyond that, connections are closed: stalled ones first, and the
  *       largest of them. Senders that can wait ask {@link #hasRoomFor} first, so that it does not come to that.
+ *   <li>Clients cannot get the connections of other members closed, which carry votes, heartbeats and appends. Those
+ *       are closed only if they stall, or if together they hold more than half of the share.
  * </ul>
  */
 public final class BufferBudget {
@@ -137,6 +139,7 @@ public final class BufferBudget {
     /** The heap that one connection holds. Only its own loop changes that, but any loop may choose to close it. */
     final class Account {
         private final int requestBytesMax;
+        private final boolean peer;
         private final Runnable evict;
         private volatile long bytes;
         /** The largest single increase since it became large. A response that is built whole arrives in one. */
@@ -150,7 +153,8 @@ public final class BufferBudget {
         private long bytesWhenChosen; // guarded by the budget
 
         /** {@code evict} runs at most once, on any loop. It must have the connection closed and released later. */
-        Account(int requestBytesMax, Runnable evict) {
+        Account(int requestBytesMax, boolean peer, Runnable evict) {
+            this.peer = peer;
             this.requestBytesMax = requestBytesMax;
             this.evict = evict;
         }
@@ -220,7 +224,8 @@ public final class BufferBudget {
         // margin for that is used up, the only remedy is not to buffer what is being added.
         if (closingBytes > 0 && large.contains(growing)) {
             long othersBytes = heldBytes.sum() - growing.messageBytes() - largestMessage(true);
-            if (othersBytes > heap.max() + heap.max() / MARGIN) choose(growing);
+            boolean sheltered = growing.peer && peersKeepToTheirHalf();
+            if (!sheltered && othersBytes > heap.max() + heap.max() / MARGIN) choose(growing);
         }
         if (spared != null && !spared.closing && fitsBeside(spared.messageBytes())) return;
         while (!fitsBeside(largestMessage(false))) {
@@ -245,11 +250,25 @@ public final class BufferBudget {
         return most;
     }
 
+    /** As in the whole, the largest single message does not count. */
+    private boolean peersKeepToTheirHalf() {
+        long all = 0;
+        long most = 0;
+        for (Account each : large) {
+            if (!each.peer) continue;
+            all += each.bytes;
+            most = Math.max(most, each.messageBytes());
+        }
+        return all - most <= heap.max() / 2;
+    }
+
     private @Nullable Account victim() {
+        boolean sheltered = peersKeepToTheirHalf();
         long now = nanoTime.getAsLong();
         Account victim = null;
         long highest = 0;
         for (Account each : large) {
+            if (sheltered && each.peer && !each.isStalled(now)) continue;
             long rank = each.bytes + (each.isStalled(now) ? Long.MAX_VALUE / 2 : 0);
             if (each.closing || rank <= highest) continue;
             highest = rank;

@@ -164,7 +164,7 @@ final class Connections {
         RpcServer.Encryption tls = encryption;
         if (tls != null) tls.encrypt(pipeline);
         ReadGate gate = new ReadGate();
-        WriteGate writes = new WriteGate(loops.buffers(), config.receiveBytesMax());
+        WriteGate writes = new WriteGate(loops.buffers(), config.receiveBytesMax(), limits.peers());
         pipeline.addLast(writes);
         pipeline.addLast(gate);
         pipeline.addLast(new ProtocolSniffer(timer, new PartialInput(writes), () -> shedding, (ctx, protocol) -> {

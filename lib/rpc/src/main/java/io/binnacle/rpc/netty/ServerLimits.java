@@ -11,10 +11,16 @@ import java.util.List;
  * @param closesIdle whether connections without a request are closed while that limit is reached
  * @param callBytes the heap that open HTTP/2 streams take; further ones are refused, except a few per connection
  * @param probes the beginnings of the paths that are served even beyond the limit on connections
+ * @param peers whether the callers are other members, whom the {@link BufferBudget} shelters from clients
  */
-public record ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes, List<String> probes) {
+public record ServerLimits(
+        Allowance connections, boolean closesIdle, Allowance callBytes, List<String> probes, boolean peers) {
+    /** Limits for clients. */
+    public ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes, List<String> probes) {
+        this(connections, closesIdle, callBytes, probes, false);
+    }
 
-    /** Limits with no exception for probes. */
+    /** Limits for clients, with no exception for probes. */
     public ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes) {
         this(connections, closesIdle, callBytes, List.of());
     }

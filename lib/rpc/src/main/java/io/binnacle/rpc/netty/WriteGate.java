@@ -34,9 +34,9 @@ final class WriteGate extends ChannelDuplexHandler {
 
     private record Held(ByteBuf bytes, ChannelPromise promise) {}
 
-    WriteGate(BufferBudget budget, int requestBytesMax) {
+    WriteGate(BufferBudget budget, int requestBytesMax, boolean peer) {
         this.budget = budget;
-        this.account = budget.new Account(requestBytesMax, this::giveUp);
+        this.account = budget.new Account(requestBytesMax, peer, this::giveUp);
     }
 
     @Override

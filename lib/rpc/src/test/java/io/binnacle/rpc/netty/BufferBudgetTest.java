@@ -10,7 +10,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** The budget under several threads, each of which stands for an event loop. */
@@ -48,6 +50,34 @@ class BufferBudgetTest {
         assertThat(last.closing()).isTrue();
     }
 
+    @Test
+    void clientsThatFillTheBudgetGetNoConnectionOfAPeerClosed() {
+        BufferBudget timeless = new BufferBudget(1, LIMIT_BYTES, () -> 0);
+        List<BufferBudget.Account> peers = List.of(holding(timeless, true, 200_000), holding(timeless, true, 200_000));
+        for (int client = 0; client < 100; client++) holding(timeless, false, 50_000);
+        for (BufferBudget.Account peer : peers) peer.add(100_000); // while the margin is used up
+
+        assertThat(evictions.get()).isPositive();
+        assertThat(peers).as("closed peers").noneMatch(BufferBudget.Account::closing);
+    }
+
+    @Test
+    void aPeerIsClosedIfItStallsOrIfPeersHoldMoreThanHalf() {
+        AtomicLong nowNanos = new AtomicLong();
+        BufferBudget timed = new BufferBudget(1, LIMIT_BYTES, nowNanos::get);
+        BufferBudget.Account stalled = holding(timed, true, 100_000);
+        nowNanos.set(TimeUnit.SECONDS.toNanos(3));
+        for (int client = 0; client < 11; client++) holding(timed, false, 100_000);
+        assertThat(stalled.closing()).isTrue();
+        assertThat(evictions).hasValue(1);
+
+        BufferBudget crowded = new BufferBudget(1, LIMIT_BYTES, () -> 0);
+        BufferBudget.Account client = holding(crowded, false, 50_000);
+        for (int peer = 0; peer < 11; peer++) holding(crowded, true, 100_000);
+        assertThat(evictions).hasValue(2);
+        assertThat(client.closing()).isFalse();
+    }
+
     /** Buffers more than its clients read, and returns how many connections it had to close. */
     private int serve(SplittableRandom random, int steps) {
         List<BufferBudget.Account> accounts = new ArrayList<>();
@@ -69,6 +99,12 @@ class BufferBudgetTest {
     }
 
     private BufferBudget.Account open() {
-        return budget.new Account(0, evictions::incrementAndGet);
+        return budget.new Account(0, false, evictions::incrementAndGet);
+    }
+
+    private BufferBudget.Account holding(BufferBudget in, boolean peer, long bytes) {
+        BufferBudget.Account account = in.new Account(0, peer, evictions::incrementAndGet);
+        account.add(bytes);
+        return account;
     }
 }

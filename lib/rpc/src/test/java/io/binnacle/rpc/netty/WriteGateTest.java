@@ -39,7 +39,7 @@ class WriteGateTest {
         private int room;
 
         SlowChannel(BufferBudget budget) {
-            super(new WriteGate(budget, 0));
+            super(new WriteGate(budget, 0, false));
         }
 
         @Override
@@ -134,7 +134,7 @@ class WriteGateTest {
     @Test
     void aRequestThatArrivesInPiecesCountsAsOneMessage() {
         SlowChannel almostAll = holding(10, 1_000_000);
-        WriteGate gate = new WriteGate(budget, 20_000_000);
+        WriteGate gate = new WriteGate(budget, 20_000_000, false);
         EmbeddedChannel uploading = new EmbeddedChannel(gate);
         for (int piece = 0; piece < 200; piece++) gate.holdsBefore(100_000);
         uploading.runPendingTasks();

@@ -49,7 +49,7 @@ public record HostShares(ServerLimits clients, ServerLimits peers, ServerLimits 
         Allowance callBytes = new Allowance(heap.callBytes());
         return new HostShares(
                 new ServerLimits(new Allowance(clients), false, callBytes, PROBES),
-                new ServerLimits(new Allowance(peers), true, callBytes),
+                new ServerLimits(new Allowance(peers), true, callBytes, List.of(), true),
                 new ServerLimits(new Allowance(metrics), true, callBytes),
                 forwards);
     }

@@ -26,6 +26,8 @@ class HostSharesTest {
 
         assertThat(shares.clients().connections().max()).isEqualTo(clients);
         assertThat(shares.peers().connections().max()).isEqualTo(peers);
+        assertThat(shares.peers().peers()).isTrue();
+        assertThat(shares.clients().peers()).isFalse();
         assertThat(shares.metrics().connections().max()).isEqualTo(metrics);
         assertThat((clients + peers + metrics) * 16 * 1024)
                 .isLessThanOrEqualTo(new HeapShares(heapMiB << 20).connectionBytes());
