@@ -43,7 +43,10 @@ public record HeapShares(long heapBytes) {
         return heapBytes / 16;
     }
 
-    /** For a response that is built whole, and copied on its way out. This overlaps the other shares. */
+    /**
+     * For a response that is built whole, and copied on its way out; also for large requests that wait for a leader.
+     * This overlaps the other shares.
+     */
     public long responseBytes() {
         return heapBytes / 8;
     }

@@ -108,18 +108,24 @@ public final class Identities {
     void whenKnown(Call call, Runnable then) {
         if (isKnown(call)) {
             then.run();
-            return;
+        } else {
+            await(call, () -> {
+                if (!call.ended()) then.run();
+            });
         }
+    }
+
+    /** The wait of {@link #whenKnown}. The callback also runs if the call has ended meanwhile. */
+    void await(Call call, Runnable then) {
         long giveUpNanos = call.loop().nanoTime() + member.setup().timing().requestTimeoutNanos();
         member.raft()
                 .readBarrier(
-                        () -> call.loop().execute(() -> {
-                            if (!call.ended()) then.run();
-                        }),
+                        () -> call.loop().execute(then),
                         why -> call.loop().execute(() -> lookAgain(call, giveUpNanos, then)));
     }
 
-    private boolean isKnown(Call call) {
+    /** Whether this member can validate the call's token now. */
+    boolean isKnown(Call call) {
         Published now = member.published();
         if (!now.auth().enabled()) return true;
         String token = tokenOf(call);
@@ -130,8 +136,7 @@ public final class Identities {
         call.loop()
                 .schedule(
                         () -> {
-                            if (call.ended()) return;
-                            if (isKnown(call) || call.loop().nanoTime() - giveUpNanos >= 0) {
+                            if (call.ended() || isKnown(call) || call.loop().nanoTime() - giveUpNanos >= 0) {
                                 then.run();
                             } else {
                                 lookAgain(call, giveUpNanos, then);

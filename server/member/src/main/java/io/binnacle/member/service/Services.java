@@ -56,6 +56,7 @@ public final class Services {
     private final SpaceGuard space;
     private final IndexMemory memory;
     private final TrafficCounters traffic;
+    private final WaitingRequests waiting;
     private final ClientRequests clients = new ClientRequests();
     /** The larger responses to writes, until their event loops take them. Any one response fits. */
     private final Allowance queuedBytes = new Allowance(HeapShares.PROCESS.responseBytes());
@@ -66,7 +67,14 @@ public final class Services {
 
     /** Takes the member, how to identify callers, and the limits. Calls over {@code slowNanos} are logged. */
     public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps, long slowNanos) {
-        this(member, identities, maxRequestBytes, maxTxnOps, slowNanos, HeapShares.PROCESS.indexBytes());
+        this(
+                member,
+                identities,
+                maxRequestBytes,
+                maxTxnOps,
+                slowNanos,
+                HeapShares.PROCESS.indexBytes(),
+                HeapShares.PROCESS.responseBytes());
     }
 
     Services(
@@ -75,7 +83,9 @@ public final class Services {
             int maxRequestBytes,
             int maxTxnOps,
             long slowNanos,
-            long indexBytes) {
+            long indexBytes,
+            long waitingBytes) {
+        this.waiting = new WaitingRequests(waitingBytes);
         this.member = member;
         this.identities = identities;
         this.maxRequestBytes = maxRequestBytes;
@@ -86,6 +96,10 @@ public final class Services {
         this.memory = new IndexMemory(member, space, indexBytes);
         this.ends = new CallEnds(member.clock(), slowNanos);
         this.traffic = new TrafficCounters(identities);
+    }
+
+    WaitingRequests waiting() {
+        return waiting;
     }
 
     CallEnds ends() {
@@ -442,24 +456,29 @@ public final class Services {
      * round is needed.
      */
     void afterBarrier(Call call, Runnable then) {
+        if (!waiting.begin(call)) return;
         member.raft().readBarrier(new LinearizableRead() {
             @Override
             public void ready() {
-                if (call.loop().inLoop()) {
-                    then.run();
-                } else {
-                    call.loop().execute(then);
-                }
+                resume(call, then);
             }
 
             @Override
             public void refused(Refusal why) {
-                if (call.loop().inLoop()) {
-                    refuse(call, why);
-                } else {
-                    call.loop().execute(() -> refuse(call, why));
-                }
+                resume(call, () -> refuse(call, why));
             }
         });
+    }
+
+    private void resume(Call call, Runnable then) {
+        if (call.loop().inLoop()) {
+            waiting.end(call);
+            then.run();
+        } else {
+            call.loop().execute(() -> {
+                waiting.end(call);
+                then.run();
+            });
+        }
     }
 }

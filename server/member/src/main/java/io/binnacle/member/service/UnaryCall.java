@@ -132,7 +132,14 @@ final class UnaryCall implements ForwardingCall {
             return;
         }
         ambiguous = verdict instanceof StrictWalk.Reencode;
-        services.identities().whenKnown(call, this::handle);
+        if (services.identities().isKnown(call)) {
+            handle();
+        } else if (services.waiting().begin(this)) {
+            services.identities().await(call, () -> {
+                services.waiting().end(this);
+                if (!ended()) handle();
+            });
+        }
     }
 
     private void handle() {

@@ -76,7 +76,7 @@ class FullMemoryTest {
                         usual.storage(),
                         briefTokens));
         Identities identities = new Identities(member, new TokenScheme.Simple(new SecureRandom()), false);
-        Services services = new Services(member, identities, 1 << 20, 128, Long.MAX_VALUE, MEMORY_BYTES);
+        Services services = new Services(member, identities, 1 << 20, 128, Long.MAX_VALUE, MEMORY_BYTES, MEMORY_BYTES);
         OtherMembers nobody = new OtherMembers((urls, method, path, headers, body, timeout, then) ->
                 then.accept(new PeerAnswer.Failed("there is nobody")));
         methods.addAll(new KvService(services, Runnable::run, 1_000).methods());
