@@ -209,7 +209,7 @@ final class MemberFactory {
                         founders.token(),
                         config.cluster().initialClusterState().equals("existing"),
                         config.cluster().learnersMax(),
-                        config.cluster().forceNewCluster(),
+                        config.once().forceNewCluster(),
                         config.cluster().pod()),
                 new MemberSetup.Timing(
                         TimeUnit.MILLISECONDS.toNanos(config.raft().heartbeatMillis()),

@@ -116,7 +116,7 @@ public final class Server implements AutoCloseable {
             TlsSide clientTls = ClientSide.tls(config, secrets, certificates);
             PortTrial.run(config, loops);
             this.tracing = config.ops().tracing().start();
-            boolean restarted = new DataDirectory(disk, directories.dataDir(), directories.walDir()).hasLog();
+            boolean restarted = findLog();
             Founders founders = restarted ? Founders.ofOld(config) : Founders.of(config);
             InetAddress from = LocalAddress.of(config);
             CompactionPolicy compaction = config.ops().autoCompaction();
@@ -141,7 +141,7 @@ public final class Server implements AutoCloseable {
 
             if (audit != null) audit.start();
             threads.start(wired);
-            BootDefragmentation.begin(member, config.storage().bootstrapDefragMegabytes());
+            BootDefragmentation.begin(member, config.once().defragMegabytes());
             logPeers("serving peer traffic");
             clientTls.announce();
             clients.serveMetrics(offload, this::bind);
@@ -173,10 +173,19 @@ public final class Server implements AutoCloseable {
         return clients.firstAddress();
     }
 
+    /** Whether the directory has a log. A member that has run in this process never begins anew without one. */
+    private boolean findLog() throws StartError, IOException {
+        DirectoryFlags directories = config.directories();
+        boolean found = new DataDirectory(disk, directories.dataDir(), directories.walDir()).hasLog();
+        if (found || config.once().createsMember()) return found;
+        throw new StartError("the log in " + directories.walDir() + " has vanished while the member ran");
+    }
+
     /** Members that start together request each other's hashes, so each must serve its peers before its checks. */
     private void meetPeers(boolean restarted) throws StartError, InterruptedException {
         peers.encrypt();
         peers.serveQuietly();
+        if (!config.once().checksPeers()) return;
         wired.checkWithPeers(
                 config.cluster().enableV2(), restarted && config.gates().initialCorruptCheck());
     }

@@ -58,7 +58,7 @@ final class StartLine {
                 .addKeyValue(
                         "member-dir",
                         directories.dataDir().resolve(DataLayout.MEMBER).toString())
-                .addKeyValue("force-new-cluster", config.cluster().forceNewCluster())
+                .addKeyValue("force-new-cluster", config.once().forceNewCluster())
                 .addKeyValue("heartbeat-interval", GoDuration.format(raft.heartbeatMillis() * 1_000_000))
                 .addKeyValue(
                         "election-timeout",

@@ -22,7 +22,9 @@ final class Supervisor {
 
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-    private final ServerConfig config;
+    /** Of every server but the first. */
+    private final ServerConfig later;
+
     private final Machine machine;
     private final List<String> commandLine;
     private final Consumer<String> fatal;
@@ -56,18 +58,18 @@ final class Supervisor {
             Runnable afterRemoval,
             Consumer<LocalMember> opened)
             throws StartError, IOException, InterruptedException {
-        this.config = config;
+        this.later = config.reopened();
         this.machine = machine;
         this.commandLine = commandLine;
         this.fatal = fatal;
         this.afterRemoval = afterRemoval;
         this.opened = opened;
         synchronized (this) {
-            open();
+            open(config);
         }
     }
 
-    private void open() throws StartError, IOException, InterruptedException {
+    private void open(ServerConfig config) throws StartError, IOException, InterruptedException {
         Server server = new Server(config, machine, commandLine, fatal, afterRemoval, this::reopenSoon);
         opened.accept(server.member());
         run = new Run(server, Threads.platform("usher", this::failed).daemon().start(() -> admitClients(server)));
@@ -95,7 +97,7 @@ final class Supervisor {
         if (ended) return;
         try {
             stop(Server::closeAfterFailure);
-            open();
+            open(later);
         } catch (StartError | IOException | InterruptedException failed) {
             failed("the member cannot be opened again", failed);
         }
@@ -124,7 +126,7 @@ final class Supervisor {
     /** Waits while the member has rejoined and does not vote yet. Whoever replaces hosts in turn must not go on. */
     void awaitPromotion() throws InterruptedException {
         while (!ended && mayBeRejoining())
-            TimeUnit.MILLISECONDS.sleep(config.raft().heartbeatMillis());
+            TimeUnit.MILLISECONDS.sleep(later.raft().heartbeatMillis());
     }
 
     private boolean mayBeRejoining() {

@@ -208,7 +208,7 @@ public final class Host {
     /** Closes the member and opens it again inside its process. Unlike a real one, it writes nothing as it closes. */
     void reopen(MemberSetup setup) {
         kill(false);
-        open(setup, null);
+        open(setup.reopened(), null);
     }
 
     private void open(MemberSetup setup, @Nullable NewIdentity granted) {

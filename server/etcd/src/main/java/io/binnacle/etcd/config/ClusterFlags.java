@@ -21,7 +21,6 @@ public record ClusterFlags(
         boolean strictReconfigCheck,
         boolean enableV2,
         int learnersMax,
-        boolean forceNewCluster,
         @Nullable Pod pod,
         boolean standby) {
 
@@ -40,7 +39,6 @@ public record ClusterFlags(
                 flags.bool("strict-reconfig-check", true),
                 flags.bool("enable-v2", false),
                 flags.integer("max-learners", 1),
-                flags.bool("force-new-cluster", false),
                 PodFlags.pod(flags, name, peerUrls),
                 standby(flags));
     }

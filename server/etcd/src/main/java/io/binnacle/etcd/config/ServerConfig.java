@@ -32,7 +32,8 @@ public record ServerConfig(
         OperationSettings ops,
         AutopilotSettings autopilot,
         AuditFlags audit,
-        LogSettings log) {
+        LogSettings log,
+        OneTimeSteps once) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerConfig.class);
 
@@ -78,7 +79,33 @@ public record ServerConfig(
                 ops,
                 AutopilotFlags.settings(flags),
                 AuditFlags.of(flags),
-                log);
+                log,
+                OneTimeSteps.of(flags));
+    }
+
+    /** The configuration with which the member is opened again inside its process. */
+    public ServerConfig reopened() {
+        return new ServerConfig(
+                name,
+                directories,
+                storage,
+                snapshots,
+                raft,
+                cluster,
+                discovery,
+                network,
+                peerTls,
+                grpc,
+                http,
+                clientTls,
+                auth,
+                gates,
+                checks,
+                ops,
+                autopilot,
+                audit,
+                log,
+                OneTimeSteps.NONE);
     }
 
     /** etcd checks the configuration once more when the server starts, and so warns twice. */

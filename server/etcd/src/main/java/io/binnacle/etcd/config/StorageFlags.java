@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
  *
  * @param quotaBackendBytes as given: 0 for the default of 2 GiB, negative for no limit
  * @param backendBatchLimit writes per commit; 0 or less for no limit
- * @param bootstrapDefragMegabytes minimum reclaimable space for defragmenting at startup; 0 to disable
  */
 public record StorageFlags(
         long quotaBackendBytes,
@@ -16,8 +15,7 @@ public record StorageFlags(
         long backendBatchLimit,
         int compactionBatchLimit,
         long compactionSleepNanos,
-        boolean unsafeNoFsync,
-        long bootstrapDefragMegabytes) {
+        boolean unsafeNoFsync) {
 
     /** The quota if none is configured. */
     public static final long QUOTA_DEFAULT_BYTES = 2L << 30;
@@ -29,8 +27,7 @@ public record StorageFlags(
                 flags.number("backend-batch-limit", 0),
                 Math.clamp(flags.positive("compaction-batch-limit", 1_000), 1, Integer.MAX_VALUE),
                 flags.positive("compaction-sleep-interval", TimeUnit.MILLISECONDS.toNanos(10)),
-                flags.bool("unsafe-no-fsync", false),
-                flags.number("bootstrap-defrag-threshold-megabytes", 0));
+                flags.bool("unsafe-no-fsync", false));
     }
 
     /** The effective quota; negative for no limit. */

@@ -33,6 +33,19 @@ public record MemberSetup(
         return new MemberSetup(attributes, cluster, timing, log, storage, apply, other);
     }
 
+    /** The setup with which the member is opened again inside its process: without what was meant for one start. */
+    public MemberSetup reopened() {
+        Cluster unforced = new Cluster(
+                cluster.advertisePeerUrls(),
+                cluster.initialCluster(),
+                cluster.initialClusterToken(),
+                cluster.joinsExisting(),
+                cluster.learnersMax(),
+                false,
+                cluster.pod());
+        return new MemberSetup(attributes, unforced, timing, log, storage, apply, autopilot);
+    }
+
     /** What the member publishes about itself once it has started. */
     public record Attributes(String name, List<String> advertiseClientUrls, boolean standby) {
         /** Of a member that is to vote. */

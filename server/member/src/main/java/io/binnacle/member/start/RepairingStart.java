@@ -45,10 +45,7 @@ public final class RepairingStart {
         this.starts = () -> new MemberStart(setup, world, listener, policy).at(granted);
     }
 
-    /**
-     * Whether a member may reopen itself to replace its database. With {@code --force-new-cluster} it may not, since
-     * reopening would remove its peers again.
-     */
+    /** Whether a start with this setup may take a peer's database. A start that forces a new cluster has no peers. */
     public static boolean repairs(MemberSetup setup) {
         return setup.autopilot().allows(Action.FENCE) && !setup.cluster().forceNewCluster();
     }

@@ -9,7 +9,6 @@ import io.binnacle.member.health.DatabaseMark;
 import io.binnacle.member.health.Reopening;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.Remedy;
-import io.binnacle.member.start.RepairingStart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -55,7 +54,7 @@ final class Fetches {
         if (confirmed > 0) return member.applying().durableIndex() >= confirmed ? Fetch.READY : Fetch.RUNNING;
         if (running != null) return Fetch.RUNNING;
         boolean due = member.clock().nanoTime() - notBeforeNanos >= 0;
-        return due && RepairingStart.repairs(member.setup()) && !donors().isEmpty() ? Fetch.POSSIBLE : Fetch.BARRED;
+        return due && !donors().isEmpty() ? Fetch.POSSIBLE : Fetch.BARRED;
     }
 
     private List<Member> donors() {

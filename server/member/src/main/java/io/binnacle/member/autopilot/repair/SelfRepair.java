@@ -13,7 +13,6 @@ import io.binnacle.member.health.DatabaseMark;
 import io.binnacle.member.health.Health;
 import io.binnacle.member.health.Reopening;
 import io.binnacle.member.setup.MemberWorld;
-import io.binnacle.member.start.RepairingStart;
 import io.binnacle.rpc.HttpRoutes;
 import java.io.IOException;
 import java.util.List;
@@ -99,7 +98,9 @@ public final class SelfRepair {
      */
     public boolean reopensAfter(Throwable failure) {
         if (failure instanceof Reopening) return true;
-        boolean repairable = RepairingStart.repairs(member.setup())
+        // Until a forced member has caught up, it may still list the peers that it is removing.
+        boolean repairable = member.autopilot().allows(Action.FENCE)
+                && (member.health().isReady() || !member.setup().cluster().forceNewCluster())
                 && member.membership().members().size() > 1
                 && !member.health().standsIn();
         if (!repairable || !showsDamage(failure)) return false;
