@@ -11,10 +11,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** A member in this JVM. {@link EtcdMember} says what its operations mean. Thread-safe. */
@@ -43,7 +45,7 @@ final class LocalNode {
     }
 
     long id() {
-        return local().id();
+        return run().process().id();
     }
 
     Control.Address address() {
@@ -131,7 +133,7 @@ final class LocalNode {
             Wait.until(
                     name() + " to lead",
                     () -> equals(members.agreedLeader()),
-                    () -> local().raft().transferLeadership(id()));
+                    () -> opened().ifPresent(member -> member.raft().transferLeadership(id())));
         }
     }
 
@@ -222,9 +224,18 @@ final class LocalNode {
         return isCutOff() && plan.isAt(target);
     }
 
-    /** The running member, or the last state of the stopped one. */
-    LocalMember local() {
+    /** The running member, or the last state of the stopped one. Empty while it is opened again. */
+    Optional<LocalMember> opened() {
         return run().process().member();
+    }
+
+    /** The same, once a reopening has ended. */
+    LocalMember local() {
+        AtomicReference<Optional<LocalMember>> found = new AtomicReference<>(Optional.empty());
+        Wait.until(
+                name() + " to open again",
+                () -> found.updateAndGet(unused -> opened()).isPresent() || !running);
+        return found.get().orElseThrow(() -> new IllegalStateException(this + " did not open again"));
     }
 
     private Run run() {

@@ -45,7 +45,11 @@ final class Members {
         if (!hasMajority()) return;
         List<LocalNode> connected = connected();
         Runnable elect = () -> {
-            if (leaderless) connected.get(connected.size() - 1).local().raft().campaign();
+            if (leaderless)
+                connected
+                        .get(connected.size() - 1)
+                        .opened()
+                        .ifPresent(last -> last.raft().campaign());
         };
         Wait.until(
                 "the members to serve clients",
@@ -87,7 +91,7 @@ final class Members {
         List<LocalNode> connected = connected();
         // Fewer vote once members were removed.
         long voters = connected.stream()
-                .map(LocalNode::local)
+                .flatMap(member -> member.opened().stream())
                 .filter(member -> member.health().isReady())
                 .mapToLong(member -> member.membership().voters())
                 .min()
@@ -110,9 +114,12 @@ final class Members {
         if (!hasMajority()) throw new IllegalStateException("no leader without a majority: " + all);
         List<LocalNode> connected = connected();
         for (LocalNode candidate : connected) {
-            LocalMember local = candidate.local();
+            LocalMember local = candidate.opened().orElse(null);
+            if (local == null) return null;
             boolean followed = connected.stream()
-                    .allMatch(member -> member.local().raft().leadership().leader() == local.id());
+                    .allMatch(member -> member.opened()
+                            .filter(open -> open.raft().leadership().leader() == local.id())
+                            .isPresent());
             if (followed
                     && local.published().appliedTerm()
                             == local.raft().leadership().term()) {
@@ -150,7 +157,7 @@ final class Members {
     private boolean wereChanged() {
         Set<Long> ours = all.stream().map(LocalNode::id).collect(Collectors.toSet());
         return all.stream()
-                .map(LocalNode::local)
+                .flatMap(member -> member.opened().stream())
                 .filter(member -> member.health().isReady())
                 .anyMatch(member -> !ours.equals(
                         member.membership().members().stream().map(Member::id).collect(Collectors.toSet())));

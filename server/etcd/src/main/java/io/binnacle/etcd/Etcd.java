@@ -339,8 +339,7 @@ public final class Etcd {
                     () -> {
                         // an agent cannot wait for itself to stop
                         Threads.platform("removed", Etcd::crashed).start(() -> System.exit(0));
-                    },
-                    unused -> {});
+                    });
             HeapSizer.follow(server::heldBytes);
             ending.closing(signal -> {
                 signal.ifPresent(which -> LOG.atInfo()

@@ -1,6 +1,5 @@
 package io.binnacle.etcd;
 
-import io.binnacle.base.Check;
 import io.binnacle.base.Threads;
 import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.config.ServerConfig;
@@ -17,8 +16,8 @@ import io.binnacle.member.start.StartError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,15 +31,13 @@ public final class InProcessMember implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InProcessMember.class);
 
     private final Supervisor server;
-    private final AtomicReference<LocalMember> last;
     private final CompletableFuture<Void> ready;
     /** Runs the callbacks of {@link #ready}. They may close the member, which interrupts the supervisor's threads. */
     private final Thread waiter;
 
     private boolean closed; // guarded by this
 
-    private InProcessMember(Supervisor server, AtomicReference<LocalMember> last, CompletableFuture<Void> ready) {
-        this.last = last;
+    private InProcessMember(Supervisor server, CompletableFuture<Void> ready) {
         this.server = server;
         this.ready = ready;
         this.waiter = Threads.platform("embedded", this::failed).daemon().unstarted(this::await);
@@ -89,15 +86,9 @@ public final class InProcessMember implements AutoCloseable {
             ended.accept(why);
         };
         try {
-            AtomicReference<LocalMember> last = new AtomicReference<>();
             Supervisor server = new Supervisor(
-                    config,
-                    machine,
-                    ShownLine.of(flags),
-                    fatal,
-                    () -> fatal.accept("removed from the cluster"),
-                    last::set);
-            InProcessMember member = new InProcessMember(server, last, ready);
+                    config, machine, ShownLine.of(flags), fatal, () -> fatal.accept("removed from the cluster"));
+            InProcessMember member = new InProcessMember(server, ready);
             member.waiter.start();
             return member;
         } catch (StartError refused) {
@@ -132,9 +123,17 @@ public final class InProcessMember implements AutoCloseable {
         return ready.copy();
     }
 
-    /** The member as it was last opened. */
-    public LocalMember member() {
-        return Check.present(last.get());
+    /**
+     * The running member, or the last state of the stopped one. Empty from the start of a reopening until it succeeds.
+     * Do not keep it: the next member may need the heap that its index takes.
+     */
+    public Optional<LocalMember> member() {
+        return Optional.ofNullable(server.member());
+    }
+
+    /** The id with which the member was last opened. */
+    public long id() {
+        return server.memberId();
     }
 
     /** Shuts down after open calls have had this long to finish. A leader may hand over to another member first. */

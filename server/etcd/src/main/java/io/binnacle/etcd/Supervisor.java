@@ -29,7 +29,6 @@ final class Supervisor {
     private final List<String> commandLine;
     private final Consumer<String> fatal;
     private final Runnable afterRemoval;
-    private final Consumer<LocalMember> opened;
     private final boolean daemon = Thread.currentThread().isDaemon();
     private final CompletableFuture<Void> served = new CompletableFuture<>();
 
@@ -39,31 +38,29 @@ final class Supervisor {
      */
     private volatile @Nullable Run run;
 
+    /** The member that {@link #end} has closed, since none follows it. */
+    private volatile @Nullable LocalMember last;
+
+    private volatile long memberId;
     private volatile @Nullable Thread reopener;
     private volatile boolean ended;
 
     /** A server, and the thread that lets its clients in once it is ready. */
     private record Run(Server server, Thread clientOpener) {}
 
-    /**
-     * Starts the first server. The other parameters and the exceptions are those of {@link Server#Server}.
-     *
-     * @param opened is given each member once it is open
-     */
+    /** Starts the first server. The parameters and the exceptions are those of {@link Server#Server}. */
     Supervisor(
             ServerConfig config,
             Machine machine,
             List<String> commandLine,
             Consumer<String> fatal,
-            Runnable afterRemoval,
-            Consumer<LocalMember> opened)
+            Runnable afterRemoval)
             throws StartError, IOException, InterruptedException {
         this.later = config.reopened();
         this.machine = machine;
         this.commandLine = commandLine;
         this.fatal = fatal;
         this.afterRemoval = afterRemoval;
-        this.opened = opened;
         synchronized (this) {
             open(config);
         }
@@ -71,7 +68,7 @@ final class Supervisor {
 
     private void open(ServerConfig config) throws StartError, IOException, InterruptedException {
         Server server = new Server(config, machine, commandLine, fatal, afterRemoval, this::reopenSoon);
-        opened.accept(server.member());
+        memberId = server.member().id();
         run = new Run(server, Threads.platform("usher", this::failed).daemon().start(() -> admitClients(server)));
     }
 
@@ -137,6 +134,18 @@ final class Supervisor {
         return self != null && self.learner() && member.membership().isSuccessor(self);
     }
 
+    /** The open member, or the one that {@link #end} has closed. Null during a reopening, or if it failed. */
+    @Nullable
+    LocalMember member() {
+        Run now = run;
+        return now == null ? last : now.server().member();
+    }
+
+    /** The id with which the member was last opened. */
+    long memberId() {
+        return memberId;
+    }
+
     /** What the member's key index and leases take of the heap; 0 between two servers. */
     long heldBytes() {
         Run now = run;
@@ -149,15 +158,16 @@ final class Supervisor {
         Thread reopening = reopener;
         if (reopening != null) reopening.interrupt(); // a start may wait without limit
         synchronized (this) {
+            last = member();
             stop(how);
         }
     }
 
     private void stop(Consumer<Server> how) {
-        Run last = run;
+        Run ending = run;
         run = null;
-        if (last == null) return;
-        last.clientOpener().interrupt();
-        how.accept(last.server());
+        if (ending == null) return;
+        ending.clientOpener().interrupt();
+        how.accept(ending.server());
     }
 }
