@@ -15,6 +15,7 @@ import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.snapshots.DatabaseOrigin;
+import io.binnacle.member.snapshots.IndexRoom;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.MvccStore;
@@ -78,6 +79,10 @@ public final class MemberDatabase {
             if (now.kv().acquire()) return now;
         }
         throw new MemberClosed();
+    }
+
+    public IndexRoom indexRoom() {
+        return parts.install().room();
     }
 
     public Quota quota() {

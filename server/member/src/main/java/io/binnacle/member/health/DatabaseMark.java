@@ -23,7 +23,7 @@ public final class DatabaseMark {
         this.path = directory.resolve(name);
     }
 
-    /** The running member met damage in its database. The text says which. */
+    /** The running member has given up its damaged database, and wants a stand-in. The text says why. */
     public static DatabaseMark unreadable(Disk disk, MemberSetup setup) {
         return new DatabaseMark(disk, setup, "db-unreadable");
     }

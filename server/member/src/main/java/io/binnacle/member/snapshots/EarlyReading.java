@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,11 +30,10 @@ final class EarlyReading {
     record Database(Object fileKey, Backend backend, StoredKeys keys) {}
 
     /** The state of one read; guarded by the outer object. */
-    private static final class Course {
+    private final class Course {
         final long index;
+        final IndexRoom.Claim claim = room.claim(() -> isWanted(this));
         boolean ended;
-        /** The heap that its keys take. */
-        long bytes;
 
         @Nullable
         Database read;
@@ -87,7 +85,7 @@ final class EarlyReading {
         synchronized (this) {
             begun.ended = true;
             begun.read = read;
-            if (read == null) begun.bytes = 0;
+            if (read == null || course != begun) begun.claim.close();
             taker = begun.taker;
             overtaken.remove(begun);
             if (course == begun) return;
@@ -106,7 +104,7 @@ final class EarlyReading {
         try {
             // after opening; if it was renamed first, the file is missing or a different one
             Object fileKey = world.disk().fileKey(file);
-            Database read = new Database(fileKey, backend, IndexLoad.read(backend, world, bytes -> grew(begun, bytes)));
+            Database read = new Database(fileKey, backend, IndexLoad.read(backend, world, begun.claim));
             done = true;
             return read;
         } finally {
@@ -114,15 +112,8 @@ final class EarlyReading {
         }
     }
 
-    private synchronized void grew(Course reading, long bytes) {
-        reading.bytes = bytes;
-        if (course != reading && reading.taker == null) throw new CancellationException("it is no longer needed");
-        if (!room.fits(bytes, course == reading ? 0 : bytes())) throw new CancellationException(room.lack());
-    }
-
-    /** The heap that the keys take that nobody has asked for yet. */
-    synchronized long bytes() {
-        return course == null ? 0 : course.bytes;
+    private synchronized boolean isWanted(Course reading) {
+        return course == reading || reading.taker != null;
     }
 
     /**
@@ -138,6 +129,7 @@ final class EarlyReading {
                 course = null;
                 now.taker = taker;
                 if (!now.ended) return;
+                now.claim.close();
                 read = now.read;
             }
             for (Course old : overtaken) {
@@ -164,6 +156,7 @@ final class EarlyReading {
         if (!old.ended) {
             overtaken.add(old); // closed on completion unless claimed
         } else if (old.read != null) {
+            old.claim.close();
             old.read.backend().close();
         }
     }

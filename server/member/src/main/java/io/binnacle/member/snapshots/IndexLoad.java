@@ -2,9 +2,10 @@ package io.binnacle.member.snapshots;
 
 import io.binnacle.backend.Backend;
 import io.binnacle.base.text.LongWork;
+import io.binnacle.member.health.Reopening;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.mvcc.StoredKeys;
-import java.util.function.LongConsumer;
+import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,14 +15,19 @@ public final class IndexLoad {
 
     private IndexLoad() {}
 
-    /** Tells {@code grown} again and again how much heap the keys take. It may throw to end the read. */
-    public static StoredKeys read(Backend backend, MemberWorld world, LongConsumer grown) {
+    /**
+     * Builds the index within a claim, which grows with it.
+     *
+     * @throws Reopening if it does not fit. Only a member that has closed has room for it
+     * @throws CancellationException if the claim is no longer wanted
+     */
+    public static StoredKeys read(Backend backend, MemberWorld world, IndexRoom.Claim claim) {
         LongWork work = new LongWork(
                 world.clock()::nanoTime,
                 text -> LOG.atInfo().addKeyValue("progress", text).log("still loading the database"));
         return StoredKeys.read(backend, world.readAhead(), world.limits().store(), (recordBytes, heapBytes) -> {
             work.reached(recordBytes, backend.sizeBytes());
-            grown.accept(heapBytes);
+            claim.resize(heapBytes);
         });
     }
 }

@@ -1,17 +1,22 @@
 package io.binnacle.member.snapshots;
 
 import io.binnacle.base.text.HumanBytes;
+import io.binnacle.member.health.Reopening;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 
-/** The heap that is left for the index of a received database, beside the member's own. Thread-safe. */
-final class IndexRoom {
+/** The heap that all key indexes of one member share: its own, and those that are being built. Thread-safe. */
+public final class IndexRoom {
 
     /** Giving up an index below this part of the limit would not make room for anything. */
     private static final int NEGLIGIBLE_PARTS = 16;
 
     private final long bytesMax;
     private volatile long heldBytes;
+    private long claimedBytes; // guarded by this
 
-    IndexRoom(long bytesMax) {
+    /** An empty room, in which an index of any size fits. */
+    public IndexRoom(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
@@ -20,15 +25,61 @@ final class IndexRoom {
         heldBytes = bytes;
     }
 
-    /** Whether an index of this size may be built beside the member's own, and beside others that are being read. */
-    boolean fits(long bytes, long othersBytes) {
-        long taken = heldBytes + othersBytes;
-        return taken < bytesMax / NEGLIGIBLE_PARTS || taken + bytes <= bytesMax;
+    /** What the open claims take. */
+    synchronized long claimedBytes() {
+        return claimedBytes;
     }
 
-    /** Says why one does not fit. */
-    String lack() {
-        return "the key index of the leader's database does not fit beside its own, which takes "
-                + HumanBytes.format(heldBytes) + " of " + HumanBytes.format(bytesMax);
+    /** Begins a claim for an index that is built to its end. */
+    public Claim claim() {
+        return claim(() -> true);
+    }
+
+    /** Begins a claim for an index that is built for as long as it is wanted. */
+    public Claim claim(BooleanSupplier wanted) {
+        return new Claim(wanted);
+    }
+
+    /**
+     * Checks that an index like the member's own could be built now.
+     *
+     * @throws Reopening if it could not
+     */
+    public void checkForTwin() {
+        try (Claim twin = claim()) {
+            twin.resize(heldBytes);
+        }
+    }
+
+    /** The part of the room that one index takes. Its holder closes it when it drops the index or hands it over. */
+    public final class Claim implements AutoCloseable {
+        private final BooleanSupplier wanted;
+        private long bytes; // guarded by the room
+
+        private Claim(BooleanSupplier wanted) {
+            this.wanted = wanted;
+        }
+
+        /** Throws what {@link IndexLoad#read} does. */
+        void resize(long newBytes) {
+            if (!wanted.getAsBoolean()) throw new CancellationException("it is no longer needed");
+            synchronized (IndexRoom.this) {
+                long taken = heldBytes + claimedBytes - bytes;
+                if (taken >= bytesMax / NEGLIGIBLE_PARTS && taken + newBytes > bytesMax) {
+                    throw new Reopening("the key index of another database does not fit beside its own, with "
+                            + HumanBytes.format(taken) + " of " + HumanBytes.format(bytesMax) + " taken");
+                }
+                claimedBytes += newBytes - bytes;
+                bytes = newBytes;
+            }
+        }
+
+        @Override
+        public void close() {
+            synchronized (IndexRoom.this) {
+                claimedBytes -= bytes;
+                bytes = 0;
+            }
+        }
     }
 }

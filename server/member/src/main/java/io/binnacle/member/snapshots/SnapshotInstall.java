@@ -141,9 +141,14 @@ public final class SnapshotInstall {
         } else if (backend.replace(file, read.backend(), read.fileKey())) {
             return read.keys();
         }
-        return IndexLoad.read(backend, world, bytes -> {
-            if (!room.fits(bytes, early.bytes())) throw new Reopening(room.lack());
-        });
+        try (IndexRoom.Claim claim = room.claim()) {
+            return IndexLoad.read(backend, world, claim);
+        }
+    }
+
+    /** Where every further index of the member must fit. */
+    public IndexRoom room() {
+        return room;
     }
 
     /** Returns the outcome and ends the install, or returns null if it is still running. */

@@ -34,10 +34,19 @@ final class LoggedMembers {
             members.put(
                     each.id(), new Member(each.id(), each.peerUrls(), each.learner(), each.name(), each.clientUrls()));
         }
-        List<Entry> entries = WalReading.readOnly(disk, directory.wal(), at, WalReading::outline)
-                .entries();
-        for (ConfChange change : ForcedCluster.changesIn(entries)) apply(change, members);
+        for (ConfChange change : ForcedCluster.changesIn(entries(disk, directory, at))) apply(change, members);
         return List.copyOf(members.values());
+    }
+
+    /** The same, with a database in place of the snapshot file. */
+    static List<Member> of(Disk disk, DataDirectory directory, Backend backend) throws IOException {
+        WalSnapshot at = WalReading.newestSnapshot(disk, directory.wal());
+        return of(backend, entries(disk, directory, at), Long.MAX_VALUE);
+    }
+
+    private static List<Entry> entries(Disk disk, DataDirectory directory, WalSnapshot at) throws IOException {
+        return WalReading.readOnly(disk, directory.wal(), at, WalReading::outline)
+                .entries();
     }
 
     /**

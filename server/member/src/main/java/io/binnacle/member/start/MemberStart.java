@@ -30,6 +30,7 @@ import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberThread;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.snapshots.IndexLoad;
+import io.binnacle.member.snapshots.IndexRoom;
 import io.binnacle.member.snapshots.Replica;
 import io.binnacle.mvcc.StoredKeys;
 import io.binnacle.wal.Wal;
@@ -118,7 +119,7 @@ public final class MemberStart {
             WalSnapshot at = hasLog ? WalReading.newestSnapshot(disk, directory.wal()) : NO_SNAPSHOT;
             bringUpTo(at, backend);
             checkStorageVersion(backend, hadDatabase);
-            StoredKeys keys = IndexLoad.read(backend, world, unused -> {});
+            StoredKeys keys = firstIndex(backend);
             OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
             if (hasLog && setup.cluster().pod() != null) {
                 WalContents contents = log.wal().contents();
@@ -192,7 +193,7 @@ public final class MemberStart {
             losses.raiseDisplaced(log.clusterId(), log.memberId(), members);
             directory.clean();
             MemberCounts counts = new MemberCounts();
-            Replica replica = restoreReplica(backend, IndexLoad.read(backend, world, unused -> {}), log, counts);
+            Replica replica = restoreReplica(backend, firstIndex(backend), log, counts);
             members.forEach(replica.membership()::put);
             WalContents contents = log.wal().contents();
             LocalMember member = new MemberAssembly(setup, world, backend, log, counts, listener, policy)
@@ -205,6 +206,10 @@ public final class MemberStart {
                 closeQuietly("database", backend);
             }
         }
+    }
+
+    private StoredKeys firstIndex(Backend backend) {
+        return IndexLoad.read(backend, world, new IndexRoom(world.limits().indexBytes()).claim());
     }
 
     private LocalMember assemble(Backend backend, StoredKeys keys, OpenLog log) throws StartError, IOException {

@@ -1,5 +1,7 @@
 package io.binnacle.member.start;
 
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.BoltBackend;
 import io.binnacle.backend.StoreDamage;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class RepairingStart {
 
     private final MemberSetup setup;
+    private final MemberWorld world;
     private final Disk disk;
     private final DataDirectory directory;
     private final DatabaseSwap swap;
@@ -38,6 +41,7 @@ public final class RepairingStart {
             Supplier<Admission.Policy> policy,
             @Nullable NewIdentity granted) {
         this.setup = setup;
+        this.world = world;
         this.disk = world.disk();
         this.directory =
                 new DataDirectory(disk, setup.storage().dataDir(), setup.log().walDir());
@@ -62,15 +66,15 @@ public final class RepairingStart {
         swap.takeFetched();
         DatabaseMark unreadable = DatabaseMark.unreadable(disk, setup);
         String known = unreadable.read();
-        List<Member> members = known == null ? List.of() : membersIfRepairable();
-        if (!members.isEmpty()) return withoutDatabase("it was found unreadable: " + known, members);
+        List<Member> members = known == null ? List.of() : membersIfRepairable(true);
+        if (!members.isEmpty()) return withoutDatabase(known.isEmpty() ? "it was given up" : known, members);
         unreadable.clear();
         Path standIn = setup.storage().dataDir().resolve(DataLayout.STAND_IN);
         if (disk.exists(standIn)) disk.delete(standIn);
         try {
             return starts.get().start();
         } catch (StartError | RuntimeException failed) {
-            members = blamesDatabase(failed) ? membersIfRepairable() : List.of();
+            members = blamesDatabase(failed) ? membersIfRepairable(false) : List.of();
             if (members.isEmpty()) throw failed;
             return withoutDatabase("it cannot be loaded: " + failed.getMessage(), members);
         }
@@ -83,13 +87,24 @@ public final class RepairingStart {
         return swap.takeReceived() ? start() : starts.get().standIn(why, members);
     }
 
-    private List<Member> membersIfRepairable() throws StartError, IOException {
+    private List<Member> membersIfRepairable(boolean databaseMayLoad) throws StartError, IOException {
         try {
-            List<Member> members = repairs(setup) ? LoggedMembers.of(disk, directory) : List.of();
+            if (!repairs(setup)) return List.of();
+            List<Member> members = LoggedMembers.of(disk, directory);
+            if (members.size() <= 1 && databaseMayLoad) members = storedMembers();
             return members.size() > 1 ? members : List.of();
         } catch (WalException too) {
             if (too.isDamage()) new Losses(setup).raiseDamaged(String.valueOf(too.getMessage()), List.of());
             throw too;
+        }
+    }
+
+    /** Without its snapshot file the log may name no peer, and a member that needs a stand-in would never get one. */
+    private List<Member> storedMembers() {
+        try (Backend backend = BoltBackend.openReceived(disk, directory.db(), world.backend(), world.clock())) {
+            return LoggedMembers.of(disk, directory, backend);
+        } catch (IOException | RuntimeException unreadable) { // the start on this file says why
+            return List.of();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.member.snapshots;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.backend.BackendConfig;
@@ -13,6 +14,7 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.consensus.SimMember;
+import io.binnacle.member.health.Reopening;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
@@ -146,12 +148,12 @@ class EarlyReadingTest {
         room.held(900);
         early.begin(7, databaseOfKeys("tmp1", 1));
         work();
-        assertThat(early.bytes()).isBetween(1L, 100L);
+        assertThat(room.claimedBytes()).isBetween(1L, 100L);
 
         Path larger = databaseOfKeys("tmp2", 2);
         early.begin(8, larger);
         work();
-        assertThat(early.bytes()).isZero();
+        assertThat(room.claimedBytes()).isZero();
         assertThat(free(larger)).isTrue();
     }
 
@@ -159,8 +161,21 @@ class EarlyReadingTest {
     void aMemberWithoutKeysReadsAnIndexOfAnySize() throws Exception {
         early.begin(7, databaseOfKeys("tmp1", 100));
         work();
-        assertThat(early.bytes()).isGreaterThan(1000);
+        assertThat(room.claimedBytes()).isGreaterThan(1000);
         early.reached(7);
+        assertThat(room.claimedBytes()).isZero();
+    }
+
+    @Test
+    void anIndexThatIsReadEarlyLeavesNoRoomForAThirdUntilItIsTaken() throws Exception {
+        room.held(490);
+        early.begin(7, databaseOfKeys("tmp1", 1));
+        work();
+        assertThatThrownBy(room::checkForTwin).isInstanceOf(Reopening.class);
+
+        early.take(7, taken::add);
+        taken.getFirst().backend().close();
+        assertThat(room.claimedBytes()).isZero();
     }
 
     private Path databaseOfKeys(String name, int keys) throws Exception {

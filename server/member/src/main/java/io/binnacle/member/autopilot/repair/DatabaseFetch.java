@@ -23,10 +23,12 @@ import io.binnacle.member.hashes.HashPoll;
 import io.binnacle.member.hashes.HashVote;
 import io.binnacle.member.hashes.KeysHash;
 import io.binnacle.member.hashes.PeerHash;
+import io.binnacle.member.health.Reopening;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.peer.PeerAnswer.Answered;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.snapshots.IndexLoad;
+import io.binnacle.member.snapshots.IndexRoom;
 import io.binnacle.member.snapshots.Replica;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.MvccView;
@@ -68,6 +70,9 @@ final class DatabaseFetch {
 
     /** Nothing is left of the attempt. */
     record Failed(String why) implements Outcome {}
+
+    /** The donor's index does not fit beside the member's own. Nothing is left of the attempt. */
+    record Crowded(String why) implements Outcome {}
 
     private interface Step<T> {
         void take(T input) throws IOException;
@@ -135,6 +140,7 @@ final class DatabaseFetch {
                 .filter(keys -> keys.revision() == offer.revision() && vote.confirms(keys))
                 .findFirst()
                 .orElseThrow(() -> new IOException("no majority confirms its keys at revision " + offer.revision()));
+        member.database().indexRoom().checkForTwin(); // spares a download that could not be checked
         world.disk().open(file, Disk.Open.CREATE_OR_TRUNCATE).close();
         askPart(offer, wanted, 0);
     }
@@ -180,12 +186,13 @@ final class DatabaseFetch {
     }
 
     private void checkContents(DatabaseOffer offer, KeysHash wanted) throws IOException {
-        try (Backend backend = BoltBackend.openReceived(world.disk(), file, world.backend(), world.clock())) {
+        try (Backend backend = BoltBackend.openReceived(world.disk(), file, world.backend(), world.clock());
+                IndexRoom.Claim claim = member.database().indexRoom().claim(() -> !abandoned)) {
             if (backend.consistentIndex() != offer.index()) {
                 throw new IOException(
                         "its database is at entry " + backend.consistentIndex() + ", not " + offer.index());
             }
-            StoredKeys keys = IndexLoad.read(backend, world, unused -> {});
+            StoredKeys keys = IndexLoad.read(backend, world, claim);
             MvccStore store = Replica.restore(backend, member.setup(), keys, new MemberCounts())
                     .store();
             MvccView view = store.view();
@@ -229,21 +236,23 @@ final class DatabaseFetch {
         world.offload().run(() -> {
             try {
                 if (!abandoned) step.take(input);
+            } catch (Reopening lack) {
+                ended.accept(new Crowded(lack.getMessage() + giveUp()));
             } catch (IOException | RuntimeException failed) { // a damaged file can break any code that reads it
-                fail(String.valueOf(failed.getMessage()));
+                ended.accept(new Failed("member " + Member.hex(donor.id()) + ": " + failed.getMessage() + giveUp()));
             }
         });
     }
 
-    private void fail(String why) {
+    /** Deletes the download. Returns what to add to the reason if that fails. */
+    private String giveUp() {
         release();
-        String left = "";
         try {
             if (!abandoned) GradualShrink.delete(world.disk(), file);
+            return "";
         } catch (IOException failed) {
-            left = "; " + failed.getMessage();
+            return "; " + failed.getMessage();
         }
-        ended.accept(new Failed("member " + Member.hex(donor.id()) + ": " + why + left));
     }
 
     /** If this is lost, the donor releases its pages a little later. */

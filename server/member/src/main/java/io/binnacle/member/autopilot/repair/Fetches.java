@@ -75,12 +75,19 @@ final class Fetches {
 
     /** Has the member opened again, which puts the confirmed database in place. */
     void reopen() {
+        reopen(
+                DatabaseMark.fetched(world.disk(), member.setup()),
+                Long.toString(confirmed),
+                "it has a database that the majority confirms");
+    }
+
+    private static void reopen(DatabaseMark mark, String text, String why) {
         try {
-            DatabaseMark.fetched(world.disk(), member.setup()).set(Long.toString(confirmed));
+            mark.set(text);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        throw new Reopening("it has a database that the majority confirms");
+        throw new Reopening(why);
     }
 
     private void ended(DatabaseFetch.Outcome outcome) {
@@ -91,6 +98,8 @@ final class Fetches {
                 member.raft().admission().limitLog(Long.MAX_VALUE);
             }
             case DatabaseFetch.Failed(String why) -> failed(why);
+            case DatabaseFetch.Crowded(String why) -> // a stand-in has no index
+                reopen(DatabaseMark.unreadable(world.disk(), member.setup()), why, why);
         }
     }
 

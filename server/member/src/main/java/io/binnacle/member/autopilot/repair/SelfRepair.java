@@ -24,7 +24,8 @@ import java.util.List;
  *   <li>{@link HashAudit} finds the member outvoted twice, and it is fenced. Or some code cannot read the database, and
  *       the member is opened again on a stand-in.
  *   <li>{@link DatabaseFetch} has a peer's {@link DatabaseDonor} pin its database, and asks all peers for their hash at
- *       that revision. It keeps the download only if that has the majority's hash.
+ *       that revision. It keeps the download only if that has the majority's hash. The hash needs an index, so a
+ *       member without room for a second one is first opened again on a stand-in.
  *   <li>Once the log on disk has reached that database, the member is opened again on it, still fenced.
  *   <li>When an audit confirms its keys, it clears its alarm and serves again.
  * </ol>
@@ -106,7 +107,7 @@ public final class SelfRepair {
         if (!repairable || !showsDamage(failure)) return false;
         try {
             member.health().unreadable(String.valueOf(failure.getMessage()));
-            unreadable.set(member.health().unreadable());
+            unreadable.set("it was found unreadable: " + member.health().unreadable());
             return true;
         } catch (IOException failed) {
             failure.addSuppressed(failed);
