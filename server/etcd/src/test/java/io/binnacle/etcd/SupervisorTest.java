@@ -7,6 +7,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.health.Reopening;
+import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,106 +15,117 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterEach;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** A lone member with {@code --force-new-cluster} is closed, and opened again when the test says so. */
+/** A member is closed and opened again inside its process. Mutations run these tests, so they have no fixtures. */
 @Timeout(120)
 class SupervisorTest {
     private static final int COLLECTIONS_MAX = 20;
     private static final long POLL_NANOS = 1_000_000;
 
-    private final Semaphore asked = new Semaphore(0);
-    private final Semaphore allowed = new Semaphore(1);
-    private final CompletableFuture<String> ended = new CompletableFuture<>();
-    private final int client = Ports.reserve();
-    private final Path directory;
-    private final InProcessMember process;
-
-    SupervisorTest(@TempDir Path directory) throws Exception {
-        this.directory = directory;
-        String peer = "http://127.0.0.1:" + Ports.reserve();
-        List<String> flags = List.of(
-                "--force-new-cluster",
-                "--data-dir=" + directory,
-                "--initial-cluster=default=" + peer,
-                "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer,
-                "--listen-client-urls=http://127.0.0.1:" + client,
-                "--advertise-client-urls=http://127.0.0.1:" + client);
-        Machine gated = new Machine() {
-            @Override
-            public Disk disk(Disk real) {
-                asked.release();
-                allowed.acquireUninterruptibly();
-                return real;
-            }
-        };
-        process = InProcessMember.start(InProcessMember.configure(flags), flags, gated, ended::complete);
-        process.ready().get();
-        asked.acquire();
-    }
-
-    @AfterEach
-    void stop() {
-        allowed.release();
-        process.close();
-    }
-
     @Test
     void aReopeningForcesNoNewCluster() throws Exception {
-        String learner = "{\"isLearner\":true,\"peerURLs\":[\"http://127.0.0.1:" + Ports.reserve() + "\"]}";
-        assertThat(MemberUnderTest.ask(client, "cluster/member/add", learner).get("members"))
-                .hasSize(2);
-        closeToReopen();
+        try (Forced forced = new Forced()) {
+            String learner = "{\"isLearner\":true,\"peerURLs\":[\"http://127.0.0.1:" + Ports.reserve() + "\"]}";
+            assertThat(MemberUnderTest.ask(forced.client, "cluster/member/add", learner)
+                            .get("members"))
+                    .hasSize(2);
+            forced.closeToReopen();
 
-        allowed.release();
+            forced.reopen();
 
-        assertThat(awaitReopened().membership().members())
-                .as("the members after a reopening")
-                .hasSize(2);
+            LocalMember member = forced.process.member().orElseThrow();
+            member.health().awaitReady();
+            assertThat(member.membership().members())
+                    .as("the members after a reopening")
+                    .hasSize(2);
+        }
     }
 
     @Test
     void aReopeningFoundsNoClusterWhereTheDataHasVanished() throws Exception {
-        closeToReopen();
-        Files.move(directory.resolve(DataLayout.MEMBER), directory.resolve("elsewhere"));
+        try (Forced forced = new Forced()) {
+            Path data = forced.directory.resolve(DataLayout.MEMBER);
+            forced.closeToReopen();
+            Files.move(data, data.resolveSibling("elsewhere"));
 
-        allowed.release();
+            forced.reopen();
 
-        while (!ended.isDone() && process.member().isEmpty()) pause();
-        assertThat(ended.getNow("it has founded a cluster")).contains("has vanished");
-        assertThat(directory.resolve(DataLayout.MEMBER)).doesNotExist();
+            assertThat(forced.ended.getNow("it has founded a cluster")).contains("has vanished");
+            assertThat(data).doesNotExist();
+        }
     }
 
     @Test
     void theOldIndexIsGarbageBeforeTheNextIsLoaded() throws Exception {
-        var old = new WeakReference<>(process.member().orElseThrow().database().store());
+        try (Forced forced = new Forced()) {
+            var old = new WeakReference<>(
+                    forced.process.member().orElseThrow().database().store());
 
-        closeToReopen();
+            forced.closeToReopen();
 
-        for (int round = 0; round < COLLECTIONS_MAX && !old.refersTo(null); round++) System.gc();
-        assertThat(old.refersTo(null)).as("the old index is garbage").isTrue();
+            for (int round = 0; round < COLLECTIONS_MAX && !old.refersTo(null); round++) System.gc();
+            assertThat(old.refersTo(null)).as("the old index is garbage").isTrue();
+        }
     }
 
-    private void closeToReopen() throws InterruptedException {
-        process.member().orElseThrow().applying().onApply(() -> {
-            throw new Reopening("the test asks for it");
-        });
-        asked.acquire();
-    }
+    /** A lone member with {@code --force-new-cluster}, whose reopening waits for the test. */
+    private static final class Forced implements AutoCloseable {
+        final Path directory = Files.createTempDirectory("supervisor");
+        final int client = Ports.reserve();
+        final CompletableFuture<String> ended = new CompletableFuture<>();
+        final InProcessMember process;
+        private final Semaphore asked = new Semaphore(0);
+        private final Semaphore allowed = new Semaphore(1);
 
-    private LocalMember awaitReopened() throws InterruptedException {
-        while (process.member().isEmpty()) pause();
-        LocalMember member = process.member().orElseThrow();
-        member.health().awaitReady();
-        return member;
-    }
+        Forced() throws Exception {
+            String peer = "http://127.0.0.1:" + Ports.reserve();
+            List<String> flags = List.of(
+                    "--force-new-cluster",
+                    "--data-dir=" + directory,
+                    "--initial-cluster=default=" + peer,
+                    "--listen-peer-urls=" + peer,
+                    "--initial-advertise-peer-urls=" + peer,
+                    "--listen-client-urls=http://127.0.0.1:" + client,
+                    "--advertise-client-urls=http://127.0.0.1:" + client);
+            Machine gated = new Machine() {
+                @Override
+                public Disk disk(Disk real) {
+                    asked.release();
+                    allowed.acquireUninterruptibly();
+                    return real;
+                }
+            };
+            process = InProcessMember.start(InProcessMember.configure(flags), flags, gated, ended::complete);
+            process.ready().get();
+            asked.acquire();
+        }
 
-    private static void pause() throws InterruptedException {
-        LockSupport.parkNanos(POLL_NANOS);
-        if (Thread.interrupted()) throw new InterruptedException();
+        void closeToReopen() throws InterruptedException {
+            process.member().orElseThrow().applying().onApply(() -> {
+                throw new Reopening("the test asks for it");
+            });
+            asked.acquire();
+        }
+
+        /** Returns once the member is open, or has failed to. */
+        void reopen() throws InterruptedException {
+            allowed.release();
+            while (!ended.isDone() && process.member().isEmpty()) {
+                LockSupport.parkNanos(POLL_NANOS);
+                if (Thread.interrupted()) throw new InterruptedException();
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            allowed.release();
+            process.close();
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.toList().reversed()) Files.delete(file);
+            }
+        }
     }
 }
