@@ -103,9 +103,9 @@ class ReopeningTest {
     @Test
     void aMemberWhoseLogNamesNoPeersStillGetsItsStandIn() throws Exception {
         DamagedCluster cluster = new DamagedCluster(Seed.value(), 3, 5);
+        cluster.script.keepLog(10_000, 5000, 1 << 20); // after its restart, no snapshot makes up for the file
         Host victim = withRoom(cluster.script, 1.5);
         Path snapshots = Path.of("/d/data/member/snap");
-        cluster.script.run(SECOND);
         for (String name : victim.disk().list(snapshots)) {
             if (name.endsWith(".snap")) victim.disk().delete(snapshots.resolve(name));
         }

@@ -67,7 +67,7 @@ public final class RepairingStart {
         DatabaseMark unreadable = DatabaseMark.unreadable(disk, setup);
         String known = unreadable.read();
         List<Member> members = known == null ? List.of() : membersIfRepairable(true);
-        if (!members.isEmpty()) return withoutDatabase(known.isEmpty() ? "it was given up" : known, members);
+        if (!members.isEmpty()) return withoutDatabase("it was given up: " + known, members);
         unreadable.clear();
         Path standIn = setup.storage().dataDir().resolve(DataLayout.STAND_IN);
         if (disk.exists(standIn)) disk.delete(standIn);

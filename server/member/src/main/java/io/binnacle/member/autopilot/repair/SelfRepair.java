@@ -107,7 +107,7 @@ public final class SelfRepair {
         if (!repairable || !showsDamage(failure)) return false;
         try {
             member.health().unreadable(String.valueOf(failure.getMessage()));
-            unreadable.set("it was found unreadable: " + member.health().unreadable());
+            unreadable.set(member.health().unreadable());
             return true;
         } catch (IOException failed) {
             failure.addSuppressed(failed);
