@@ -9,8 +9,11 @@ import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Profile;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.objects.FolderStore;
 import io.binnacle.prove.cases.InProcessTool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data stored by earlier releases opens intact, with no manual steps. */
@@ -85,7 +89,7 @@ final class ReleasedDataIT {
         ServerSetup setup = ServerSetup.continuing(temp, "s", "http://localhost:2380", List.of());
 
         try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
-            assertServed(facts(recorded), setup.clientAddress());
+            assertServed(facts(recorded), server);
             server.stop();
         }
     }
@@ -102,9 +106,7 @@ final class ReleasedDataIT {
                 servers.add(ServerProcess.launch(Needs.ourServer(), ofThree(temp, number)));
             }
             for (ServerProcess server : servers) server.requireReady(READY_MAX);
-            for (ServerProcess server : servers) {
-                assertServed(facts(recorded), server.setup().clientAddress());
-            }
+            for (ServerProcess server : servers) assertServed(facts(recorded), server);
         } finally {
             servers.forEach(ServerProcess::close);
         }
@@ -161,6 +163,26 @@ final class ReleasedDataIT {
         }
     }
 
+    /** A restore needs none of the settings, and a writer would replace those that it cannot read with defaults. */
+    @ParameterizedTest
+    @CsvSource({"plain, , 0", "sealed, 1462bc2b53d267aa, 2"})
+    void theSettingsOfAReleasesBackupsStayInForce(String store, String keyId, long confirmed, @TempDir Path temp)
+            throws IOException {
+        unpack(Repository.root().resolve("proof/releases/recorded/dcf553f/backup/stores.tar.gz"), temp);
+        try (Archive archive = new Archive(new FolderStore(temp.resolve(store)), Archive.Settings.plain())) {
+            Profile settings = archive.profile();
+            assertThat(settings.retention())
+                    .isNotNull()
+                    .satisfies(rules -> assertThat(rules.window()).isEqualTo(Duration.ofDays(3650)));
+            assertThat(settings.keyId()).isEqualTo(keyId);
+            assertThat(settings.members()).isOne();
+            assertThat(settings.accepted()).isEqualTo(2);
+            assertThat(settings.confirmed()).isEqualTo(confirmed);
+            assertThat(settings.place()).isEqualTo("d5b0e3dec97953f6");
+            assertThat(settings.interval()).isEqualTo(Duration.ofSeconds(3));
+        }
+    }
+
     /** The output of a tool, which must succeed. */
     private static String run(InProcessTool.Entry tool, List<String> line, Path directory) {
         return new InProcessTool(tool).run(line, directory, READY_MAX).output();
@@ -197,7 +219,10 @@ final class ReleasedDataIT {
                         .toList());
     }
 
-    private static void assertServed(JsonNode facts, String address) {
+    private static void assertServed(JsonNode facts, ServerProcess server) {
+        // A member that cannot read its guard file still serves, so only its log shows that.
+        assertThat(server.log().lines()).noneMatch(line -> line.contains("failed to parse the guard file"));
+        String address = server.setup().clientAddress();
         try (EtcdClient client = new EtcdClient(address, token(facts, address))) {
             assertKeys(facts, client, UnaryOperator.identity());
             Map<Long, Long> hashes = new TreeMap<>();

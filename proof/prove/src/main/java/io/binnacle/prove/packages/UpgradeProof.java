@@ -18,7 +18,7 @@ record UpgradeProof(Podman podman, Path debian, Built release) {
         touch /run/stopped
         """;
 
-    /** The Debian package and the images of the last release, which are built once. */
+    /** The Debian package and the images of that earlier build, which are built once. */
     static Built earlier(Path scratch) {
         Path earlier = Repository.root().resolve("proof/prove/target/" + EARLIER);
         Shell.run("""
