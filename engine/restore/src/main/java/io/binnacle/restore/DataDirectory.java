@@ -97,15 +97,15 @@ public final class DataDirectory {
         if (once.isNamed()) new RestoreIds(disk, root).stage(once.id(), once.moment(), work);
     }
 
-    /** Adds the named member's log to the staged database, and makes both durable. */
-    public void stageLog(InitialCluster cluster, String name) throws IOException {
+    /** Adds the named member's log to the staged database, and makes both durable. See {@link RestoredTerm}. */
+    public void stageLog(InitialCluster cluster, String name, long term) throws IOException {
         try (DiskFile database = disk.open(work.resolve(DataLayout.DATABASE), Disk.Open.WRITE)) {
             database.sync();
         }
         Path log = stagedLog();
         disk.deleteTree(log);
         disk.createDirectories(Check.present(log.getParent()));
-        new RestoredMember(cluster).writeLog(disk, name, log, work.resolve(DataLayout.SNAP));
+        new RestoredMember(cluster).writeLog(disk, name, term, log, work.resolve(DataLayout.SNAP));
         keepOwner(staged);
         keepOwner(log);
         disk.syncDirectory(staged);

@@ -96,6 +96,11 @@ public final class Database implements Closeable {
                 path, () -> BoltAccess.number(BoltAccess.bucket(state, Bucket.META), MetaKeys.CONSISTENT_INDEX));
     }
 
+    /** The term of the entry at {@link #appliedIndex}; 0 if etcd 3.4 or older wrote the file. */
+    public long appliedTerm() throws IOException {
+        return BoltAccess.get(path, () -> BoltAccess.number(BoltAccess.bucket(state, Bucket.META), MetaKeys.TERM));
+    }
+
     /** The ids of the cluster's members, learners included. */
     public Set<Long> memberIds() throws IOException {
         return ids(Bucket.MEMBERS);

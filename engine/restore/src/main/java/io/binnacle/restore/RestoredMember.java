@@ -29,11 +29,16 @@ import java.util.List;
  * starts with an entry adding each member. The caller decides which steps share a transaction.
  */
 public final class RestoredMember {
+    /**
+     * The term of those entries, whatever term the member is in. Members that are restored apart thus have the same
+     * log, and no entry of theirs passes for a leader's.
+     */
+    public static final long FIRST_TERM = 1;
+
     /** The {@code raftpb.EntryType} of a membership change. */
     private static final int CONF_CHANGE = 1;
 
     private static final int ADD_NODE = 0;
-    private static final long TERM = 1;
 
     private final InitialCluster cluster;
 
@@ -63,8 +68,12 @@ public final class RestoredMember {
         }
     }
 
-    /** Writes the named member's log and snapshot file, which record the addition of all members. */
-    public void writeLog(Disk disk, String name, Path wal, Path snap) throws IOException {
+    /**
+     * Writes the named member's log and snapshot file, which record the addition of all members.
+     *
+     * @param term the member's current term, so any leader that it follows has at least this one
+     */
+    public void writeLog(Disk disk, String name, long term, Path wal, Path snap) throws IOException {
         InitialCluster.Founder self = cluster.members().stream()
                 .filter(m -> m.name().equals(name))
                 .findFirst()
@@ -78,7 +87,7 @@ public final class RestoredMember {
         List<MembershipDocument.Member> documented = new ArrayList<>();
         for (InitialCluster.Founder member : cluster.members()) {
             ConfChange change = new ConfChange(0, ADD_NODE, member.id(), Bytes.utf8(member.json()));
-            entries.add(new Entry(CONF_CHANGE, true, TERM, entries.size() + 1L, change.encoded()));
+            entries.add(new Entry(CONF_CHANGE, true, FIRST_TERM, entries.size() + 1L, change.encoded()));
             voters.add(member.id());
             documented.add(
                     new MembershipDocument.Member(member.id(), member.name(), member.peerUrls(), List.of(), false));
@@ -86,11 +95,11 @@ public final class RestoredMember {
         long last = entries.size();
         ConfState voting = new ConfState(voters, List.of(), List.of(), List.of(), false, false);
         try (Wal log = Wal.create(disk, wal, Bytes.of(metadata.toByteArray()), WalConfig.DEFAULT)) {
-            log.append(new HardState(TERM, voters.getFirst(), last), entries);
+            log.append(new HardState(term, voters.getFirst(), last), entries);
             log.flush();
             Bytes document = MembershipDocument.of(documented, cluster.removed(), null);
-            new SnapFiles(disk, snap).write(new Snapshot(document, new SnapshotMetadata(voting, last, TERM)));
-            log.snapshot(new WalSnapshot(last, TERM, voting));
+            new SnapFiles(disk, snap).write(new Snapshot(document, new SnapshotMetadata(voting, last, FIRST_TERM)));
+            log.snapshot(new WalSnapshot(last, FIRST_TERM, voting));
         }
     }
 
@@ -98,7 +107,7 @@ public final class RestoredMember {
     public void setIndex(BoltWriter writer) {
         int entries = cluster.members().size();
         put(writer, Bucket.META, MetaKeys.CONSISTENT_INDEX, MetaKeys.number(entries));
-        put(writer, Bucket.META, MetaKeys.TERM, MetaKeys.number(TERM));
+        put(writer, Bucket.META, MetaKeys.TERM, MetaKeys.number(FIRST_TERM));
     }
 
     private static void put(BoltWriter writer, Bucket bucket, Bytes key, Bytes value) {

@@ -149,7 +149,7 @@ final class DataDirectoryTest {
         var claim = directory.claim();
         try (claim) {
             Files.writeString(directory.stageDatabase(), "new");
-            directory.stageLog(InitialCluster.of("a=http://127.0.0.1:2380", "token"), "a");
+            directory.stageLog(InitialCluster.of("a=http://127.0.0.1:2380", "token"), "a", RestoredMember.FIRST_TERM);
             directory.install(Instant.EPOCH);
         }
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.cli.Binnacle;
@@ -155,8 +156,8 @@ final class CuresIT {
         String recover = "recover --data-dir=" + cluster.setup(0).dataDir();
         assertThat(binnacle(1, recover)).contains("a member is running");
         cluster.lead(0);
-        long revision =
-                cluster.client(0).awaitPut("acknowledged", "v").getHeader().getRevision();
+        ResponseHeader before = cluster.client(0).awaitPut("acknowledged", "v").getHeader();
+        long revision = before.getRevision();
         cluster.kill(1);
         cluster.kill(2);
         assertThat(await("no quorum", "doctor --command-timeout=2s" + at).exit())
@@ -172,6 +173,7 @@ final class CuresIT {
         RangeResponse read = cluster.client(0).awaitGet("acknowledged");
         assertThat(read.getKvs(0).getModRevision()).isEqualTo(revision);
         assertThat(read.getHeader().getRevision()).isEqualTo(revision + 1_000_000_000);
+        assertThat(read.getHeader().getRaftTerm()).isGreaterThan(before.getRaftTerm());
         assertThat(cluster.client(0)
                         .range(Kv.get("acknowledged").setRevision(revision).build())
                         .toString())

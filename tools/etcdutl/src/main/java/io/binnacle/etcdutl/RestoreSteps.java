@@ -43,7 +43,7 @@ final class RestoreSteps {
         if (bump != 0) twice((file, writer) -> bump(file, writer, bump));
         transaction((_, writer) -> member.addMembers(writer));
         cluster.members().forEach(this::logAdded);
-        member.writeLog(disk, call.flags().string("name"), wal, snap);
+        member.writeLog(disk, call.flags().string("name"), RestoredMember.FIRST_TERM, wal, snap);
         transaction((_, writer) -> member.setIndex(writer));
     }
 

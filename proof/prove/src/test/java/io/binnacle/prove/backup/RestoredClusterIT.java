@@ -17,6 +17,7 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,10 +53,13 @@ final class RestoredClusterIT {
     void aBackupOfEtcdStarts(String release) throws Exception {
         ServerCommand source = Needs.server(release);
         Past past = backUp(source);
+        AtomicLong term = new AtomicLong(2);
         for (ServerCommand command : List.of(source, Needs.ourServer())) {
             folder.run("restore", folder.flags("--data-dir=member", past.flag()))
                     .output();
             serve(command, "member", past, client -> {
+                long now = client.awaitHeader().getRaftTerm();
+                assertThat(now).isGreaterThan(term.getAndSet(now));
                 assertThat(client.hashKv(past.moment().revision()).orThrow().getHash())
                         .isEqualTo(past.moment().hash());
                 assertThat(folder.run("restore", folder.flags("--data-dir=member"))

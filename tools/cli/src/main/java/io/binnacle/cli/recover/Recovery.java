@@ -12,6 +12,7 @@ import io.binnacle.restore.Database;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.Once;
+import io.binnacle.restore.RestoredTerm;
 import io.binnacle.restore.Rewrite;
 import java.io.Closeable;
 import java.io.IOException;
@@ -34,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Copy the database, and apply the rest of the log to the copy.
  *   <li>Rewrite the copy with a higher revision and the survivor as its only member.
- *   <li>Write the marker {@link DataLayout#RECOVERY}, which holds the new cluster's ids and URLs.
- *   <li>Write a new log, move the old files aside, and move the new ones into place.
+ *   <li>Write the marker {@link DataLayout#RECOVERY}, which holds the new cluster's ids and URLs, and the old term.
+ *   <li>Write a new log with a higher term, move the old files aside, and move the new ones into place.
  * </ol>
  *
  * <p>Until the last step, the old files are only read, and an interrupted recovery starts afresh. That step takes
@@ -122,7 +123,7 @@ final class Recovery {
         directory.stage(once);
         Files.writeString(
                 marker,
-                ids + "\n" + members,
+                ids + "\n" + members + "\n" + survivor.term(),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.SYNC);
@@ -155,15 +156,17 @@ final class Recovery {
 
     /** Step 4. Always writes the log, since an interrupted run may already have moved a separate one into place. */
     private Outcome swap() throws IOException, CommandFailure {
-        String[] noted = Files.readString(marker).split("\n", 2);
-        if (noted.length < 2) throw new IOException(marker + " is damaged");
+        String[] noted = Files.readString(marker).split("\n", 3);
+        String oldTerm = noted.length < 3 ? "0" : noted[2]; // releases up to dcf553f note none
+        if (noted.length < 2 || !oldTerm.matches("[0-9]{1,18}")) throw new IOException(marker + " is damaged");
         InitialCluster cluster;
         long revision;
         try (Database staged = Database.open(directory.work().resolve(DataLayout.DATABASE))) {
             cluster = cluster(noted[0], noted[1], staged);
             revision = staged.facts().revision();
         }
-        directory.stageLog(cluster, cluster.members().getFirst().name());
+        long term = RestoredTerm.after(Long.parseLong(oldTerm), Instant.now());
+        directory.stageLog(cluster, cluster.members().getFirst().name(), term);
         return new Outcome(revision, directory.install(Instant.now()));
     }
 }

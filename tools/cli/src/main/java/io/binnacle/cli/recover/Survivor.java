@@ -25,6 +25,7 @@ import java.util.List;
  * What the directory of a stopped member holds.
  *
  * @param others the other members that its database lists
+ * @param term the last term that it knew of, which may be later than that of its last entry
  * @param written when its log was last written, by that host's clock
  * @param tail the entries that its database lacks, committed or not
  */
@@ -33,6 +34,7 @@ record Survivor(
         Member self,
         List<Member> others,
         LogEnd position,
+        long term,
         Instant written,
         Path database,
         List<Entry> tail) {
@@ -73,7 +75,8 @@ record Survivor(
         members.sort(Comparator.comparing(Survivor::label));
         List<Entry> tail =
                 log.entries().stream().filter(each -> each.index() > applied).toList();
-        return new Survivor(ids.getClusterID(), self, List.copyOf(members), end, written(wal), path, tail);
+        long term = Math.max(end.term(), log.state() == null ? 0 : log.state().term());
+        return new Survivor(ids.getClusterID(), self, List.copyOf(members), end, term, written(wal), path, tail);
     }
 
     /** The current database file. If the member stopped while installing a snapshot, that is the received file. */

@@ -65,6 +65,7 @@ class RecoveryCheckTest {
                 members.getFirst(),
                 members.subList(1, members.size()),
                 new LogEnd(5, 100),
+                5,
                 Instant.EPOCH,
                 Path.of("db"),
                 List.of());

@@ -52,11 +52,17 @@ class RecoveryTest {
     /** Sockets in the file system are not dialled. */
     private static final String MEMBERS = "p=unix://p:1,q=unix://q:1,r=unix://r:1";
 
+    private static final long AHEAD_OF_THE_CLOCK = 1L << 50;
+
     @TempDir
     private Path temp;
 
     /** The directory of p, whose log ends with a put that is not known to be committed. */
     private void makeSurvivor(Path data, Path wal) throws Exception {
+        makeSurvivor(data, wal, 5);
+    }
+
+    private void makeSurvivor(Path data, Path wal, long term) throws Exception {
         Path empty = temp.resolve("empty.db");
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {});
         BoltBackend.open(DISK, empty, config, new SystemClock(), () -> {}).close();
@@ -67,7 +73,7 @@ class RecoveryTest {
                     new Rewrite.Goal(1, -1, 0, new LeaseChanges(Map.of(), Set.of(), false, Map.of(), 1), false);
             Rewrite.write(source, goal, cluster, directory.stageDatabase(), _ -> {});
         }
-        directory.stageLog(cluster, "p");
+        directory.stageLog(cluster, "p", term);
         directory.install(Instant.EPOCH);
         InternalRaftRequest put = InternalRaftRequest.newBuilder()
                 .setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("last")))
@@ -115,14 +121,14 @@ class RecoveryTest {
     void aSecondRunEndsWhatTheFirstBeganAndAThirdChangesNothing(String walName, int stepsDone) throws Exception {
         Path data = temp.resolve("data");
         Path wal = temp.resolve(walName);
-        makeSurvivor(data, wal);
+        makeSurvivor(data, wal, AHEAD_OF_THE_CLOCK);
         Survivor old = Survivor.read(data, wal);
         DataDirectory directory = new DataDirectory(data, wal);
         if (stepsDone >= 1)
             new Recovery(data, wal, Once.NONE).stage(old, old.self().peerUrls(), 1000);
         if (stepsDone >= 2) directory.setAside(Instant.EPOCH);
         if (stepsDone >= 3) { // the new log is in place, and its database is not
-            directory.stageLog(InitialCluster.of("p=unix://p:1", "earlier"), "p");
+            directory.stageLog(InitialCluster.of("p=unix://p:1", "earlier"), "p", 1);
             Files.move(temp.resolve("log.restore.part"), wal);
         }
 
@@ -131,6 +137,7 @@ class RecoveryTest {
 
         Survivor now = Survivor.read(data, wal);
         assertThat(now.others()).isEmpty();
+        assertThat(now.term()).isGreaterThan(AHEAD_OF_THE_CLOCK);
         assertThat(now.clusterId()).isEqualTo(old.clusterId());
         assertThat(now.self().id()).isEqualTo(old.self().id());
         assertThat(DatabaseFacts.read(now.database()).compactRevision()).isEqualTo(1002);
@@ -146,6 +153,38 @@ class RecoveryTest {
                                     .revision())
                             .isOne());
         }
+    }
+
+    @Test
+    void theTermPassesThoseOfLostMembersAndOfAnEarlierRecoveryOfTheSameData() throws Exception {
+        long reached = 5_000_000; // by the lost members, in months of elections
+        for (String copy : List.of("first", "second")) {
+            Path data = temp.resolve(copy);
+            Path wal = data.resolve(DataLayout.WAL);
+            makeSurvivor(data, wal);
+            recover(0, data, wal);
+
+            Survivor now = Survivor.read(data, wal);
+            assertThat(now.term()).as("the term of the %s recovery", copy).isGreaterThan(reached);
+            assertThat(now.position().term()).as("no leader wrote its entries").isOne();
+            reached = now.term() + 1; // its own election
+        }
+    }
+
+    @Test
+    void aRecoveryThatAnEarlierReleaseBeganEndsWithAHighTerm() throws Exception {
+        Path data = temp.resolve("data");
+        Path wal = data.resolve(DataLayout.WAL);
+        makeSurvivor(data, wal);
+        Survivor old = Survivor.read(data, wal);
+        new Recovery(data, wal, Once.NONE).stage(old, old.self().peerUrls(), 1000);
+        Path marker = data.resolve(DataLayout.RECOVERY);
+        Files.writeString(marker, String.join("\n", Files.readAllLines(marker).subList(0, 2)));
+        new DataDirectory(data, wal).setAside(Instant.EPOCH);
+
+        recover(0, data, wal);
+
+        assertThat(Survivor.read(data, wal).term()).isGreaterThan(old.term());
     }
 
     @ParameterizedTest

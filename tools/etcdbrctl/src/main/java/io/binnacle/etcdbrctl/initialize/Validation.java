@@ -119,7 +119,7 @@ final class Validation {
         }
         long revisionMax = revision
                 + log.entries().stream().filter(entry -> entry.data() != null).count();
-        // A member's first election begins term 2. Before it, an earlier revision is one that somebody restored.
+        // No leader writes in term 1. Before the first entry of one, an earlier revision is one that somebody restored.
         boolean justRestored = start.term() == 1 && log.entries().isEmpty();
         if (justRestored || revisionMax >= backupRevision) return new Result.Valid();
         return new Result.Behind(revisionMax, backupRevision);

@@ -1,8 +1,11 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
+import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.RawText;
@@ -11,6 +14,7 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.InitialCluster;
+import io.binnacle.restore.RestoredTerm;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.LeasePolicy;
@@ -101,6 +105,7 @@ public final class Restore {
 
     Result to(RestorePoint moment) throws IOException {
         Plan target = moment.planTarget(archive);
+        Catalog catalog = archive.catalog(); // now, since the last steps must not need the store
         InitialCluster cluster = cluster();
         List<Closeable> claims = new ArrayList<>();
         try {
@@ -110,11 +115,13 @@ public final class Restore {
             Path database = first.stageDatabase();
             PlanReplayer replayer = replayer(replayDirectory(first), true);
             Result staged;
+            long term;
             try (Replayed past = replayer.reach(moment, target)) {
                 staged = write(past, cluster, database);
+                term = term(past.database().appliedTerm(), catalog);
             }
             Result restored =
-                    install(staged, new InitialCluster(cluster.members(), staged.clusterId()), members, database);
+                    install(staged, new InitialCluster(cluster.members(), staged.clusterId()), term, members, database);
             new SystemDisk().deleteTree(replayDirectory(first));
             progress.begin(RestoreProgress.Phase.DONE, 0, restored.revision());
             return restored;
@@ -125,6 +132,19 @@ public final class Restore {
         } finally {
             for (Closeable claim : claims) claim.close();
         }
+    }
+
+    /**
+     * The term for the restored members. The times in the store stand for the terms that earlier recoveries and
+     * restores chose, in case their clocks were ahead of this one.
+     */
+    private static long term(long ofBase, Catalog catalog) {
+        long known = ofBase;
+        for (Timeline timeline : catalog.timelines()) {
+            known = Math.max(known, timeline.origin().time().toEpochMilli());
+        }
+        for (Fact.Restored earlier : catalog.restores()) known = RestoredTerm.after(known, earlier.time());
+        return RestoredTerm.after(known, Instant.now());
     }
 
     /** Several members may be given the same place to replay in, so each has its own directory there. */
@@ -209,7 +229,7 @@ public final class Restore {
     }
 
     private Result install(
-            Result staged, InitialCluster cluster, SortedMap<String, DataDirectory> members, Path database)
+            Result staged, InitialCluster cluster, long term, SortedMap<String, DataDirectory> members, Path database)
             throws IOException {
         progress.begin(RestoreProgress.Phase.INSTALLING, 0, staged.revision());
         for (Map.Entry<String, DataDirectory> member : members.entrySet()) {
@@ -217,7 +237,7 @@ public final class Restore {
                 Files.copy(database, member.getValue().stageDatabase());
             }
             member.getValue().stage(settings.once());
-            member.getValue().stageLog(cluster, member.getKey());
+            member.getValue().stageLog(cluster, member.getKey(), term);
         }
         try { // first, so that no member can hand out revisions that the next bump does not know of
             archive.restored(staged.plan(), staged.startRevision(), staged.clusterId());

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
+import io.binnacle.base.Check;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
@@ -18,6 +21,8 @@ import io.binnacle.restore.Once;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
+import io.binnacle.wal.WalContents;
+import io.binnacle.wal.WalReading;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,6 +112,40 @@ final class RestoreTest {
         killAt(site.store(), "\"revision\":108,");
         site.run("restore -d d --to-revision 60 --mark-compacted=false").json();
         site.assertRestored("d", 60);
+    }
+
+    @Test
+    void membersRestoredApartHaveTheSameEntriesInAHighTerm() throws IOException {
+        site.run(A).json();
+        site.run(B).json();
+        assertThat(log("a").entries()).hasSize(2).isEqualTo(log("b").entries());
+        assertThat(log("a").entries().getLast().term()).isOne();
+        assertThat(Math.min(term("a"), term("b")))
+                .as("after months of elections")
+                .isGreaterThan(5_000_000);
+    }
+
+    @Test
+    void theTermPassesThatOfAnEarlierRestoreWhoseClockWasAhead() throws IOException {
+        Instant ahead = Instant.now().plus(Duration.ofDays(1));
+        Archive.Settings plain = Archive.Settings.plain();
+        new Archive(site.store(), new Archive.Settings(plain.codec(), plain.keys(), "", () -> ahead))
+                .restored(RestorePoint.LATEST.planTarget(site.archive()), 136, 1);
+        long reached = ahead.toEpochMilli() + 100;
+        for (int again = 0; again < 2; again++) {
+            site.run("restore -d d").json();
+            assertThat(term("d")).as("the term of a later restore").isGreaterThan(reached);
+            reached = term("d") + 100;
+        }
+    }
+
+    private WalContents log(String dataDir) throws IOException {
+        Path wal = site.root.resolve(dataDir).resolve(DataLayout.WAL);
+        return WalReading.readOnly(new SystemDisk(), wal, new WalSnapshot(0, 0, null), entry -> entry);
+    }
+
+    private long term(String dataDir) throws IOException {
+        return Check.present(log(dataDir).state()).term();
     }
 
     @Test
