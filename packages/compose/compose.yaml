@@ -1,7 +1,7 @@
 # Three members on one host, for development: `docker compose up --wait`. They have no TLS and no authentication, and
 # serve the host's loopback on ports 2379, 12379 and 22379.
 x-member: &member
-  image: localhost/binnacle/etcd:3.7.4-binnacle.0.1.0-SNAPSHOT
+  image: localhost/binnacle/etcd:3.7.5-binnacle.0.1.0-SNAPSHOT
   restart: unless-stopped
   stop_grace_period: 1m
   healthcheck:

@@ -10,7 +10,7 @@ spec:
   priorityClassName: system-cluster-critical
   containers:
     - name: etcdbrctl
-      image: localhost/binnacle/etcdbrctl:3.7.4-binnacle.0.1.0-SNAPSHOT
+      image: localhost/binnacle/etcdbrctl:3.7.5-binnacle.0.1.0-SNAPSHOT
       command:
         - etcdbrctl
         - snapshot

@@ -12,7 +12,7 @@ spec:
   hostNetwork: true
   containers:
     - name: console
-      image: localhost/binnacle/binnacle-console:3.7.4-binnacle.0.1.0-SNAPSHOT
+      image: localhost/binnacle/binnacle-console:3.7.5-binnacle.0.1.0-SNAPSHOT
       command:
         - binnacle-console
         - --host-root=/host

@@ -7,4 +7,4 @@ etcd:
   local:
     # kubeadm appends /etcd, and reads the tag as etcd's version.
     imageRepository: localhost/binnacle
-    imageTag: 3.7.4-binnacle.0.1.0-SNAPSHOT
+    imageTag: 3.7.5-binnacle.0.1.0-SNAPSHOT

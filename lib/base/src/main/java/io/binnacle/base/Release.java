@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Release(String version, String commit) {
     /** The etcd release that Binnacle is compatible with. All programs report this version. */
-    public static final String ETCD = "3.7.4";
+    public static final String ETCD = "3.7.5";
 
     private static final int COMMIT_DIGITS = 7;
 

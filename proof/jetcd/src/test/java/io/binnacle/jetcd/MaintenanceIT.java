@@ -54,7 +54,7 @@ final class MaintenanceIT {
 
         StatusResponse status = get(maintenance.statusMember(jetcd.endpoint()));
 
-        assertThat(status.getVersion()).isEqualTo("3.7.4");
+        assertThat(status.getVersion()).isEqualTo("3.7.5");
         assertThat(status.getLeader()).isEqualTo(status.getHeader().getMemberId());
         assertThat(status.getDbSize()).isGreaterThanOrEqualTo(status.getDbSizeInUse());
         assertThat(status.getDbSizeInUse()).isPositive();

@@ -21,12 +21,12 @@ public record RealEtcd(String version, Path directory) {
 
     /** The version one minor release older, for downgrades. */
     public static Optional<RealEtcd> v36() {
-        return locate("3.6.17", "BINNACLE_ETCD36", "etcd36");
+        return locate("3.6.18", "BINNACLE_ETCD36", "etcd36");
     }
 
     /** The oldest version that clusters can migrate from. */
     public static Optional<RealEtcd> v35() {
-        return locate("3.5.36", "BINNACLE_ETCD35", "etcd35");
+        return locate("3.5.37", "BINNACLE_ETCD35", "etcd35");
     }
 
     private static Optional<RealEtcd> locate(String version, String variable, String folder) {
