@@ -12,14 +12,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Hands out loopback ports that no other pool on this host hands out, even while no server listens on them. They lie
- * below the ephemeral range, where no outgoing connection takes them either. Thread-safe.
+ * Hands out loopback ports below the ephemeral range, where no outgoing connection takes them. Thread-safe.
  *
- * <p>A pool claims a block of ports by binding the block's first port for UDP. The claim ends with the process.
+ * <p>A pool claims a block of 50 ports by binding the block's first port for UDP. No other pool in this network
+ * namespace hands out a port of a claimed block, even while no server listens on it. Other programs may take it.
+ *
+ * <p>A pool keeps only its newest 20 blocks, which are at most 1,000 ports. An older port may be handed out again
+ * whenever nothing listens on it. All claims end with the process.
  */
 final class PortPool implements AutoCloseable {
     static final int BLOCK_PORTS = 50;
-    /** A long proof gives up its oldest blocks, whose servers are long gone, so that others find room. */
+    /** A long proof gives up its oldest blocks, so that others find room. */
     private static final int CLAIMS_MAX = 20;
 
     /** Above the peer ports that are stored in the data of earlier releases. */

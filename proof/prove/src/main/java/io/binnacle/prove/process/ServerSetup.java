@@ -124,7 +124,7 @@ public record ServerSetup(
         return all;
     }
 
-    /** An unused port that no other test or proof on this host gets. */
+    /** An unused port. No other test or proof gets it while it is among the newest of this process, 1,000 at most. */
     public static int freePort() {
         return PORTS.take();
     }
