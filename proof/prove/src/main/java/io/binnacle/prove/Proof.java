@@ -127,7 +127,7 @@ enum Proof {
                 case TRANSCRIPTS -> transcripts(server, directory, _ -> true);
                 case CTL -> ctl(newer, server, directory);
                 case TOOLS -> tools(newer, server);
-                case TWINS -> new TwinsProof(server, newer, directory, seed).run();
+                case TWINS -> new TwinsProof(server, newer, directory, seed, List.of()).run();
                 case GOLDEN -> golden(newer, server, directory);
                 case DAMAGE -> damage(newer, server, directory);
                 case KILL -> new KillProof(server, directory, seed).run(count);

@@ -8,6 +8,7 @@ import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.twins.TwinsProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ public final class Prove {
           --server slow delays the syncs of each of our members by 0 to 60 ms, anew every second
           --processors N gives our members that many. Otherwise a part's seed decides, as it does the memory limit
           --rows 1,5a plays only these incidents. With it or with --server, incidents records nothing
+          --rows CLONE,ROLLBACK makes twins play one script of these mishaps, and record nothing
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
           --no-record leaves docs/proof.md alone. Without --part, --minutes or --resume, it also starts anew
@@ -79,6 +81,12 @@ public final class Prove {
             return proof.word() + toRepeat();
         }
 
+        /** Whether only a choice of this proof is to be played, which is not recorded. */
+        boolean playsSomeOf(Proof proof) {
+            if (proof == Proof.INCIDENTS) return !rows.isEmpty() || !server.isEmpty();
+            return !rows.isEmpty() && proofs.equals(List.of(Proof.TWINS));
+        }
+
         boolean isTimeUp() {
             return Instant.now().isAfter(until);
         }
@@ -107,7 +115,7 @@ public final class Prove {
         static Options parse(Deque<String> words) {
             List<Proof> proofs = List.of(Proof.values());
             String server = "";
-            List<String> rows = IncidentsProof.rows();
+            List<String> rows = List.of();
             boolean record = true;
             long seed = 1;
             int count = 0;
@@ -138,7 +146,8 @@ public final class Prove {
                                 .orElseThrow(Prove::usage));
                 }
             }
-            if (!IncidentsProof.rows().containsAll(rows)) throw usage();
+            List<String> known = proofs.equals(List.of(Proof.TWINS)) ? TwinsProof.mishaps() : IncidentsProof.rows();
+            if (!known.containsAll(rows)) throw usage();
             return new Options(
                     proofs, server, rows, record, seed, count, part, parallel, processors, keepGoing, begunOn, until);
         }
@@ -185,20 +194,22 @@ public final class Prove {
                 if (options.proofs.size() == 1) System.exit(EXIT_SKIPPED);
                 continue;
             }
-            boolean chosen = !options.server.isEmpty() || !options.rows.equals(IncidentsProof.rows());
-            proved &= (proof == Proof.INCIDENTS && chosen)
-                    ? playSome(options.placed(proof, server.orElseThrow(), options.seed), options)
+            proved &= options.playsSomeOf(proof)
+                    ? playSome(proof, options.placed(proof, server.orElseThrow(), options.seed), options)
                     : run(proof, server.orElseThrow(), options);
         }
         System.exit(proved ? 0 : 1);
     }
 
-    private static boolean playSome(ServerCommand server, Options options) throws IOException {
+    private static boolean playSome(Proof proof, ServerCommand server, Options options) throws IOException {
         RealEtcd etcd = RealEtcd.v37().orElseThrow();
         List<ServerCommand> servers = options.server.isEmpty() ? List.of(server, etcd.server()) : List.of(server);
         Path temp = Files.createTempDirectory("prove");
         try {
-            Optional<String> wrong = IncidentsProof.run(options.rows, servers, etcd, temp);
+            Optional<String> wrong = proof == Proof.TWINS
+                    ? new TwinsProof(server, etcd, temp, options.seed, options.rows).run()
+                    : IncidentsProof.run(
+                            options.rows.isEmpty() ? IncidentsProof.rows() : options.rows, servers, etcd, temp);
             wrong.ifPresent(text -> System.out.println("FAILED: " + text));
             return wrong.isEmpty();
         } finally {

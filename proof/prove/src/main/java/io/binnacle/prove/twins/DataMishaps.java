@@ -73,16 +73,20 @@ final class DataMishaps {
             throws IOException, TwinSite.Failed {
         TwinHost host = order.getFirst();
         Set<String> kept = Set.copyOf(site.mustSurvive);
+        long clusterId = site.clusterId;
+        String token = "other" + random.nextInt();
         site.mustSurvive.clear();
+        site.expectClusterOf(List.of(host), token);
         host.start(
                 "--name=other",
                 "--data-dir=" + site.spare.data(),
                 "--initial-cluster=other=" + host.peerUrl(),
-                "--initial-cluster-token=other" + random.nextInt(),
+                "--initial-cluster-token=" + token,
                 "--initial-cluster-state=new");
         site.observe("a stranger has the address", List.of(host));
         site.mustSurvive.clear();
         site.mustSurvive.addAll(kept);
+        site.clusterId = clusterId;
         host.start();
         site.spare.wipe();
     }

@@ -20,7 +20,10 @@ enum Mishap {
     SLOW_LEADER(LoadMishaps::slowLeader),
     DEAD_LEADER(LoadMishaps::killLeader),
     SLOW_ELECTION(LoadMishaps::electSlowly),
-    NEARLY_FULL(LoadMishaps::fill);
+    NEARLY_FULL(LoadMishaps::fill),
+    ADDITIONS_AT_ONCE(MemberMishaps::addAtOnce),
+    REMOVALS_AT_ONCE(MemberMishaps::removeAtOnce),
+    PROMOTION_AMONG_OTHERS(MemberMishaps::promoteAmongOthers);
 
     /**
      * Both sites get the same order of hosts and the same random numbers. How many numbers a mishap draws must

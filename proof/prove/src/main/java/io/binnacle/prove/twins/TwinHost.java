@@ -1,5 +1,6 @@
 package io.binnacle.prove.twins;
 
+import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Check;
 import io.binnacle.prove.client.CallResult;
@@ -54,6 +55,10 @@ final class TwinHost implements AutoCloseable {
 
     String peerUrl() {
         return "http://" + ServerSetup.LOOPBACK + ":" + peerPort;
+    }
+
+    boolean is(Member member) {
+        return member.getPeerURLsList().contains(peerUrl());
     }
 
     Path data() {

@@ -1,7 +1,10 @@
 package io.binnacle.prove.twins;
 
+import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.base.MemberIds;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.RealEtcd;
@@ -30,11 +33,16 @@ final class TwinSite implements AutoCloseable {
     /** Allows for an election and for the start of three JVMs, while other scripts run. */
     private static final Duration SLACK_AFTER_START = Duration.ofSeconds(20);
     /** Both servers refuse membership changes until enough members have been connected for this long. */
-    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(5);
+    static final Duration HEALTH_INTERVAL = Duration.ofSeconds(5);
 
     /** The site has failed, so the rest of the script would mean nothing. */
     static final class Failed extends Exception {
         private static final long serialVersionUID = 1;
+    }
+
+    /** A part of a script. */
+    interface Steps {
+        void run() throws IOException, Failed;
     }
 
     final List<TwinHost> hosts = new ArrayList<>();
@@ -46,8 +54,14 @@ final class TwinSite implements AutoCloseable {
     final Set<String> mustSurvive = new HashSet<>();
 
     String token = "etcd-cluster";
+    /** The id that every answer to the site's writes and reads must have. */
+    long clusterId;
+
     private final Path directory;
     private final RealEtcd tools;
+    /** Who has answered with another cluster's id; empty if nobody has. */
+    private String stranger = "";
+
     private int writes;
     private long observedNanos = System.nanoTime();
     /** When the members that started last will have served for the health interval. */
@@ -67,18 +81,59 @@ final class TwinSite implements AutoCloseable {
             host.configure(first, token);
             host.start();
         }
+        expectClusterOf(first, token);
         observe("founded", first);
         for (int size = founders + 1; size <= hosts.size(); size++) join(hosts.subList(0, size));
     }
 
+    /** From now on, answers must come from the cluster that these hosts found with this token. */
+    void expectClusterOf(List<TwinHost> founders, String founding) {
+        clusterId = MemberIds.cluster(founders.stream()
+                .map(host -> MemberIds.member(List.of(host.peerUrl()), founding))
+                .toList());
+    }
+
     /** Adds the last of these hosts to the cluster of the others. */
     void join(List<TwinHost> cluster) throws IOException, Failed {
+        add(cluster, false);
+        observe(cluster.getLast().name + " has joined", cluster);
+    }
+
+    /** Adds the last of these hosts as a learner, and waits until it serves reads. */
+    void joinAsLearner(List<TwinHost> cluster) throws IOException, Failed {
+        add(cluster, true);
+        RangeRequest local = Kv.get(PREFIX).setSerializable(true).build();
+        eventually("the learner serves", () -> {
+            cluster.getLast().client.reconnect();
+            return cluster.getLast().client.range(local) instanceof CallResult.Done;
+        });
+    }
+
+    private void add(List<TwinHost> cluster, boolean learner) throws IOException, Failed {
         TwinHost host = cluster.getLast();
         host.wipe();
-        etcdctl(cluster.getFirst(), "member", "add", host.name, "--peer-urls=" + host.peerUrl());
+        etcdctl(
+                cluster.getFirst(),
+                "member",
+                "add",
+                host.name,
+                "--peer-urls=" + host.peerUrl(),
+                "--learner=" + learner);
         host.configure(cluster, token);
         host.start("--initial-cluster-state=existing");
-        observe(host.name + " has joined", cluster);
+    }
+
+    /** Runs steps that may differ between the sites. They leave one observation: their failure, or else the claim. */
+    void asOnePoint(String claim, Steps steps) throws IOException, Failed {
+        int before = observations.size();
+        try {
+            steps.run();
+            observe(claim, true);
+        } finally {
+            observations
+                    .subList(before, Math.max(before, observations.size() - 1))
+                    .clear();
+        }
     }
 
     /** Saves a snapshot, and returns the keys that it must hold. */
@@ -92,6 +147,7 @@ final class TwinSite implements AutoCloseable {
     void restore(TwinHost host) throws IOException {
         host.wipe();
         host.configure(hosts, token);
+        expectClusterOf(hosts, token);
         List<String> line = new ArrayList<>(List.of(
                 tools.utl(),
                 "snapshot",
@@ -163,9 +219,17 @@ final class TwinSite implements AutoCloseable {
     /** Writes a new key, and returns whether that was acknowledged. */
     boolean put(TwinHost through) {
         String key = PREFIX + writes++;
-        if (through.client.put(key, "v") instanceof CallResult.Done) return mustSurvive.add(key);
+        if (through.client.put(key, "v") instanceof CallResult.Done<PutResponse>(var done)) {
+            checkCluster(through, done.getHeader());
+            return mustSurvive.add(key);
+        }
         through.client.reconnect();
         return false;
+    }
+
+    private void checkCluster(TwinHost host, ResponseHeader answer) {
+        if (answer.getClusterId() == clusterId) return;
+        stranger = "%s has answered as cluster %x, not %x".formatted(host.name, answer.getClusterId(), clusterId);
     }
 
     /** Records how soon these hosts accept writes, and how many of the keys that must survive they lack. */
@@ -205,7 +269,8 @@ final class TwinSite implements AutoCloseable {
         String logs = hosts.stream()
                 .map(host -> "\n" + host.name + ":\n" + host.log())
                 .collect(Collectors.joining());
-        TwinObservation observation = new TwinObservation(point, failure, lost, took, slack, logs);
+        TwinObservation observation =
+                new TwinObservation(point, stranger.isEmpty() ? failure : stranger, lost, took, slack, logs);
         observations.add(observation);
         if (!observation.isGood()) throw new Failed();
     }
@@ -217,6 +282,7 @@ final class TwinSite implements AutoCloseable {
                 .setKeysOnly(true)
                 .build();
         if (!(host.client.range(all) instanceof CallResult.Done<RangeResponse>(var read))) return false;
+        checkCluster(host, read.getHeader());
         Set<String> missing = new HashSet<>(mustSurvive);
         read.getKvsList().forEach(pair -> missing.remove(pair.getKey().toStringUtf8()));
         lost.addAll(missing);

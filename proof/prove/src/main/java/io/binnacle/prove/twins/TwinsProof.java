@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs one script of mishaps on the server and on etcd at the same time, so that both meet the same load on the
@@ -23,8 +24,15 @@ import java.util.stream.IntStream;
  *   <li>Each site records, at fixed points, whether it serves, how soon, and which writes it has lost.
  *   <li>The server fails if it lost a write, or if at some point etcd served and it did not, or much later.
  * </ol>
+ *
+ * @param chosen the names of the mishaps to play, in place of those that the seed chooses
  */
-public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, long seed) {
+public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, long seed, List<String> chosen) {
+
+    /** The names of all mishaps. */
+    public static List<String> mishaps() {
+        return Stream.of(Mishap.values()).map(Mishap::name).toList();
+    }
 
     /** Prints the script and how far etcd got. Returns where the server did worse than etcd, or empty. */
     public Optional<String> run() {
@@ -52,6 +60,7 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
 
     /** Consecutive seeds begin with each mishap in turn. One or two more follow at random. */
     private List<Mishap> script() {
+        if (!chosen.isEmpty()) return chosen.stream().map(Mishap::valueOf).toList();
         Mishap[] all = Mishap.values();
         SplittableRandom random = new SplittableRandom(seed);
         List<Mishap> script = new ArrayList<>(List.of(all[Math.floorMod(seed, all.length)]));
