@@ -65,7 +65,7 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
         SplittableRandom random = new SplittableRandom(seed);
         List<Mishap> script = new ArrayList<>(List.of(all[Math.floorMod(seed, all.length)]));
         random.ints(random.nextInt(4) == 0 ? 2 : 1, 0, all.length).forEach(at -> script.add(all[at]));
-        return script;
+        return List.copyOf(script);
     }
 
     private List<TwinObservation> play(ServerCommand command, String folder) {
