@@ -112,7 +112,7 @@ public final class Admission {
         return new LogEnd(raft.lastTerm(), raft.lastIndex());
     }
 
-    /** Whether the log holds nothing that a leader wrote. The first leader's term is 2. */
+    /** Whether the log holds nothing that a leader wrote. No leader writes in term 1. */
     public boolean isBlank() {
         return raft.lastTerm() <= 1;
     }
