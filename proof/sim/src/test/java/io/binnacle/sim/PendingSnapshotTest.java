@@ -80,6 +80,26 @@ class PendingSnapshotTest {
     }
 
     @Test
+    void aNewMemberThatLeadsBeforeItHasAnyStateLeavesTheClusterVersionAlone() throws Exception {
+        script.keepLog(10, 5, 64 << 10);
+        script.found(3);
+        Host old = script.leader();
+        script.core.putAll(old, 100, "v");
+        script.run(6 * SECOND);
+        var version = script.member(old).membership().clusterVersion();
+        long id = script.api.addMember(old, 4, false);
+        Host joined = script.join();
+        script.core.stall(joined, "apply", INSTALL_NANOS);
+        script.core.awaitMatch(id);
+        script.net.overrides.drops = message -> message.type() == MessageType.TIMEOUT_NOW && message.from() == id;
+
+        script.lead(joined);
+        script.run(10 * SECOND);
+
+        assertThat(script.member(old).membership().clusterVersion()).isEqualTo(version);
+    }
+
+    @Test
     void aFollowerWhoseApplyIsAheadOfItsLogFinishesABatchAfterReceivingASnapshot() throws Exception {
         script.keepLog(10, 5, 1 << 20);
         script.found(3);

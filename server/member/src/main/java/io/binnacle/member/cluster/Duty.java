@@ -8,6 +8,7 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.NodeId;
+import io.binnacle.raft.SnapshotStage;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -92,10 +93,10 @@ public abstract class Duty implements Agent {
         return term;
     }
 
-    /** Whether this member leads in that term. */
+    /** Whether this member leads in that term. One that installs a snapshot has no state to decide on. */
     protected final boolean leads() {
         Leadership now = member.raft().leadership();
-        return now.local() && now.term() == term;
+        return now.local() && now.term() == term && member.raft().snapshotStage() == SnapshotStage.INSTALLED;
     }
 
     /** Proposes a request, which is dropped unless this member still leads in that term. */
