@@ -33,9 +33,9 @@ public record HeapShares(long heapBytes) {
         return Math.min(heapBytes / 16, 256 * MIB);
     }
 
-    /** For entries that have arrived from other members. */
+    /** For entries that have arrived from other members. A leader holds all that one follower like it may forward. */
     public long peerInboxBytes() {
-        return Math.min(heapBytes / 16, 64 * MIB);
+        return proposalBytes();
     }
 
     /** For entries that one follower has not acknowledged. Those read back from disk add to {@link #logBytes}. */

@@ -24,4 +24,12 @@ class HeapSharesTest {
                 .isLessThan(most);
         assertThat(listeners + heap.relayBytes()).as("a proxy").isLessThan(most);
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {64, 1024, 4096, 65_536})
+    void aLeadersInboxHoldsAllThatAFollowerWithTheSameHeapForwards(long heapMiB) {
+        HeapShares heap = new HeapShares(heapMiB << 20);
+
+        assertThat(heap.peerInboxBytes()).isGreaterThanOrEqualTo(heap.proposalBytes());
+    }
 }

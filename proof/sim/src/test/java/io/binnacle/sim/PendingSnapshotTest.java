@@ -71,12 +71,41 @@ class PendingSnapshotTest {
         }
 
         assertThat(script.world.now() - began)
-                .as("no hand-over pauses them any more")
+                .as("hand-overs rest")
                 .isLessThan(5200 * MILLI);
         assertThat(script.leading()).isSameAs(installing);
         installing.resume();
         script.startAll();
         script.converged();
+    }
+
+    @Test
+    void aMemberThatInstallsASnapshotTakesNoHandOver() throws Exception {
+        Host installing = installing();
+        Host leader = script.leader();
+        long term = raft(leader).term();
+
+        script.member(leader).raft().transferLeadership(raft(installing).id());
+        script.run(3 * SECOND);
+
+        assertThat(raft(leader).term()).as("the term").isEqualTo(term);
+    }
+
+    @Test
+    void aLeaderThatInstallsASnapshotAsksEveryVoterUntilOneTakesOver() throws Exception {
+        Host installing = installing();
+        List<Long> asked = new ArrayList<>();
+        script.net.overrides.drops = message -> {
+            if (message.type() != MessageType.TIMEOUT_NOW) return false;
+            if (!asked.contains(message.to())) asked.add(message.to());
+            return message.to() == asked.getFirst();
+        };
+
+        elect(installing);
+        script.run(4 * SECOND);
+
+        assertThat(asked).hasSize(2);
+        assertThat(raft(script.leader()).id()).isEqualTo(asked.getLast());
     }
 
     @Test
@@ -91,9 +120,9 @@ class PendingSnapshotTest {
         Host joined = script.join();
         script.core.stall(joined, "apply", INSTALL_NANOS);
         script.core.awaitMatch(id);
-        script.net.overrides.drops = message -> message.type() == MessageType.TIMEOUT_NOW && message.from() == id;
+        script.net.overrides.drops = message -> message.type() == MessageType.TIMEOUT_NOW;
 
-        script.lead(joined);
+        elect(joined);
         script.run(10 * SECOND);
 
         assertThat(script.member(old).membership().clusterVersion()).isEqualTo(version);
@@ -194,6 +223,14 @@ class PendingSnapshotTest {
         leader.kill(false);
         script.isolate(other, false);
         return host;
+    }
+
+    /** Makes a member win an election although the leader lives. */
+    private void elect(Host host) {
+        RaftNode old = raft(script.leader());
+        raft(host).step(Message.bare(MessageType.TIMEOUT_NOW, raft(host).id(), old.id(), old.term()));
+        script.member(host).agents().wakeCore();
+        script.until("it leads", () -> script.leading() == host);
     }
 
     private RaftNode raft(Host host) {

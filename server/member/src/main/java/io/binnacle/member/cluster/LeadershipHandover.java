@@ -39,9 +39,9 @@ public final class LeadershipHandover {
                 .log(what);
     }
 
-    /** Reports the best voter that no alarm blames, or {@link NodeId#NONE}. Calls back on any thread. */
-    static void successor(LocalMember member, LongConsumer then) {
-        member.raft().heir(unblamed(member), then);
+    /** Reports the best eligible voter that no alarm blames, or {@link NodeId#NONE}. Calls back on any thread. */
+    static void successor(LocalMember member, LongPredicate eligible, LongConsumer then) {
+        member.raft().heir(eligible.and(unblamed(member)), then);
     }
 
     private static LongPredicate unblamed(LocalMember member) {

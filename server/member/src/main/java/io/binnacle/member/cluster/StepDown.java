@@ -4,6 +4,8 @@ import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.SnapshotStage;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Hands leadership over while this member must not keep it. A leader with suspect keys sends no database, so a new
@@ -11,10 +13,11 @@ import io.binnacle.raft.SnapshotStage;
  * is still installing a snapshot replicates for the others, but can renew no lease and change no member.
  */
 public final class StepDown extends Duty {
-    /** An heir may be stopping, so one try is too few. It may be installing too, so the tries must end. */
-    private static final int TRIES_IN_INSTALL_MAX = 3;
+    /** A transfer that fails pauses writes for an election timeout. Once all heirs have failed, this many pass. */
+    private static final int REST_ELECTIONS = 30;
 
-    private int triesInInstall;
+    /** The heirs that were asked in vain during an install. They may be installing too. */
+    private final Set<Long> asked = new HashSet<>();
 
     /** One transfer is tried per stall, or members whose databases all stall would pass leadership around. */
     private boolean triedInStall;
@@ -38,7 +41,7 @@ public final class StepDown extends Duty {
 
     @Override
     protected void turn() {
-        if (member.raft().snapshotStage() == SnapshotStage.INSTALLED) triesInInstall = 0;
+        if (!asked.isEmpty() && !installs()) asked.clear();
         long now = member.health().diskWaitNanos();
         if (now == diskWaitNanos) return;
         // A core that missed samples was itself blocked on the disk. It runs again, so that stall is over.
@@ -65,19 +68,22 @@ public final class StepDown extends Duty {
     /** Waits for the term's first commit, which shows who has the log. */
     private boolean installs() {
         return member.raft().snapshotStage() != SnapshotStage.INSTALLED
-                && triesInInstall < TRIES_IN_INSTALL_MAX
                 && member.raft().leadsWithCommit();
     }
 
     @Override
     protected void round() {
-        LeadershipHandover.successor(member, await(this::transfer)::accept);
+        LeadershipHandover.successor(member, voter -> !asked.contains(voter), await(this::transfer)::accept);
     }
 
     private void transfer(Long heir) {
+        if (heir == NodeId.NONE && !asked.isEmpty()) {
+            asked.clear();
+            repeatIn(member.setup().timing().waitNanos(REST_ELECTIONS));
+        }
         if (heir == NodeId.NONE || !isNeeded()) return;
         if (installs()) {
-            triesInInstall++;
+            asked.add(heir);
         } else if (!member.health().isSuspect()) {
             if (!member.autopilot().take(Action.HAND_OVER, DiskWatchdog.reason(member.health()))) return;
             triedInStall = true;

@@ -8,6 +8,7 @@ import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
+import io.binnacle.raft.SnapshotStage;
 import io.binnacle.raft.StepResult;
 import io.binnacle.raft.core.RaftNode;
 import java.util.LinkedHashMap;
@@ -150,7 +151,7 @@ public final class Admission {
             if (isShort && held.size() < HELD_MAX) held.put(message.from(), message);
             return;
         }
-        if (message.type() == MessageType.TIMEOUT_NOW && !mayCampaign()) return;
+        if (message.type() == MessageType.TIMEOUT_NOW && !isFitHeir()) return;
         if (asksForVote(message)) {
             if (!health.state().mayVote(new LogEnd(message.logTerm(), message.index()))) return;
             if (!mayCampaign()) raft.forgetLeader(); // without ticks, it would wait for a dead leader for ever
@@ -170,6 +171,13 @@ public final class Admission {
 
     private static boolean asksForVote(Message message) {
         return message.type() == MessageType.VOTE || message.type() == MessageType.PRE_VOTE;
+    }
+
+    /**
+     * A member that installs a snapshot can renew no lease. It leads if it wins an election, but takes no hand-over.
+     */
+    private boolean isFitHeir() {
+        return mayCampaign() && raft.snapshotStage() == SnapshotStage.INSTALLED;
     }
 
     private boolean mayCampaign() {
