@@ -70,9 +70,7 @@ class PendingSnapshotTest {
             script.run(SECOND);
         }
 
-        assertThat(script.world.now() - began)
-                .as("hand-overs rest")
-                .isLessThan(5200 * MILLI);
+        assertThat(script.world.now() - began).as("hand-overs rest").isLessThan(5200 * MILLI);
         assertThat(script.leading()).isSameAs(installing);
         installing.resume();
         script.startAll();
