@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Routes the core's messages to other members. Part of the consensus agent. */
-final class Outbound {
+public final class Outbound {
 
     private final long self;
     private final Transport transport;
@@ -55,7 +55,7 @@ final class Outbound {
      * is held until both are durable. Otherwise, after a power loss, the member could campaign again in the same term
      * with a shorter log and count votes granted for the longer one.
      */
-    static List<Message> candidacy(List<Message> messages) {
+    public static List<Message> candidacy(List<Message> messages) {
         List<Message> candidacy = List.of();
         for (Message message : messages) {
             if (message.type() != MessageType.VOTE) continue;
