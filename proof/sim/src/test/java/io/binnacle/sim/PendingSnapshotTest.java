@@ -56,6 +56,41 @@ class PendingSnapshotTest {
     }
 
     @Test
+    void aLeaderThatInstallsASnapshotHandsOverThoughItsQuorumNeedsOneToo() throws Exception {
+        script.keepLog(10, 5, 64 << 10);
+        script.found(5);
+        Host leader = script.leader();
+        List<Host> others = script.others(leader);
+        Host installing = others.get(0);
+        Host behind = others.get(1);
+        Host current = others.get(2);
+        script.isolate(installing, true);
+        script.isolate(behind, true);
+        script.core.putAll(leader, 100, "v");
+        script.run(SECOND);
+        script.core.stall(installing, "apply", INSTALL_NANOS);
+        script.isolate(installing, false);
+        script.isolate(behind, true);
+        script.core.awaitMatch(raft(installing).id());
+        long currentId = raft(current).id();
+        script.net.overrides.drops = message -> message.type() == MessageType.PRE_VOTE && message.from() == currentId;
+        leader.kill(false);
+        others.get(3).kill(false);
+        script.isolate(behind, false);
+        script.until("it is elected", () -> script.leading() == installing);
+        long began = script.world.now();
+
+        script.until("one that can send a snapshot leads", () -> script.leading() == current);
+        script.put(current, "k", "served");
+
+        assertThat(script.world.now() - began).isLessThan(5 * SECOND);
+        assertThat(raft(installing).snapshotStage()).isEqualTo(SnapshotStage.STORED);
+        installing.resume();
+        script.startAll();
+        script.converged();
+    }
+
+    @Test
     void theOthersServeUnderALeaderThatInstallsASnapshot() throws Exception {
         Host installing = installingWithTheLongestLog();
         Host other =

@@ -65,10 +65,10 @@ public final class StepDown extends Duty {
                         && DiskWatchdog.isDispensable(member));
     }
 
-    /** Waits for the term's first commit, which shows who has the log. */
+    /** Waits until a voter shows that it has the log. A commit may never come, if the quorum needs a snapshot. */
     private boolean installs() {
         return member.raft().snapshotStage() != SnapshotStage.INSTALLED
-                && member.raft().leadsWithCommit();
+                && member.raft().isFollowed();
     }
 
     @Override

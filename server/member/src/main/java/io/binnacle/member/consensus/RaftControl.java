@@ -174,9 +174,10 @@ public final class RaftControl {
         return consensus.raft().snapshotStage();
     }
 
-    /** Whether this member leads and has committed an entry in its term. Use only on the core thread. */
-    public boolean leadsWithCommit() {
-        return consensus.raft().leadsWithCommit();
+    /** Whether this member leads, and another voter follows its log with no snapshot. Use only on the core thread. */
+    public boolean isFollowed() {
+        RaftNode raft = consensus.raft();
+        return raft.confState().voters().stream().anyMatch(voter -> voter != raft.id() && raft.match(voter) > 0);
     }
 
     /** Starts an election without waiting for the timeout, unless there is a leader or votes are being counted. */
