@@ -3,6 +3,7 @@ package io.binnacle.sim;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.binnacle.member.autopilot.Mode;
+import io.binnacle.sim.core.Search;
 import io.binnacle.sim.fault.FaultKind;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayDeque;
@@ -35,6 +36,7 @@ public final class Sim {
           --end-to-end: checks only responses, watches, leases and hashes, not internal state or liveness
           --trace prints the events, --traces only their hash, --logs the members' logs
           --seconds: virtual seconds per seed (25 to 110); --members: 1, 3 or 5; by default the seed picks both
+        or: bin/sim --core --depth N, which tries every schedule of up to N actions on the Raft core alone
         """;
 
     /** The run stops after this many stalled clusters, since their clients observe nothing. */
@@ -75,6 +77,9 @@ public final class Sim {
 
     /** Exits with 0 if there was no violation, 1 on a violation or too little activity, and 2 on a usage error. */
     public static void main(String[] args) throws InterruptedException, ExecutionException {
+        if (args.length > 0 && args[0].equals("--core")) {
+            System.exit(Search.run(List.of(args).subList(1, args.length), System.out));
+        }
         Sim sim = new Sim();
         if (!sim.read(new ArrayDeque<>(Arrays.asList(args)))) {
             System.err.print(USAGE);
