@@ -176,9 +176,10 @@ class PendingSnapshotTest {
         script.core.stall(slow, "apply", INSTALL_NANOS);
         script.core.putAll(leader, 50, "v");
         script.run(100 * MILLI);
-        script.isolate(slow, true);
+        // A cut link might be reported, and the leader would then keep its log for this member.
+        script.net.overrides.drops = message -> message.to() == raft(slow).id();
         script.core.putAll(leader, 100, "v");
-        script.isolate(slow, false);
+        script.net.overrides.drops = _ -> false;
         script.until("it has received a snapshot", () -> raft(slow).snapshotStage() == SnapshotStage.RECEIVED);
 
         slow.disk().faults(_ -> null);
