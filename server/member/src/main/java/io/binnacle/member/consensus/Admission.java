@@ -36,6 +36,11 @@ public final class Admission {
             return true;
         }
 
+        /** Whether the member may raise its term and vote for itself before any peer has granted it a pre-vote. */
+        default boolean allowsSelfVote() {
+            return true;
+        }
+
         /** Whether to stop because the sender says that this member was removed. If ignored, it will say so again. */
         default boolean believesRemoval(long sender) {
             return true;
@@ -67,6 +72,7 @@ public final class Admission {
     private final Peers peers;
     private final Waker waker;
     private final boolean hadSnapshot;
+    private final boolean preVote;
     private final Health health;
     private final Supplier<Policy> policy;
     /** The last short message of each sender that is not admitted. A lost vote request costs an election timeout. */
@@ -80,6 +86,7 @@ public final class Admission {
             Peers peers,
             Waker waker,
             boolean hadSnapshot,
+            boolean preVote,
             Health health,
             Supplier<Policy> policy) {
         this.health = health;
@@ -88,6 +95,7 @@ public final class Admission {
         this.peers = peers;
         this.waker = waker;
         this.hadSnapshot = hadSnapshot;
+        this.preVote = preVote;
         this.policy = policy;
     }
 
@@ -181,7 +189,7 @@ public final class Admission {
     }
 
     private boolean mayCampaign() {
-        return health.state().mayVote(logEnd());
+        return health.state().mayVote(logEnd()) && (preVote || policy.get().allowsSelfVote());
     }
 
     /** Advances the core's clock. A member that may not campaign has no use for it. */

@@ -123,7 +123,15 @@ final class Consensus implements Agent {
         this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.timing().requestTimeoutNanos());
         this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
         this.fromPeers = fromPeers;
-        this.admission = new Admission(raft, fromPeers, peers, waker, log.firstIndex() > 1, health, policy);
+        this.admission = new Admission(
+                raft,
+                fromPeers,
+                peers,
+                waker,
+                log.firstIndex() > 1,
+                setup.timing().preVote(),
+                health,
+                policy);
         this.peers = peers;
         this.transport = transport;
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());

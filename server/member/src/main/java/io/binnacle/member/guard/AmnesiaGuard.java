@@ -124,6 +124,12 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         };
     }
 
+    /** A disk that was rolled back may have forgotten a vote in the next term, and only the peers can tell. */
+    @Override
+    public boolean allowsSelfVote() {
+        return member.health().isReady() || peers.hasAskedQuorum();
+    }
+
     @Override
     public boolean admitsProposals(long sender) {
         return !file.isRestored() || peers.isVerified(sender);

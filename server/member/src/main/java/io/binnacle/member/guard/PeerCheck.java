@@ -108,6 +108,18 @@ final class PeerCheck {
         return peer.heardForNanos >= waitNanos;
     }
 
+    /** Whether this member forms a quorum with the voters that {@link #isVerified} accepts. */
+    boolean hasAskedQuorum() {
+        long waitNanos = member.setup().timing().waitNanos(UNASKED_ELECTIONS_MAX);
+        List<Long> voters = member.raft().confState().voters();
+        int asked = 0;
+        for (long id : voters) {
+            Peer peer = peers.get(id);
+            if (id == member.id() || (peer != null && (peer.verified || peer.heardForNanos >= waitNanos))) asked++;
+        }
+        return asked > voters.size() / 2;
+    }
+
     /** Asks a peer that has just dialled in, also at the URLs it gives: it may have joined or moved meanwhile. */
     void called(DiallingPeer caller) {
         Peer peer = caller.clusterId() == member.clusterId() ? peer(caller.id()) : null;
