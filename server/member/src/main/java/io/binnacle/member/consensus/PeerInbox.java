@@ -1,5 +1,6 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.base.Check;
 import io.binnacle.io.Waker;
 import io.binnacle.member.snapshots.SnapshotInstall;
 import io.binnacle.member.transport.DiallingPeer;
@@ -164,7 +165,8 @@ final class PeerInbox implements TransportInbox {
     }
 
     private @Nullable Message taken(@Nullable Message message) {
-        if (message != null) budgetOf(message).addAndGet(-sizeOf(message));
+        if (message == null) return null;
+        Check.that(budgetOf(message).addAndGet(-sizeOf(message)) >= 0, "a message left a budget that it never entered");
         return message;
     }
 }

@@ -163,6 +163,11 @@ public final class RaftControl {
         return consensus.raft().confState();
     }
 
+    /** The last entry whose changes the core has put into effect. Use only on the core thread. */
+    public long applied() {
+        return consensus.raft().applied();
+    }
+
     /** Whether this member leads, and another voter has stored more of the log. Use only on the core thread. */
     public boolean trailsAVoter() {
         RaftNode raft = consensus.raft();
