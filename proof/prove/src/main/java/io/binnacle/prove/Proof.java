@@ -62,7 +62,7 @@ enum Proof {
     FUZZ(200_000, 20_000),
     EXTREMES(100_000, 10_000),
     FRAMES(1_000_000, 100_000),
-    SIM(2_000, 1_000), // few processes, since each needs minutes of JIT warm-up
+    SIM(5_000, 5_000), // one process, since only a run of this length demands every situation
     SOAK(30, 30),
     MUTATIONS(1, 1),
     PACKAGES(PackagesProof.PARTS, 1),

@@ -73,11 +73,11 @@ public final class Mutations {
         return true;
     }
 
-    /** Tries the remembered seed, then stormy ones. A violation that another checker reports does not count. */
+    /** Tries the remembered seed, then those from 1 on. A violation that another checker reports does not count. */
     private static @Nullable Report search(Mutation mutation) {
         Map<String, Long> others = new TreeMap<>();
         long seed = mutation.seed();
-        for (int attempt = 0; attempt < SEEDS_MAX; attempt++, seed = Seeds.stormy(attempt == 1 ? 1 : seed + 1)) {
+        for (int attempt = 0; attempt < SEEDS_MAX; attempt++, seed = attempt) {
             Report report = simulate(seed, mutation.endToEnd());
             Violation violation = report.violation();
             if (violation == null) continue;

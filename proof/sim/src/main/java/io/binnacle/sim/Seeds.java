@@ -1,7 +1,6 @@
 package io.binnacle.sim;
 
 import io.binnacle.member.autopilot.Mode;
-import io.binnacle.sim.fault.Faults;
 import io.binnacle.sim.world.World;
 import java.util.List;
 
@@ -11,16 +10,32 @@ final class Seeds {
     /** Most runs have an autopilot. */
     private static final List<Mode> MODES = List.of(Mode.OFF, Mode.SELF, Mode.SELF, Mode.FULL, Mode.FULL);
 
+    private static final int FULL_EVERY = 5;
+    private static final int LEAN_SECONDS = 40;
+    private static final List<Integer> FULL_SECONDS = List.of(25, 40, 60, 60, 110);
+    private static final List<Integer> LEAN_MEMBERS = List.of(1, 2, 2, 3, 3, 3, 3, 3, 5);
+    private static final List<Integer> FULL_MEMBERS = List.of(1, 5, 3, 3, 5, 3, 3, 5, 3, 3);
+
     private Seeds() {}
 
-    /** A seed's duration in virtual time. */
+    /** Whether a seed has few clients and few kinds of fault. The others are called full. */
+    static boolean isLean(long seed) {
+        return seed % FULL_EVERY != 0;
+    }
+
+    /** A seed's duration in virtual time. Any 50 consecutive full seeds pair each duration with each size. */
     static int seconds(long seed) {
-        return switch ((int) Math.floorMod(seed / 10, 5L)) {
-            case 0 -> 25;
-            case 1 -> 40;
-            case 2, 3 -> 60;
-            default -> 110;
-        };
+        long full = seed / FULL_EVERY;
+        return isLean(seed) ? LEAN_SECONDS : pick(FULL_SECONDS, full + full / FULL_MEMBERS.size());
+    }
+
+    /** The number of a seed's founders. */
+    static int members(long seed) {
+        return isLean(seed) ? pick(LEAN_MEMBERS, seed) : pick(FULL_MEMBERS, seed / FULL_EVERY);
+    }
+
+    private static int pick(List<Integer> choices, long number) {
+        return choices.get(Math.floorMod(number, choices.size()));
     }
 
     /** The mode of a seed's autopilots. */
@@ -28,24 +43,8 @@ final class Seeds {
         return MODES.get(new World(seed, null).stream("autopilot").nextInt(MODES.size()));
     }
 
-    /** The first seed from the given one on that is long and dense with faults. About one in seven is. */
-    static long stormy(long from) {
-        long seed = from;
-        while (seconds(seed) < 60 || !Faults.isStormy(seed)) seed++;
-        return seed;
-    }
-
     /** Whether a seed's members keep audit logs. Most run without, as by default. */
     static boolean audits(long seed) {
         return Math.floorMod(seed, 14L) == 11;
-    }
-
-    /** The number of members in a seed's cluster. */
-    static int members(long seed) {
-        return switch ((int) Math.floorMod(seed, 10L)) {
-            case 0 -> 1;
-            case 1, 2, 3 -> 5;
-            default -> 3;
-        };
     }
 }

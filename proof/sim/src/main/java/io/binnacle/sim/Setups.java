@@ -29,6 +29,7 @@ final class Setups {
     private final long logBytesMax;
     private final long tickNanos;
     private final int electionTicks;
+    private final boolean preVote;
     private long quotaBytes = -1;
     private final Map<String, List<String>> founders = new TreeMap<>();
     /** The flags of the hosts that do not have the founders', by host number. */
@@ -45,12 +46,14 @@ final class Setups {
         }
     }
 
-    Setups(SplittableRandom random, int members) {
+    Setups(SplittableRandom random, int members, boolean lean) {
         this.members = members;
-        this.snapshotCount = random.nextInt(3) == 0 ? 10_000 : 30L + random.nextInt(200);
-        this.catchupEntries = 5L + random.nextInt(40);
+        long fewEntries = lean ? random.nextLong(2, 4L << random.nextInt(4)) : random.nextLong(30, 230);
+        this.snapshotCount = random.nextInt(lean ? 6 : 3) == 0 ? 10_000 : fewEntries;
+        this.catchupEntries = lean ? random.nextLong(1, 6) : random.nextLong(5, 45);
+        this.preVote = !lean || random.nextInt(5) > 0;
         this.logBytesMax = random.nextBoolean() ? 256L << 20 : 4L << 10;
-        int tickMillis = 50 * (1 + random.nextInt(4));
+        int tickMillis = lean ? 200 : 50 * (1 + random.nextInt(4)); // heartbeats are most of what a lean seed costs
         this.tickNanos = TimeUnit.MILLISECONDS.toNanos(tickMillis);
         this.electionTicks =
                 (ELECTION_MILLIS_MIN + random.nextInt(ELECTION_MILLIS_MIN / 2) + tickMillis - 1) / tickMillis;
@@ -92,9 +95,8 @@ final class Setups {
         Map<String, List<String>> cluster = new TreeMap<>();
         for (Member member : members) {
             boolean self = member.getPeerURLsList().contains(peerUrl(number));
-            cluster.put(
-                    self || member.getName().isEmpty() ? name(number) : member.getName(),
-                    List.copyOf(member.getPeerURLsList()));
+            String name = member.getName().isEmpty() ? "unnamed-" + member.getID() : member.getName();
+            cluster.put(self ? name(number) : name, List.copyOf(member.getPeerURLsList()));
         }
         others.put(number, new Initial(cluster, true));
     }
@@ -128,7 +130,7 @@ final class Setups {
                 new MemberSetup.Cluster(
                         List.of(address(number)), initial.cluster(), initial.token(), initial.existing(), 1, false),
                 new MemberSetup.Timing(
-                        tickNanos, true, electionTicks, true, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
+                        tickNanos, true, electionTicks, preVote, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, logBytesMax),
                 new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000));
     }

@@ -4,15 +4,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.sim.core.Search;
-import io.binnacle.sim.fault.FaultKind;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,32 +24,31 @@ public final class Sim {
 
     private static final String USAGE = """
         usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--threads N]
-                       [--keep-going] [--stormy] [--autopilot] [--full] [--quiet] [--trace] [--traces] [--logs]
-                       [--end-to-end]
+                       [--keep-going] [--lean | --full] [--autopilot self|full] [--quiet] [--trace] [--traces]
+                       [--logs] [--end-to-end]
           SEED: runs one seed verbosely; otherwise runs --count seeds starting at --from (both default to 1)
           --soak runs consecutive seeds until a violation, for at most MINUTES
           --threads: how many seeds run at a time (default: 1); --keep-going: a violation does not end the run
-          --stormy: only long seeds with frequent faults, which find the most in a given time
-          --autopilot: only seeds whose autopilot is on; --full: only those in that mode
+          --lean: only seeds with few clients, which find the most in a given time; --full: only the others
+          --autopilot: only seeds whose autopilot is at least in this mode
           --end-to-end: checks only responses, watches, leases and hashes, not internal state or liveness
           --trace prints the events, --traces only their hash, --logs the members' logs
-          --seconds: virtual seconds per seed (25 to 110); --members: 1, 3 or 5; by default the seed picks both
+          --seconds: virtual seconds per seed (25 to 110); --members: 1 to 5; by default the seed picks both
         or: bin/sim --core --depth N, which tries every schedule of up to N actions on the Raft core alone
         """;
 
     /** The run stops after this many stalled clusters, since their clients observe nothing. */
     private static final int STANDSTILLS_MAX = 4;
-    /** Shorter seeds have too little activity to be meaningful, so they are not held against a run. */
-    private static final int SECONDS_THAT_COUNT = 60;
     /** A quiet run reports its progress after this many seeds. */
     private static final int PROGRESS_SEEDS = 250;
 
-    private final Map<FaultKind, Integer> faults = new EnumMap<>(FaultKind.class);
+    private final Tally tally = new Tally();
     private int seconds;
     private int members;
     private int threads = 1;
     private boolean keepGoing;
-    private boolean stormy;
+    private boolean lean = true;
+    private boolean full = true;
     private Mode leastMode = Mode.OFF;
     private boolean quiet;
     private boolean trace;
@@ -64,18 +61,10 @@ public final class Sim {
     private final List<Long> violated = new ArrayList<>();
     private long begun;
     private int standstills;
-    private int ran;
-    private int counted;
-    private int longOnes;
-    private int longOnesCounted;
-    private long completed;
-    private long leaderChanges;
-    private long simulatedNanos;
-    private long cpuNanos;
 
     private Sim() {}
 
-    /** Exits with 0 if there was no violation, 1 on a violation or too little activity, and 2 on a usage error. */
+    /** Exits with 0 if there was no violation, 1 on a violation or a missed situation, and 2 on a usage error. */
     public static void main(String[] args) throws InterruptedException, ExecutionException {
         if (args.length > 0 && args[0].equals("--core")) {
             System.exit(Search.run(List.of(args).subList(1, args.length), System.out));
@@ -109,9 +98,9 @@ public final class Sim {
                     }
                     case "--threads" -> threads = Integer.parseInt(words.pop());
                     case "--keep-going" -> keepGoing = true;
-                    case "--stormy" -> stormy = true;
-                    case "--autopilot" -> leastMode = Mode.SELF;
-                    case "--full" -> leastMode = Mode.FULL;
+                    case "--lean" -> full = false;
+                    case "--full" -> lean = false;
+                    case "--autopilot" -> leastMode = Mode.valueOf(words.pop().toUpperCase(Locale.ROOT));
                     case "--quiet" -> quiet = true;
                     case "--trace" -> trace = true;
                     case "--traces" -> traces = true;
@@ -124,8 +113,8 @@ public final class Sim {
                 }
             }
             boolean readable = threads == 1 || !(trace || logs);
-            return count > 0 && threads > 0 && readable && (seconds == 0 || seconds >= 20);
-        } catch (NumberFormatException | java.util.NoSuchElementException wrong) {
+            return count > 0 && threads > 0 && readable && (lean || full) && (seconds == 0 || seconds >= 20);
+        } catch (IllegalArgumentException | java.util.NoSuchElementException wrong) {
             return false;
         }
     }
@@ -144,7 +133,7 @@ public final class Sim {
         for (Long seed = nextSeed(); seed != null; seed = nextSeed()) {
             int length = seconds > 0 ? seconds : Seeds.seconds(seed);
             int size = members > 0 ? members : Seeds.members(seed);
-            finished(new Simulation(seed, length, size, endToEnd, trace ? System.out : null).run(), length);
+            finished(new Simulation(seed, length, size, endToEnd, trace ? System.out : null).run());
         }
     }
 
@@ -152,18 +141,17 @@ public final class Sim {
         boolean stopped = (!keepGoing && !violated.isEmpty()) || standstills >= STANDSTILLS_MAX;
         if (stopped || begun == count || System.nanoTime() >= deadlineNanos) return null;
         begun++;
-        if (stormy) from = Seeds.stormy(from);
-        while (Seeds.mode(from).compareTo(leastMode) < 0) from = stormy ? Seeds.stormy(from + 1) : from + 1;
+        while (!(Seeds.isLean(from) ? lean : full) || Seeds.mode(from).compareTo(leastMode) < 0) from++;
         return from++;
     }
 
-    private synchronized void finished(Report report, int length) {
+    private synchronized void finished(Report report) {
         Violation violation = report.violation();
         if (violation != null && endToEnd && violation.checker().equals("liveness")) {
             standstills++;
             violation = null;
         }
-        add(report, length);
+        tally.add(report);
         if (traces) {
             System.out.printf("seed %d trace %016x%n", report.seed(), report.traceHash());
         } else if (!quiet || violation != null) {
@@ -176,35 +164,19 @@ public final class Sim {
             System.out.println("reproduce: bin/sim " + report.seed() + (seconds == 0 ? "" : " --seconds " + seconds)
                     + (members == 0 ? "" : " --members " + members) + (endToEnd ? " --end-to-end" : ""));
         }
-        if (quiet && ran % PROGRESS_SEEDS == 0) {
-            System.out.println("so far " + ran + " seeds, " + violated.size() + " violations");
+        if (quiet && tally.seeds() % PROGRESS_SEEDS == 0) {
+            System.out.println("so far " + tally.seeds() + " seeds, " + violated.size() + " violations");
         }
     }
 
     private boolean summarize() {
         boolean good = violated.isEmpty();
         if (traces) return good;
-        System.out.printf(
-                "%d seeds, %d of them count, %d operations, %d leader changes, %.0f simulated seconds per CPU second%n",
-                ran, counted, completed, leaderChanges, (double) simulatedNanos / Math.max(1, cpuNanos));
-        System.out.println("faults: " + FaultKind.text(faults));
+        System.out.println(tally.text());
         if (!good) System.out.println("violations in seeds " + violated);
-        boolean suffices = Report.suffices(longOnes, longOnesCounted);
-        if (!suffices) System.out.println("too many seeds had too little activity: the run proves nothing");
-        return good && suffices;
-    }
-
-    private void add(Report report, int length) {
-        ran++;
-        if (report.counts()) counted++;
-        if (length >= SECONDS_THAT_COUNT) {
-            longOnes++;
-            if (report.counts()) longOnesCounted++;
-        }
-        completed += report.completed();
-        leaderChanges += report.leaderChanges();
-        simulatedNanos += report.simulatedNanos();
-        cpuNanos += report.cpuNanos();
-        report.faults().forEach((kind, times) -> faults.merge(kind, times, Integer::sum));
+        boolean narrowed = seconds > 0 || members > 0 || leastMode != Mode.OFF || !lean;
+        if (narrowed || tally.missed().isEmpty()) return good;
+        System.out.println("the run proves too little, since these never occurred: " + tally.missed());
+        return false;
     }
 }

@@ -9,20 +9,22 @@ import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
+import io.binnacle.raft.RaftLogger;
 import io.binnacle.sim.check.AuditCheck;
 import io.binnacle.sim.check.AutopilotCheck;
 import io.binnacle.sim.check.FinalChecks;
 import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.KvHistory;
-import io.binnacle.sim.check.Loyalty;
-import io.binnacle.sim.check.StateCheck;
-import io.binnacle.sim.check.WireInvariants;
+import io.binnacle.sim.check.Situation;
+import io.binnacle.sim.check.Situations;
+import io.binnacle.sim.check.StepChecks;
 import io.binnacle.sim.client.ClientKind;
 import io.binnacle.sim.client.Insistent;
 import io.binnacle.sim.client.Records;
 import io.binnacle.sim.client.Workload;
 import io.binnacle.sim.fault.Cluster;
 import io.binnacle.sim.fault.Faults;
+import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -62,6 +64,7 @@ final class Simulation implements Cluster, LifeWatcher {
     private static final long STEP_NANOS = SECOND / 10;
 
     private final long seed;
+    private final boolean lean;
     private final boolean endToEnd;
     /** When the clients should stop. */
     private long nanos;
@@ -75,10 +78,8 @@ final class Simulation implements Cluster, LifeWatcher {
     private final Setups setups;
     private final Faults faults;
     private final Invariants invariants = new Invariants();
-    private final WireInvariants wire = new WireInvariants();
-    private final StateCheck states = new StateCheck();
-    private final Loyalty loyalty = new Loyalty();
-    private final AutopilotCheck autopilotCheck;
+    private final StepChecks steps;
+    private final Situations situations;
     private final AutopilotSettings autopilot;
     private final Workload workload;
     private final RetentionCheck retention;
@@ -96,18 +97,20 @@ final class Simulation implements Cluster, LifeWatcher {
      */
     Simulation(long seed, int seconds, int members, boolean endToEnd, @Nullable PrintStream out) {
         this.seed = seed;
+        this.lean = Seeds.isLean(seed);
         this.endToEnd = endToEnd;
         this.nanos = seconds * SECOND;
         this.world = new World(seed, out);
+        this.situations = new Situations(world);
         this.random = world.stream("simulation");
         this.links = new Links(world, User.ROOT);
         this.net = new PeerNet(world, this);
-        this.setups = new Setups(random, members);
+        this.setups = new Setups(random, members, lean);
         this.leavers = new Leavers(world, links, net, hosts);
-        this.workload = new Workload(world, leavers);
+        this.workload = new Workload(world, leavers, lean);
         if (workload.fillsUp()) setups.quotaBytes(QUOTA_BYTES);
-        this.faults = new Faults(world, this, net);
-        this.autopilotCheck = new AutopilotCheck(faults.counts().keySet(), workload.fillsUp());
+        this.faults = new Faults(world, this, net, members, lean);
+        this.steps = new StepChecks(new AutopilotCheck(faults.counts().keySet(), workload.fillsUp()));
         this.autopilot = new AutopilotSettings(Seeds.mode(seed), PATIENCE_NANOS);
         this.audit = Seeds.audits(seed) ? new AuditCheck(world) : null;
         this.retention =
@@ -137,6 +140,7 @@ final class Simulation implements Cluster, LifeWatcher {
                 net.snapshots(),
                 revision,
                 faults.counts(),
+                situations.occurred(),
                 world.now(),
                 cpuNanos() - began,
                 violation);
@@ -151,9 +155,10 @@ final class Simulation implements Cluster, LifeWatcher {
         for (int number = 1; number <= setups.members(); number++) hosts.add(newHost());
         for (Host host : hosts) world.after(random.nextLong(SECOND / 2), () -> restart(host));
         workload.start();
-        faults.start(nanos - CALM_NANOS - MINORITY_NANOS);
-        world.runUntil(nanos - CALM_NANOS - MINORITY_NANOS);
-        if (setups.members() >= 3 && random.nextBoolean()) {
+        long faultsEndNanos = nanos - CALM_NANOS - (lean ? 0 : MINORITY_NANOS);
+        faults.start(faultsEndNanos);
+        world.runUntil(faultsEndNanos);
+        if (!lean && setups.members() >= 3 && random.nextBoolean()) {
             withoutMinority();
         } else {
             world.runUntil(nanos - CALM_NANOS);
@@ -173,7 +178,7 @@ final class Simulation implements Cluster, LifeWatcher {
         revision = history.revision();
         if (audit != null) audit.judge(history);
         if (!endToEnd) {
-            judgeStates();
+            WholeState.judgeAll(world, hosts);
             judgeLeftovers();
         }
         Records records = workload.records();
@@ -242,26 +247,6 @@ final class Simulation implements Cluster, LifeWatcher {
         };
     }
 
-    /** Compares the members' states once compactions and commits have finished. */
-    private void judgeStates() {
-        long deadline = world.now() + SETTLE_NANOS_MAX;
-        for (String difference = WholeState.difference(hosts);
-                difference != null;
-                difference = WholeState.difference(hosts)) {
-            if (world.now() > deadline) throw new Violation("state", difference);
-            world.runUntil(world.now() + SECOND);
-        }
-        for (Host host : hosts) {
-            while (!WholeState.isDurable(host)) {
-                if (world.now() > deadline) {
-                    throw new Violation("state", "host " + host.number() + " does not commit what it has applied");
-                }
-                world.runUntil(world.now() + STEP_NANOS);
-            }
-            WholeState.judge(host);
-        }
-    }
-
     /** Disconnects all clients, after which the members must hold nothing for them. */
     private void judgeLeftovers() {
         for (Host host : hosts) {
@@ -277,7 +262,11 @@ final class Simulation implements Cluster, LifeWatcher {
     private void settle() {
         long deadline = world.now() + SETTLE_NANOS_MAX;
         while (!settled()) {
-            if (world.now() > deadline) throw new Violation("liveness", "not settled: " + states());
+            if (world.now() > deadline)
+                throw new Violation(
+                        "liveness",
+                        "not settled: " + WholeState.describe(hosts) + ", leases live "
+                                + workload.records().leasesLive() + ", watched " + workload.knownRevision());
             world.runUntil(world.now() + STEP_NANOS);
         }
         HashRound round = new HashRound(world, leavers, workload.hashes(), hosts);
@@ -303,22 +292,6 @@ final class Simulation implements Cluster, LifeWatcher {
         return workload.knownRevision() >= newest;
     }
 
-    private String states() {
-        List<String> states = new ArrayList<>();
-        for (Host host : hosts) {
-            Life life = host.life();
-            states.add(host.number() + ": "
-                    + (life == null
-                            ? "down"
-                            : "ready " + life.member().health().isReady() + ", applied "
-                                    + life.member().published().appliedIndex() + ", revision "
-                                    + life.member().published().kv().revision() + " above "
-                                    + life.member().published().kv().compactRevision() + ", "
-                                    + life.member().raft().leadership()));
-        }
-        return states + ", leases live " + workload.records().leasesLive() + ", watched " + workload.knownRevision();
-    }
-
     @Override
     public List<Host> hosts() {
         return hosts;
@@ -335,6 +308,7 @@ final class Simulation implements Cluster, LifeWatcher {
         if (!hosts.contains(host)) return;
         MemberSetup setup = setups.of(host.number());
         world.note("start host " + host.number());
+        if (lean) host.bounds(Bounds.tight(random));
         host.start(setup);
     }
 
@@ -395,8 +369,12 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     @Override
-    public void join(Host host, List<Member> members) {
+    public void joinFlags(Host host, List<Member> members) {
         setups.join(host.number(), members);
+    }
+
+    @Override
+    public void join(Host host) {
         hosts.add(host);
         restart(host);
     }
@@ -434,7 +412,9 @@ final class Simulation implements Cluster, LifeWatcher {
     public void started(Life life) {
         world.note("started host " + life.host().number());
         retention.look(life);
-        if (!endToEnd) faults.started(life.host());
+        if (endToEnd) return;
+        faults.started(life.host());
+        steps.started(life);
     }
 
     @Override
@@ -459,28 +439,40 @@ final class Simulation implements Cluster, LifeWatcher {
 
     @Override
     public void sent(Life life, Message message) {
-        if (endToEnd) return;
-        wire.sent(message);
-        states.sent(life, message);
-        loyalty.sent(life, message, world.now());
+        faults.sent(life, message);
+        situations.sent(life, message);
+        if (!endToEnd) steps.sent(life, message, world.now());
     }
 
     @Override
     public void received(Life life, Message message) {
-        if (!endToEnd) loyalty.received(life, message, world.now());
+        situations.received(life, message);
+        if (!endToEnd) steps.received(life, message, world.now());
+    }
+
+    @Override
+    public void overflowed(Life life) {
+        situations.note(Situation.INBOX_FULL, life, true);
+    }
+
+    @Override
+    public RaftLogger raftLogger(Life life) {
+        return situations.logger(life);
     }
 
     @Override
     public void turned(Life life) {
         retention.look(life);
-        if (!endToEnd) {
-            autopilotCheck.look(life);
-            states.look(life);
-        }
+        situations.turned(life);
+        if (!endToEnd) steps.turned(life);
         if (life.member().autopilot().count(Action.DISARM) > 0)
             workload.records().spaces().doubt();
         if (!invariants.look(life, !endToEnd)) return;
-        leaderChanges++;
+        situations.note(Situation.NEW_LEADER, life, leaderChanges++ > 0);
+        situations.note(
+                Situation.ELECTION_WITHOUT_PRE_VOTE,
+                life,
+                !life.member().setup().timing().preVote());
         if (!endToEnd) Leavers.judge(life);
         steadyNanos = Math.max(steadyNanos, world.now());
         leader = hosts.contains(life.host()) ? life.host() : null;
@@ -492,6 +484,7 @@ final class Simulation implements Cluster, LifeWatcher {
     public void died(Life life, Throwable why) {
         world.note("host " + life.host().number() + " died: " + why);
         invariants.forget(life);
+        situations.died(life, why);
         if (!faults.died(life, why) && !endToEnd) {
             throw new Violation(
                     "crash", "host " + life.host().number() + " crashed without an injected fault: " + why, why);

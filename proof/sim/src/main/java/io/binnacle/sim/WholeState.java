@@ -17,17 +17,17 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberWorld;
-import io.binnacle.member.snapshots.StartState;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.TransportFactory;
 import io.binnacle.mvcc.KvExecutor;
-import io.binnacle.raft.ConfState;
 import io.binnacle.raft.RaftLogger;
+import io.binnacle.sim.check.QuorumCheck;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
+import io.binnacle.sim.world.World;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,8 +48,27 @@ final class WholeState {
     private static final String NAME = "state";
     private static final Path DATABASE = Path.of("member/snap/db");
     private static final int SHOWN = 400;
+    private static final long SECOND = 1_000_000_000L;
 
     private WholeState() {}
+
+    /** Compares the members' states once compactions and commits have finished. */
+    static void judgeAll(World world, List<Host> hosts) {
+        long deadline = world.now() + 60 * SECOND;
+        for (String difference = difference(hosts); difference != null; difference = difference(hosts)) {
+            if (world.now() > deadline) throw new Violation(NAME, difference);
+            world.runUntil(world.now() + SECOND);
+        }
+        for (Host host : hosts) {
+            while (!isDurable(host)) {
+                if (world.now() > deadline) {
+                    throw new Violation(NAME, "host " + host.number() + " does not commit what it has applied");
+                }
+                world.runUntil(world.now() + SECOND / 10);
+            }
+            judge(host);
+        }
+    }
 
     /**
      * A human-readable difference between the members' databases; null if they match. Details that concern only the
@@ -70,11 +89,21 @@ final class WholeState {
 
     /** Checks that a member's Raft core counts the voters and learners that its database lists. */
     static void judgeQuorum(Host host) {
-        ConfState listed = StartState.confStateOf(member(host).membership());
-        ConfState counted = member(host).raft().confState();
-        if (!counted.isEquivalentTo(listed)) {
-            throw new Violation(NAME, "host " + host.number() + " lists " + listed + ", but counts " + counted);
-        }
+        QuorumCheck.judgeCount(host, member(host));
+    }
+
+    /** How far each member has come, for a cluster that does not settle. */
+    static List<String> describe(List<Host> hosts) {
+        return hosts.stream()
+                .map(host -> host.number() + ": " + (host.life() == null ? "down" : describe(member(host))))
+                .toList();
+    }
+
+    private static String describe(LocalMember member) {
+        Published now = member.published();
+        return "ready " + member.health().isReady() + ", applied " + now.appliedIndex() + ", revision "
+                + now.kv().revision() + " above " + now.kv().compactRevision() + ", "
+                + member.raft().leadership();
     }
 
     /** Whether everything a member has applied is in its file. */

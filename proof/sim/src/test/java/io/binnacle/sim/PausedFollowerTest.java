@@ -26,7 +26,7 @@ class PausedFollowerTest {
 
         Trio(long seed) throws Exception {
             world = new World(seed, null);
-            setups = new Setups(world.stream("setups"), 3);
+            setups = new Setups(world.stream("setups"), 3, false);
             PeerNet net = new PeerNet(world, this);
             for (int number = 1; number <= 3; number++) hosts.add(new Host(world, number, net, this));
             hosts.forEach(this::start);

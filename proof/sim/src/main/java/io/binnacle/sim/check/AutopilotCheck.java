@@ -22,10 +22,14 @@ public final class AutopilotCheck {
     private static final Set<FaultKind> LOSSES = EnumSet.of(
             FaultKind.WIPE, FaultKind.STALE_COPY, FaultKind.ROLLBACK, FaultKind.BIT_FLIP, FaultKind.SUCCESSOR);
     private static final Set<FaultKind> LEARNERS =
-            EnumSet.of(FaultKind.REPLACEMENT, FaultKind.RESHAPING, FaultKind.FORGOTTEN_LEARNER);
+            EnumSet.of(FaultKind.REPLACEMENT, FaultKind.RESHAPING, FaultKind.OVERLAP, FaultKind.FORGOTTEN_LEARNER);
+
+    /** A newcomer whose flags a second change has outdated asks the leader for its id, like one that lost its data. */
+    private static final Set<FaultKind> WITHOUT_ID = EnumSet.of(FaultKind.OVERLAP);
 
     static {
         LEARNERS.addAll(LOSSES);
+        WITHOUT_ID.addAll(LOSSES);
     }
 
     private final Set<FaultKind> struck;
@@ -75,7 +79,8 @@ public final class AutopilotCheck {
                         FaultKind.LONG_SYNC,
                         FaultKind.STANDSTILL,
                         FaultKind.BROKEN_MINORITY);
-            case REMOVE_MEMBER, ADD_LEARNER, REJOIN -> LOSSES;
+            case REMOVE_MEMBER, ADD_LEARNER -> LOSSES;
+            case REJOIN -> WITHOUT_ID;
             case PROMOTE -> LEARNERS;
             case UPDATE_ADDRESS -> EnumSet.of(FaultKind.NEW_ADDRESS);
         };

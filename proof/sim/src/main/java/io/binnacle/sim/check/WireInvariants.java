@@ -1,11 +1,13 @@
 package io.binnacle.sim.check;
 
+import io.binnacle.member.health.LogEnd;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.sim.world.Violation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
 
 /**
  * Invariants on messages between members (thesis §3.2): one leader and one vote per term; logs that agree on an entry's
@@ -27,6 +29,8 @@ public final class WireInvariants {
     private final Map<Place, Integer> contents = new HashMap<>();
     /** Keyed by index. */
     private final Map<Long, Committed> committed = new HashMap<>();
+    /** Where leaders have put changes of the members. The founders' are of term 1, and are left out. */
+    private final TreeSet<LogEnd> changes = new TreeSet<>();
 
     /** Checks a message sent by a member. */
     public void sent(Message message) {
@@ -74,8 +78,23 @@ public final class WireInvariants {
                 throw new Violation(
                         NAME, "two different entries at index " + entry.index() + " in term " + entry.term());
             }
+            if (entry.changesMembership() && entry.term() > 1) changes.add(new LogEnd(entry.term(), entry.index()));
             has(entry.index(), entry.term(), message);
         }
+    }
+
+    /**
+     * The last change of the members that a log with this end is known to have before another; 0 if none. A leader
+     * appends a change only once the one before is committed.
+     */
+    long provenChange(LogEnd end) {
+        LogEnd last = changes.floor(end);
+        if (last == null || last.term() != end.term()) return 0;
+        for (LogEnd change : changes.headSet(last, false).descendingSet()) {
+            Committed known = committed.get(change.index());
+            if (change.index() < last.index() && known != null && known.term() == change.term()) return change.index();
+        }
+        return 0;
     }
 
     /**

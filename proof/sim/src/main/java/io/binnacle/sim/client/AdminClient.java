@@ -29,15 +29,18 @@ final class AdminClient extends UnaryClient {
     private final LongSupplier knownRevision;
 
     private final HashBook hashes;
+    private final boolean lean;
 
-    AdminClient(Workload workload, LongSupplier knownRevision, HashBook hashes) {
+    AdminClient(Workload workload, LongSupplier knownRevision, HashBook hashes, boolean lean) {
         super(workload, "admin-client", TIMEOUT_NANOS);
         this.knownRevision = knownRevision;
         this.hashes = hashes;
+        this.lean = lean;
     }
 
     void next() {
-        if (!records.stopping()) world.after(1 + random.nextLong(PAUSE_NANOS_MAX), this::act);
+        long pauseNanosMax = lean && !records.calm() ? 3 * PAUSE_NANOS_MAX : PAUSE_NANOS_MAX;
+        if (!records.stopping()) world.after(1 + random.nextLong(pauseNanosMax), this::act);
     }
 
     private void act() {

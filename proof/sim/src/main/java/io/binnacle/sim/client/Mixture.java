@@ -24,4 +24,9 @@ record Mixture(int puts, int reads, int deletes, long pauseNanosMax, int manyEve
                 : random.nextInt(WHOLE - puts - reads) / 2;
         return new Mixture(puts, reads, deletes, 80_000_000L << random.nextInt(4), 10 << random.nextInt(6));
     }
+
+    /** The same shares at a slow pace, with few large transactions. */
+    Mixture lean() {
+        return new Mixture(puts, reads, deletes, 500_000_000L, 10 * manyEvery);
+    }
 }

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 public final class Workload {
 
     private static final int KV_CLIENTS = 6;
+    private static final int LEAN_KV_CLIENTS = 3;
     private static final int READERS = 4;
     private static final int LEASE_CLIENTS = 2;
     private static final int CLAIM_CLIENTS = 4;
@@ -25,21 +26,24 @@ public final class Workload {
     private final Records records = new Records();
     private final HashBook hashes = new HashBook();
     private final List<WatchLog> auditors = new ArrayList<>();
+    private final boolean lean;
     private final boolean fillsUp;
     private int clients = 1;
 
-    /** Creates a workload whose clients use the given addresses. */
-    public Workload(World world, Addresses addresses) {
+    /** Creates a workload whose clients use the given addresses. A lean one has few. */
+    public Workload(World world, Addresses addresses, boolean lean) {
         this.world = world;
         this.addresses = addresses;
-        this.fillsUp = world.stream("space").nextInt(4) == 0;
+        this.lean = lean;
+        this.fillsUp = !lean && world.stream("space").nextInt(4) == 0;
     }
 
     /** Starts all clients. */
     public void start() {
         SplittableRandom random = world.stream("workload");
         Keys keys = new Keys(world.stream("keys"));
-        Mixture mixture = Mixture.draw(world.stream("mixture"));
+        Mixture drawn = Mixture.draw(world.stream("mixture"));
+        Mixture mixture = lean ? drawn.lean() : drawn;
         Pace steady = Pace.steady(mixture.pauseNanosMax());
         ByteString all = ByteString.copyFrom(new byte[1]);
         for (int auditor = 0; auditor < AUDITORS; auditor++) {
@@ -48,34 +52,37 @@ public final class Workload {
             records.watches().add(log);
             new WatchClient(world, addresses, records, clients++, List.of(log), 0, true).open();
         }
-        for (int client = 0; client < KV_CLIENTS; client++) kvClient(steady, false, keys, mixture);
-        for (int client = 0; client < READERS; client++) kvClient(steady, true, keys, mixture);
+        for (int client = 0; client < (lean ? LEAN_KV_CLIENTS : KV_CLIENTS); client++)
+            kvClient(steady, false, keys, mixture);
+        for (int left = some(READERS, random); left > 0; left--) kvClient(steady, true, keys, mixture);
         Pace rushes = Pace.rushes(random);
-        for (int client = 0; client < CROWD; client++) kvClient(rushes, false, keys, mixture);
-        for (int client = 0; client < LEASE_CLIENTS; client++) {
-            new LeaseClient(this).next();
-        }
-        new LeaseReader(this).next();
-        for (int client = 0; client < CLAIM_CLIENTS; client++) {
-            new ClaimClient(this).next();
-        }
-        for (int client = 0; client < WATCH_CLIENTS; client++) {
+        for (int left = lean ? 0 : CROWD; left > 0; left--) kvClient(rushes, false, keys, mixture);
+        for (int left = lean ? 1 : LEASE_CLIENTS; left > 0; left--) new LeaseClient(this).next();
+        if (some(1, random) > 0) new LeaseReader(this).next();
+        for (int left = some(CLAIM_CLIENTS, random); left > 0; left--) new ClaimClient(this).next();
+        for (int left = some(WATCH_CLIENTS, random); left > 0; left--) {
             List<WatchLog> logs = new ArrayList<>();
             for (int at = 0; at < WATCHERS; at++) logs.add(watcher(clients + "." + at, keys, random));
             records.watches().addAll(logs);
-            long slow = client == 0 ? 600_000_000L : 0;
+            long slow = left == 1 ? 600_000_000L : 0;
             WatchClient watching =
                     new WatchClient(world, addresses, records, clients++, logs, slow, random.nextInt(3) == 0);
             world.after(1 + random.nextLong(10_000_000_000L), watching::open);
         }
-        if (world.stream("users").nextInt(3) == 0) {
+        if (world.stream("users").nextInt(lean ? 16 : 3) == 0) {
             for (int client = 0; client < GUESTS; client++) {
                 new GuestClient(this).next();
             }
             world.after(1 + random.nextLong(5_000_000_000L), new RightsClient(this)::begin);
         }
         if (fillsUp) new SpaceClient(this, this::knownRevision).next();
-        new AdminClient(this, this::knownRevision, hashes).next();
+        new AdminClient(this, this::knownRevision, hashes, lean).next();
+    }
+
+    /** How many clients of a kind run. Most lean workloads do without the kind, and the others have half. */
+    private int some(int all, SplittableRandom random) {
+        if (!lean) return all;
+        return random.nextInt(8) == 0 ? (all + 1) / 2 : 0;
     }
 
     int nextNumber() {

@@ -43,11 +43,11 @@ public interface Cluster {
     /** The peer URL of a host's member. */
     String peerUrl(Host host);
 
-    /**
-     * Called once the host's member has been added and its process may start. The host becomes one of the
-     * {@link #hosts}.
-     */
-    void join(Host host, List<Member> members);
+    /** Changes the flags of a host's later starts, so that they name these members, its own among them. */
+    void joinFlags(Host host, List<Member> members);
+
+    /** Starts a host whose member has been added. It becomes one of the {@link #hosts}. */
+    void join(Host host);
 
     /** Isolates a host until all faults are healed, or until some time after its member is removed. */
     void cutOff(Host host);

@@ -20,6 +20,8 @@ public enum FaultKind {
     KILL_AT_WRITE,
     /** A process is shut down gracefully. */
     STOP,
+    /** A process hands over its leadership and what was forwarded to it, and is then shut down. */
+    PLANNED_STOP,
     /** All machines lose power at once. */
     BLACKOUT,
     /** A process is suspended for a while. */
@@ -72,6 +74,8 @@ public enum FaultKind {
     REPLACEMENT,
     /** The cluster grows or shrinks, a learner joins and leaves, or a member changes its address. */
     RESHAPING,
+    /** Two or three additions and removals are requested at once. */
+    OVERLAP,
     /** A member's directory is emptied, and it is started with any flags. */
     WIPE,
     /** A member's files are replaced by copies from some time ago. */

@@ -1,6 +1,7 @@
 package io.binnacle.sim.fault;
 
 import io.binnacle.io.Agent;
+import io.binnacle.raft.Message;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -14,12 +15,18 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Injects one fault after another, often on the leader, and heals each after a while. */
+/** Injects faults by the clock, often on the leader, and on a {@link Cue}. Heals each after a while. */
 public final class Faults {
 
     private static final long SECOND = 1_000_000_000L;
 
+    /** How a newcomer says that its flags name other members than the cluster has, or none that answers. */
+    static final String OTHER_MEMBERS = "error validating peerURLs";
+
+    static final String NO_ANSWER = "could not retrieve cluster information from the given URLs";
+
     private static final double DRIFT_MAX = 0.04;
+    private static final long LONG_SYNC_NANOS = 11 * SECOND;
 
     private final World world;
     private final Cluster cluster;
@@ -27,6 +34,7 @@ public final class Faults {
     private final SplittableRandom random;
     private final Map<Host, DiskTrouble> troubles = new HashMap<>();
     private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
+    private final boolean lean;
     private final Weather weather;
     private final NetworkFaults network;
     private final MembershipFaults membership;
@@ -34,22 +42,21 @@ public final class Faults {
     private final @Nullable OlderData older;
 
     private boolean over;
+    private long calmNanos;
+    /** No cue is taken before this time, so the founders start undisturbed and one burst of messages is one cue. */
+    private long cueNanos = 3 * SECOND;
 
     /** Creates a cluster's fault injector. Nothing is injected before {@link #start}. */
-    public Faults(World world, Cluster cluster, PeerNet net) {
+    public Faults(World world, Cluster cluster, PeerNet net, int founders, boolean lean) {
+        this.lean = lean;
         this.net = net;
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream("faults");
-        this.weather = Weather.of(world);
+        this.weather = lean ? Weather.lean(world.stream("weather"), founders) : Weather.full(world.stream("weather"));
         this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
         this.membership = new MembershipFaults(world, cluster, net, this, network, random);
         this.older = olderData();
-    }
-
-    /** Whether a seed draws frequent faults of many kinds. */
-    public static boolean isStormy(long seed) {
-        return Weather.of(new World(seed, null)).isStormy();
     }
 
     /** The fraction by which a clock may run fast or slow. */
@@ -71,7 +78,7 @@ public final class Faults {
 
     /** Some clusters start on data from the previous release. */
     private @Nullable OlderData olderData() {
-        return random.nextInt(4) == 0 ? new OlderData(world, cluster, this::stopForOlderData) : null;
+        return random.nextInt(lean ? 16 : 4) == 0 ? new OlderData(world, cluster, this::stopForOlderData) : null;
     }
 
     private void stopForOlderData() {
@@ -82,15 +89,41 @@ public final class Faults {
 
     /** Starts injecting faults; {@code calmNanos} is the time by which they must stop. */
     public void start(long calmNanos) {
-        membership.until(calmNanos - 10 * SECOND);
+        this.calmNanos = calmNanos;
+        membership.until(calmNanos - (lean ? 4 : 10) * SECOND);
         if (older != null) older.begin();
         world.after(SECOND + random.nextLong(weather.gapNanosMax()), this::next);
     }
 
     private void next() {
         if (over) return;
-        strike();
+        strike(victim());
         world.after(SECOND / 5 + random.nextLong(weather.gapNanosMax()), this::next);
+    }
+
+    /** Sees a message leave. If it is a cue, a fault may strike either end while it travels or is acted on. */
+    public void sent(Life sender, Message message) {
+        if (over || world.now() < cueNanos) return;
+        Cue cue = Cue.of(message);
+        if (cue == null || !weather.cues().contains(cue) || random.nextInt(3) == 0) return;
+        cueNanos = world.now() + SECOND;
+        long member = random.nextInt(3) == 0 ? sender.member().id() : message.to();
+        for (Host host : cluster.hosts()) {
+            if (host.life() != null && host.life().member().id() == member) strikeOnCue(host);
+        }
+    }
+
+    /** A member whose agent was stalled often falls behind the others as well, or loses its leader. */
+    private void strikeOnCue(Host host) {
+        String lagging = weather.lagging();
+        boolean stalls = lagging != null && hold(host, lagging, random.nextLong(2 * SECOND, 14 * SECOND));
+        if (stalls) count(FaultKind.STANDSTILL, host);
+        unlessOver(random.nextLong(stalls ? SECOND / 2 : SECOND / 500), () -> {
+            if (!cluster.hosts().contains(host)) return;
+            boolean isolated = stalls && random.nextInt(3) > 0 && network.isolate(host);
+            if (isolated) count(FaultKind.ISOLATION, host);
+            if (!isolated || random.nextBoolean()) strike(stalls ? victim() : host);
+        });
     }
 
     /**
@@ -139,11 +172,10 @@ public final class Faults {
         return cluster.hosts().get(random.nextInt(cluster.hosts().size()));
     }
 
-    private void strike() {
+    private void strike(Host host) {
         List<FaultKind> kinds = weather.kinds(cluster.hosts().size() > 1 && random.nextBoolean());
         if (kinds.isEmpty()) return;
         FaultKind drawn = kinds.get(random.nextInt(kinds.size()));
-        Host host = victim();
         FaultKind kind = membership.insteadOf(drawn, host);
         boolean done = switch (kind) {
             case KILL -> kill(host, false);
@@ -155,9 +187,10 @@ public final class Faults {
             case DISK_FULL -> arm(host, trouble -> trouble.full(random.nextInt(20)));
             case FAILED_SYNC -> arm(host, trouble -> trouble.failSync(random.nextInt(10)));
             case STOP -> stop(host);
+            case PLANNED_STOP -> depart(host);
             case BLACKOUT -> random.nextInt(3) == 0 && blackout();
             case PAUSE -> pause(host);
-            case STANDSTILL -> hold(host);
+            case STANDSTILL -> holdAny(host);
             case SLOW_DISK -> slow(host);
             case POWER_LOSS_AHEAD -> slow(host) && failPowerAhead(host, random.nextLong(2 * SECOND), 100);
             case DRIFT -> drift(host);
@@ -174,13 +207,17 @@ public final class Faults {
             case TRANSFER -> transfer(host);
             case REPLACEMENT -> membership.replace(host);
             case RESHAPING -> membership.reshape(host);
+            case OVERLAP -> membership.overlap();
             case BIT_FLIP -> flip(host);
             case ROT -> membership.rot(host);
             case WIPE, STALE_COPY, ROLLBACK -> membership.loseMemory(host, kind);
             case SUCCESSOR, NEW_ADDRESS, FORGOTTEN_LEARNER -> membership.beginIncident(host, kind);
             case OLDER_DATA, BROKEN_MINORITY -> false; // one-off faults, at the start and the end
         };
-        if (!done) return;
+        if (done) count(kind, host);
+    }
+
+    private void count(FaultKind kind, Host host) {
         counts.merge(kind, 1, Integer::sum);
         world.note("fault " + kind + " host " + host.number());
     }
@@ -232,6 +269,17 @@ public final class Faults {
         return true;
     }
 
+    private boolean depart(Host host) {
+        Life life = host.life();
+        if (life == null) return false;
+        Runnable stop = () -> {
+            if (!life.ended()) stop(host);
+        };
+        var _ = life.member().raft().depart(_ -> true).thenRun(() -> unlessOver(0, stop));
+        unlessOver(life.member().raft().departureNanosMax(), stop);
+        return true;
+    }
+
     private boolean arm(Host host, Consumer<DiskTrouble> how) {
         if (!host.isUp()) return false;
         trouble(host).heal();
@@ -252,13 +300,19 @@ public final class Faults {
         return true;
     }
 
-    private boolean hold(Host host) {
+    private boolean holdAny(Host host) {
         if (host.life() == null) return false;
-        long nanos = SECOND / 10 + random.nextLong(4 * SECOND);
         List<Agent> agents = host.life().agents();
-        Agent held = agents.get(random.nextInt(agents.size()));
-        host.life().hold(held, nanos);
-        world.note("held up: " + held.name());
+        return hold(host, agents.get(random.nextInt(agents.size())).name(), SECOND / 10 + random.nextLong(4 * SECOND));
+    }
+
+    private boolean hold(Host host, String name, long nanos) {
+        Life life = host.life();
+        if (life == null) return false;
+        for (Agent agent : life.agents()) {
+            if (agent.name().equals(name)) life.hold(agent, nanos);
+        }
+        world.note("held up: " + name);
         return true;
     }
 
@@ -281,7 +335,7 @@ public final class Faults {
 
     /** Hangs a sync, unless it could outlast the fault phase. */
     private boolean hang(Host host) {
-        if (host.life() == null || !membership.hasTime(SECOND)) return false;
+        if (host.life() == null || world.now() + LONG_SYNC_NANOS > calmNanos) return false;
         trouble(host).hangSync(true);
         world.after(SECOND, () -> trouble(host).hangSync(false));
         return true;
@@ -346,11 +400,10 @@ public final class Faults {
 
     /** Handles a process that failed to start, and returns whether a fault explains it. */
     public boolean notStarted(Host host, Throwable why) {
-        boolean unanswered =
-                String.valueOf(why.getMessage()).endsWith("could not retrieve cluster information from the given URLs");
+        boolean unanswered = String.valueOf(why.getMessage()).endsWith(NO_ANSWER);
         boolean joinsNobody =
                 unanswered && cluster.hosts().stream().allMatch(other -> other == host || other.life() == null);
-        boolean early = String.valueOf(why.getMessage()).startsWith("error validating peerURLs")
+        boolean early = String.valueOf(why.getMessage()).startsWith(OTHER_MEMBERS)
                 && cluster.hosts().stream().noneMatch(other -> knows(other.life(), host));
         return explained(host, why) || joinsNobody || early;
     }

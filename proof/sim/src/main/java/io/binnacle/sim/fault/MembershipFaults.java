@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The faults that change who the members are, one at a time. */
+/** The faults that change who the members are. One runs at a time, and only an {@link Overlap} has several changes. */
 final class MembershipFaults {
 
     private static final int OPERATIONS_BEFORE_CRASH_MAX = 30;
@@ -27,6 +27,7 @@ final class MembershipFaults {
     private @Nullable AmnesiaFault loss;
 
     private boolean underWay;
+    private boolean overlapping;
     private long untilNanos;
 
     MembershipFaults(
@@ -50,9 +51,8 @@ final class MembershipFaults {
         untilNanos = nanos;
     }
 
-    /** Whether a membership fault could still begin after this delay. */
-    boolean hasTime(long nanos) {
-        return world.now() + nanos <= untilNanos;
+    private boolean hasTime() {
+        return world.now() <= untilNanos;
     }
 
     boolean isUnderWay() {
@@ -68,7 +68,9 @@ final class MembershipFaults {
     }
 
     boolean explains(Host host, Throwable why) {
-        return loss != null && loss.explains(host, why);
+        String text = String.valueOf(why.getMessage());
+        boolean flagsOutdated = text.startsWith(Faults.OTHER_MEMBERS) || text.endsWith(Faults.NO_ANSWER);
+        return (overlapping && flagsOutdated) || (loss != null && loss.explains(host, why));
     }
 
     FaultKind insteadOf(FaultKind kind, Host host) {
@@ -77,7 +79,7 @@ final class MembershipFaults {
 
     /** One member is replaced at a time, and only if that can finish before the fault-free phase. */
     private boolean mayReplace() {
-        return !underWay && cluster.hosts().size() >= 3 && hasTime(0);
+        return !underWay && cluster.hosts().size() >= 3 && hasTime();
     }
 
     boolean replace(Host host) {
@@ -130,7 +132,7 @@ final class MembershipFaults {
     }
 
     boolean reshape(Host host) {
-        if (underWay || host.life() == null || !hasTime(0)) return false;
+        if (underWay || host.life() == null || !hasTime()) return false;
         underWay = true;
         new Reshaping(
                         world,
@@ -141,6 +143,18 @@ final class MembershipFaults {
                         this::aloneWithLeader,
                         () -> underWay = false)
                 .begin();
+        return true;
+    }
+
+    boolean overlap() {
+        if (underWay || !hasTime()) return false;
+        underWay = true;
+        overlapping = true;
+        Runnable done = () -> {
+            underWay = false;
+            overlapping = false;
+        };
+        new Overlap(world, cluster, done).begin();
         return true;
     }
 

@@ -18,9 +18,11 @@ import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Changes the membership through etcd's API, sending requests to random members. A step with an unknown outcome is
@@ -35,8 +37,15 @@ final class Operator {
     private final Cluster cluster;
     private final SplittableRandom random;
     private final Rpc rpc;
+    private final long bootNanos;
 
     Operator(World world, Cluster cluster, SplittableRandom random) {
+        this(world, cluster, random, 0);
+    }
+
+    /** An operator whose new machines start {@code bootNanos} after their members were added. */
+    Operator(World world, Cluster cluster, SplittableRandom random, long bootNanos) {
+        this.bootNanos = bootNanos;
         this.world = world;
         this.cluster = cluster;
         this.random = random;
@@ -51,10 +60,11 @@ final class Operator {
     /** Removes a member. Occasionally the member is unreachable by then and never learns of its removal. */
     void remove(Host host, long id, Runnable then) {
         if (cluster.hosts().size() > 2 && random.nextInt(3) == 0) cluster.cutOff(host);
-        tryToRemove(host, id, then);
+        removeConnected(host, id, then);
     }
 
-    private void tryToRemove(Host host, long id, Runnable then) {
+    /** Removes a member without cutting it off. */
+    void removeConnected(Host host, long id, Runnable then) {
         Runnable removed = () -> {
             cluster.retire(host);
             then.run();
@@ -64,7 +74,7 @@ final class Operator {
             if (why.message().contains("member not found")) {
                 removed.run();
             } else {
-                later(() -> tryToRemove(host, id, then));
+                later(() -> removeConnected(host, id, then));
             }
         });
     }
@@ -129,17 +139,16 @@ final class Operator {
     }
 
     /**
-     * A sole member that restarts after adding a voter serves no clients until that one runs, as in etcd. Only its peer
-     * port lists the members.
+     * What the running member that has applied the most lists on its peer port. A sole member that restarts after
+     * adding a voter serves no clients until that one runs, as in etcd.
      */
     private List<Member> listedOnPeerPort() {
-        Life sole = cluster.hosts().size() == 1 ? cluster.hosts().getFirst().life() : null;
-        if (sole == null
-                || sole.member().health().isReady()
-                || sole.member().membership().voters() == 1) {
-            return List.of();
-        }
-        return sole.member().membership().members().stream()
+        return cluster.hosts().stream()
+                .flatMap(host -> Stream.ofNullable(host.life()))
+                .map(Life::member)
+                .max(Comparator.comparingLong(member -> member.published().appliedIndex()))
+                .stream()
+                .flatMap(newest -> newest.membership().members().stream())
                 .map(member -> Member.newBuilder()
                         .setID(member.id())
                         .setName(member.name())
@@ -158,16 +167,22 @@ final class Operator {
     }
 
     private void join(Host host, long id, List<Member> members, Joined then) {
-        cluster.join(host, members);
-        awaitReady(host, id, then);
+        cluster.joinFlags(host, members);
+        world.after(bootNanos, () -> {
+            cluster.join(host);
+            awaitReady(host, id, then);
+        });
     }
 
+    /** A newcomer starts only if its flags name today's members, so they are rewritten while it is down. */
     private void awaitReady(Host host, long id, Joined then) {
         if (host.life() != null && host.life().member().health().isReady()) {
             then.as(host, id);
-        } else {
-            later(() -> awaitReady(host, id, then));
+            return;
         }
+        List<Member> members = host.isUp() ? List.of() : listedOnPeerPort();
+        if (members.stream().anyMatch(member -> member.getID() == id)) cluster.joinFlags(host, members);
+        later(() -> awaitReady(host, id, then));
     }
 
     /** Promotes a learner to a voter. */

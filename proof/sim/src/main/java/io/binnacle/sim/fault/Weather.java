@@ -1,20 +1,30 @@
 package io.binnacle.sim.fault;
 
-import io.binnacle.sim.world.World;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One cluster's fault profile. Most clusters get plenty of every fault, some get a single kind repeatedly, and a few
- * get none.
+ * One cluster's fault profile. Most full seeds get plenty of every fault, some get a single kind repeatedly, and a few
+ * get none. A lean seed gets a few kinds, so that they meet each other often.
  *
  * @param ofMany kinds that involve two hosts, repeated according to their weight
  * @param ofOne the other kinds
  * @param gapNanosMax the maximum time between two faults
  * @param lastsNanosMax the maximum duration of most network cuts
+ * @param cues the messages that call for a fault
+ * @param lagging the name of the agent that a cue first stalls, which keeps its window open for the fault; or null
  */
-record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, long lastsNanosMax) {
+record Weather(
+        List<FaultKind> ofMany,
+        List<FaultKind> ofOne,
+        long gapNanosMax,
+        long lastsNanosMax,
+        Set<Cue> cues,
+        @Nullable String lagging) {
 
     private static final long SECOND = 1_000_000_000L;
     private static final List<FaultKind> OF_MANY_HOSTS = List.of(
@@ -35,6 +45,7 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
             FaultKind.REPLACEMENT,
             FaultKind.RESHAPING,
             FaultKind.RESHAPING,
+            FaultKind.OVERLAP,
             FaultKind.ROT,
             FaultKind.WIPE,
             FaultKind.STALE_COPY,
@@ -51,6 +62,7 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
             FaultKind.LONG_SYNC,
             FaultKind.UNREADABLE,
             FaultKind.STOP,
+            FaultKind.PLANNED_STOP,
             FaultKind.BLACKOUT,
             FaultKind.PAUSE,
             FaultKind.STANDSTILL,
@@ -64,33 +76,67 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
             FaultKind.CLIENT_CUT,
             FaultKind.BIT_FLIP,
             FaultKind.RESHAPING);
+    /** The agents that lag most in practice. */
+    private static final List<String> LAGGARDS = List.of("apply", "apply", "log-writer");
+    /** Stalls on several cues would stop the cluster, so a seed has one of these. */
+    private static final List<Cue> STALLING = List.of(Cue.CHANGE, Cue.CHANGE, Cue.SNAPSHOT, Cue.VOTE);
+    /** Most lean seeds have one of these. */
+    private static final List<FaultKind> THEMES = List.of(
+            FaultKind.OVERLAP,
+            FaultKind.OVERLAP,
+            FaultKind.RESHAPING,
+            FaultKind.REPLACEMENT,
+            FaultKind.WIPE,
+            FaultKind.WIPE,
+            FaultKind.STALE_COPY,
+            FaultKind.ROLLBACK,
+            FaultKind.ROT);
 
-    static Weather of(World world) {
-        SplittableRandom random = world.stream("weather");
+    /** Draws a lean seed's weather. Fewer than three members can only change, since they have none to spare. */
+    static Weather lean(SplittableRandom random, int founders) {
+        List<FaultKind> many = draw(OF_MANY_HOSTS, 1 + random.nextInt(2), random);
+        List<FaultKind> one = draw(OF_ONE_HOST, 1 + random.nextInt(3), random);
+        Set<Cue> cues = EnumSet.allOf(Cue.class);
+        cues.removeIf(_ -> random.nextInt(3) == 0);
+        String lagging = random.nextInt(5) < 2 ? LAGGARDS.get(random.nextInt(LAGGARDS.size())) : null;
+        if (lagging != null) cues = Set.of(STALLING.get(random.nextInt(STALLING.size())));
+        if (founders < 3 || cues.equals(Set.of(Cue.CHANGE))) {
+            one.add(random.nextBoolean() ? FaultKind.OVERLAP : FaultKind.RESHAPING);
+        } else {
+            many.addAll(draw(THEMES, 1, random));
+        }
+        return new Weather(many, one, SECOND / 4 + random.nextLong(3 * SECOND), 4 * SECOND, cues, lagging);
+    }
+
+    private static List<FaultKind> draw(List<FaultKind> kinds, int count, SplittableRandom random) {
+        List<FaultKind> drawn = new ArrayList<>();
+        while (drawn.size() < count) drawn.add(kinds.get(random.nextInt(kinds.size())));
+        return drawn;
+    }
+
+    /** Draws a full seed's weather. */
+    static Weather full(SplittableRandom random) {
         int kind = random.nextInt(20);
-        if (kind == 0) return new Weather(List.of(), List.of(), SECOND, SECOND);
+        if (kind == 0) return new Weather(List.of(), List.of(), SECOND, SECOND, Set.of(), null);
         if (kind < 4) {
-            List<FaultKind> many = List.of(OF_MANY_HOSTS.get(random.nextInt(OF_MANY_HOSTS.size())));
-            List<FaultKind> one = List.of(OF_ONE_HOST.get(random.nextInt(OF_ONE_HOST.size())));
-            return new Weather(kind == 1 ? List.of() : many, kind == 2 ? List.of() : one, 4 * SECOND, 8 * SECOND);
+            List<FaultKind> many = draw(OF_MANY_HOSTS, kind == 1 ? 0 : 1, random);
+            List<FaultKind> one = draw(OF_ONE_HOST, kind == 2 ? 0 : 1, random);
+            return new Weather(many, one, 4 * SECOND, 8 * SECOND, Set.of(), null);
         }
         int hundredth = 40 + random.nextInt(100); // 100 or more keeps all kinds
         return new Weather(
                 some(OF_MANY_HOSTS, hundredth, random),
                 some(OF_ONE_HOST, hundredth, random),
                 SECOND / 2 + random.nextLong(5 * SECOND),
-                4 * SECOND);
+                4 * SECOND,
+                Set.of(),
+                null);
     }
 
     private static List<FaultKind> some(List<FaultKind> kinds, int hundredth, SplittableRandom random) {
         List<FaultKind> some = new ArrayList<>(kinds);
         some.removeIf(_ -> random.nextInt(100) >= hundredth);
         return List.copyOf(some);
-    }
-
-    /** Whether faults of many kinds come about once a second or more often. */
-    boolean isStormy() {
-        return ofOne.size() > 1 && gapNanosMax < 2 * SECOND;
     }
 
     /** The fault kinds to choose from. */

@@ -27,4 +27,23 @@ public record Bounds(MemberLimits member, int loopKeys, long uncommittedBytes, l
         return new Bounds(
                 member, 4 << random.nextInt(8), 64L << (10 + random.nextInt(7)), 1L << (10 + random.nextInt(11)));
     }
+
+    /** Picks limits of which some are so low that a few clients reach them. */
+    public static Bounds tight(SplittableRandom random) {
+        Bounds usual = draw(random);
+        MemberLimits wide = usual.member();
+        MemberLimits member = new MemberLimits(
+                wide.store(),
+                (int) sometimes(random, 4, wide.logBatches()),
+                sometimes(random, 64, wide.logBytes()),
+                sometimes(random, 64, wide.inboxBytes()),
+                sometimes(random, 4, wide.applyLag()),
+                sometimes(random, 64, wide.catchupBytes()),
+                sometimes(random, 64, wide.indexBytes()));
+        return new Bounds(member, usual.loopKeys(), usual.uncommittedBytes(), usual.turnNanosMax());
+    }
+
+    private static long sometimes(SplittableRandom random, long least, long usual) {
+        return random.nextInt(4) == 0 ? least << random.nextInt(4) : usual;
+    }
 }

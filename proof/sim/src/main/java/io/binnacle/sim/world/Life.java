@@ -23,7 +23,6 @@ import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.mvcc.watch.WatchLimits;
-import io.binnacle.raft.RaftLogger;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
@@ -123,7 +122,7 @@ public final class Life implements PeerPort {
                 host.disk(),
                 host.clock(),
                 random.split(),
-                RaftLogger.SILENT,
+                watcher.raftLogger(this),
                 this::waker,
                 backend,
                 host.logConfig == null ? logConfig(random) : host.logConfig,

@@ -3,6 +3,7 @@ package io.binnacle.sim.world;
 import io.binnacle.member.audit.AuditLog;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
+import io.binnacle.raft.RaftLogger;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,11 @@ public interface LifeWatcher {
     /** The audit log for a process that is about to start; null for none. */
     default @Nullable AuditLog auditLog(Host host) {
         return null;
+    }
+
+    /** The logger for the core of a process that is being opened. */
+    default RaftLogger raftLogger(Life life) {
+        return RaftLogger.SILENT;
     }
 
     /** Called when a process fails to start. */
@@ -33,6 +39,9 @@ public interface LifeWatcher {
 
     /** Called when the process receives a message from another member. */
     default void received(Life life, Message message) {}
+
+    /** Called when the process has no room for a message that it has received. */
+    default void overflowed(Life life) {}
 
     /** Called after one of the process's threads has taken a turn. */
     default void turned(Life life) {}

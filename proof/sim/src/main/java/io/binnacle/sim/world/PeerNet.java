@@ -375,7 +375,7 @@ public final class PeerNet {
                 receiver.transport().known.add(self); // a sender advertises its reply address
                 Message arrived = PeerWire.decode(bytes);
                 watcher.received(receiver.life(), arrived);
-                receiver.inbox().received(arrived);
+                if (!receiver.inbox().received(arrived)) watcher.overflowed(receiver.life());
             });
         }
 

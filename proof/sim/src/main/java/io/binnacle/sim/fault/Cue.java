@@ -1,0 +1,28 @@
+package io.binnacle.sim.fault;
+
+import io.binnacle.raft.Entry;
+import io.binnacle.raft.Message;
+import org.jspecify.annotations.Nullable;
+
+/** A message that opens a window of a few milliseconds, which a fault that comes by the clock rarely hits. */
+enum Cue {
+    /** A change of the members is forwarded or replicated. */
+    CHANGE,
+    /** A database is sent. */
+    SNAPSHOT,
+    /** A vote is granted, so a term is about to begin. */
+    VOTE,
+    /** A leader tells its heir to campaign. */
+    HAND_OVER;
+
+    /** The cue that a message gives, or null. */
+    static @Nullable Cue of(Message message) {
+        return switch (message.type()) {
+            case APP, PROP -> message.entries().stream().anyMatch(Entry::changesMembership) ? CHANGE : null;
+            case SNAP -> SNAPSHOT;
+            case VOTE_RESP -> message.reject() ? null : VOTE;
+            case TIMEOUT_NOW -> HAND_OVER;
+            default -> null;
+        };
+    }
+}
