@@ -59,6 +59,13 @@ record Mutation(
         return String.valueOf(patch.getFileName()).replace(".patch", "");
     }
 
+    /** Whether this process could load the classes that it changes. */
+    boolean isOnClassPath() {
+        return sources.stream()
+                .map(source -> source.replaceFirst(".*/src/main/java[0-9]*/(.*)[.]java", "$1.class"))
+                .allMatch(name -> ClassLoader.getSystemResource(name) != null);
+    }
+
     /** Writes the seed to try first into the patch. */
     void remember(long found) throws IOException {
         Files.writeString(patch, Files.readString(patch).replaceFirst("(?m)^Seed: .*", "Seed: " + found));

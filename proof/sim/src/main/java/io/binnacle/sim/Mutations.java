@@ -14,10 +14,17 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The command behind {@code proof/sim/mutations/run}: has each mutation found by the check that it names. */
+/**
+ * The command behind {@code proof/sim/mutations/run}: has each mutation found by the check that it names, or by any
+ * check from fresh seeds.
+ */
 public final class Mutations {
 
-    private static final int SEEDS_MAX = Integer.getInteger("mutations.seeds", 1_000);
+    /** The first seed of a search that ignores the headers; null to follow them. */
+    private static final @Nullable Long FRESH = Long.getLong("mutations.fresh");
+    /** The CPU time after which the search for one mutation begins no further seed. */
+    private static final long SEARCH_SECONDS_MAX = Long.getLong("mutations.seconds", FRESH == null ? 1_200 : 30);
+
     private static final long COMMAND_MINUTES_MAX = 20;
     /** Real clusters do not repeat themselves, so one run may miss a fault. */
     private static final int COMMAND_RUNS_MAX = 3;
@@ -31,6 +38,8 @@ public final class Mutations {
     private final Map<Long, Boolean> holds = new HashMap<>();
 
     private int skipped;
+    /** The CPU time of this process when the present search began. */
+    private double beganSeconds;
 
     private Mutations(Path scratch) {
         this.scratch = scratch;
@@ -53,56 +62,89 @@ public final class Mutations {
 
     private boolean finds(Mutation mutation) throws IOException, InterruptedException {
         Path classes = mutation.compile(scratch);
+        if (FRESH != null) return seedsFind(mutation, classes, FRESH);
         String command = mutation.command();
         if (command != null) return commandFinds(mutation, command, classes);
         TestMethod test = mutation.test();
-        if (test != null) return testFinds(mutation, test, classes);
+        return test != null ? testFinds(mutation, test, classes) : seedsFind(mutation, classes, mutation.seed());
+    }
+
+    private boolean seedsFind(Mutation mutation, Path classes, long first) throws IOException {
+        if (!mutation.isOnClassPath()) {
+            say(mutation, "NOT FOUND, since the simulator does not run this code");
+            return false;
+        }
         MutationAgent.swap(classes, true);
-        Report found = search(mutation);
+        beganSeconds = cpuSeconds();
+        Report found = search(mutation, first);
+        String took = took();
         MutationAgent.swap(classes, false);
         if (found == null) return false;
         if (!holds.computeIfAbsent(found.seed(), seed -> simulate(seed, false).violation() == null)) {
             say(mutation, "SEED " + found.seed() + " FAILS WITHOUT IT TOO");
             return false;
         }
-        if (Boolean.getBoolean("mutations.remember")) mutation.remember(found.seed());
+        if (FRESH == null && Boolean.getBoolean("mutations.remember")) mutation.remember(found.seed());
         say(
                 mutation,
-                "found" + (mutation.endToEnd() ? " end to end" : "") + ", seed " + found.seed() + ": "
+                "found by " + (Seeds.isLean(found.seed()) ? "lean" : "full") + " seed " + found.seed() + took + ": "
                         + Check.present(found.violation()).getMessage());
         return true;
     }
 
-    /** Tries the remembered seed, then those from 1 on. A violation that another checker reports does not count. */
-    private static @Nullable Report search(Mutation mutation) {
+    /**
+     * Tries the first seed, and then the next ones, or those from 1 on after a header's. A header also says which
+     * checker's violation counts. Full seeds are skipped while they have had more than a third of the time.
+     */
+    private @Nullable Report search(Mutation mutation, long first) {
         Map<String, Long> others = new TreeMap<>();
-        long seed = mutation.seed();
-        for (int attempt = 0; attempt < SEEDS_MAX; attempt++, seed = attempt) {
-            Report report = simulate(seed, mutation.endToEnd());
+        int tried = 0;
+        long fullCreditNanos = -TimeUnit.SECONDS.toNanos(2); // what the first will cost
+        long seed = first;
+        do {
+            Report report = simulate(seed, FRESH == null && mutation.endToEnd());
+            fullCreditNanos += Seeds.isLean(seed) ? report.cpuNanos() / 2 : -report.cpuNanos();
+            seed = FRESH == null && tried == 0 ? 1 : seed + 1;
+            if (!Seeds.isLean(seed) && fullCreditNanos < 0) seed++;
+            tried++;
             Violation violation = report.violation();
             if (violation == null) continue;
-            if (violation.checker().equals(mutation.foundBy())) return report;
+            if (FRESH != null || violation.checker().equals(mutation.foundBy())) return report;
             others.putIfAbsent(violation.checker(), report.seed());
-        }
-        say(mutation, "NOT FOUND by " + mutation.foundBy() + "; other checkers and their first seeds: " + others);
+        } while (cpuSeconds() - beganSeconds < SEARCH_SECONDS_MAX);
+        say(
+                mutation,
+                "NOT FOUND by " + tried + " seeds" + took()
+                        + (others.isEmpty() ? "" : "; other checkers and their first seeds: " + others));
         return null;
+    }
+
+    /** Includes the time of the compilers and the collector. */
+    private static double cpuSeconds() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
+    }
+
+    private String took() {
+        return " in %.1f CPU s".formatted(cpuSeconds() - beganSeconds);
     }
 
     private static Report simulate(long seed, boolean endToEnd) {
         return new Simulation(seed, Seeds.seconds(seed), Seeds.members(seed), endToEnd, null).run();
     }
 
-    private static boolean testFinds(Mutation mutation, TestMethod test, Path classes) throws IOException {
+    private boolean testFinds(Mutation mutation, TestMethod test, Path classes) throws IOException {
         Throwable unmutated = test.failure();
         if (unmutated != null) {
             say(mutation, "ITS TEST FAILS WITHOUT IT TOO: " + unmutated);
             return false;
         }
         MutationAgent.swap(classes, true);
+        beganSeconds = cpuSeconds();
         Throwable failure = test.failure();
+        String took = took();
         MutationAgent.swap(classes, false);
         boolean found = failure != null && failure.toString().contains(mutation.foundBy());
-        say(mutation, (found ? "found by " : "NOT FOUND by ") + test.method() + ": " + failure);
+        say(mutation, (found ? "found" : "NOT FOUND") + " by a test" + took + ": " + test.method() + ": " + failure);
         return found;
     }
 
@@ -116,6 +158,7 @@ public final class Mutations {
         String agent = "-javaagent:" + scratch.resolve("agent.jar") + "=" + classes;
         builder.environment().put("BINNACLE_JAVA_OPTS", agent + " -XX:TieredStopAtLevel=1");
         builder.environment().put("BINNACLE_AOT", "off");
+        long beganNanos = System.nanoTime();
         for (int run = 0; run < COMMAND_RUNS_MAX; run++) {
             Process process = builder.start();
             if (!process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
@@ -131,7 +174,8 @@ public final class Mutations {
             }
             int at = said.indexOf(mutation.foundBy());
             if (process.exitValue() != 0 && at >= 0) {
-                say(mutation, "found by " + command + ": " + said.substring(at));
+                long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
+                say(mutation, "found by a command in " + seconds + " s: " + command + ": " + said.substring(at));
                 return true;
             }
             System.out.print(said);
