@@ -176,10 +176,11 @@ class PendingSnapshotTest {
         script.core.stall(slow, "apply", INSTALL_NANOS);
         script.core.putAll(leader, 50, "v");
         script.run(100 * MILLI);
-        // A cut link might be reported, and the leader would then keep its log for this member.
+        // A report of the loss before the leader has trimmed its log would make it keep the entries.
         script.net.overrides.drops = message -> message.to() == raft(slow).id();
         script.core.putAll(leader, 100, "v");
         script.net.overrides.drops = _ -> false;
+        raft(leader).reportUnreachable(raft(slow).id());
         script.until("it has received a snapshot", () -> raft(slow).snapshotStage() == SnapshotStage.RECEIVED);
 
         slow.disk().faults(_ -> null);
