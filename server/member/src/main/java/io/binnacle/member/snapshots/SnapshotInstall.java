@@ -6,7 +6,6 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.MemberCounts;
-import io.binnacle.member.health.Reopening;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.mvcc.StoredKeys;

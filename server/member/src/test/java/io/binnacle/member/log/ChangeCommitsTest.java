@@ -30,8 +30,8 @@ class ChangeCommitsTest {
     })
     void aLeadersChangeProvesThatTheOneBeforeIsCommitted(String log, long saved, long proven) {
         List<Entry> entries = new ArrayList<>();
-        for (char kind : log.toCharArray()) {
-            long index = entries.size() + 1L;
+        for (int index = 1; index <= log.length(); index++) {
+            char kind = log.charAt(index - 1);
             var change = new ConfChange(kind == 'c' ? index : 0, kind == 'c', ConfChangeType.ADD_NODE, index, null);
             entries.add(
                     kind == '-'

@@ -147,7 +147,7 @@ public final class MembershipDuty extends Duty {
                 if (!member.autopilot().allows(change.action())) {
                     answer.accept(Response.refuses(change.action().label() + " is off on "
                             + member.setup().attributes().name()));
-                } else if (!begin(change, rule::get, changed)) {
+                } else if (!begin(change, rule, changed)) {
                     answer.accept(Response.waits("another change is under way or was just made"));
                 }
             }
@@ -174,7 +174,8 @@ public final class MembershipDuty extends Duty {
      * on what this leader has observed, so they are dropped if its term ends first. Any change is dropped if its rule
      * no longer calls for it when its turn comes.
      */
-    private boolean begin(Change change, Supplier<@Nullable MembershipDecision> rule, Consumer<Outcome> then) {
+    private boolean begin(
+            Change change, Supplier<? extends @Nullable MembershipDecision> rule, Consumer<Outcome> then) {
         check(change);
         if (changing || member.health().state().isDamaged()) return false;
         if (!member.autopilot().take(change.action(), change.reason())) return false;
