@@ -38,8 +38,7 @@ public final class RequestEnds {
      */
     public void gaveUp(Proposal proposal, boolean taken, long nowNanos) {
         counts.failedProposals.increment();
-        // a membership change
-        if (proposal.entry().isEmpty() || proposal.deadlineNanos() == Proposal.PATIENT) return;
+        if (proposal.deadlineNanos() == Proposal.PATIENT) return;
         counts.proposed.observe(
                 RaftRequest.decode(proposal.entry()).kind(),
                 taken,
