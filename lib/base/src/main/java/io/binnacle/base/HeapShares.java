@@ -33,8 +33,16 @@ public record HeapShares(long heapBytes) {
         return Math.min(heapBytes / 16, 256 * MIB);
     }
 
-    /** For entries that have arrived from other members. A leader holds all that one follower like it may forward. */
+    /** For entries that have arrived from other members. */
     public long peerInboxBytes() {
+        return Math.min(heapBytes / 16, 64 * MIB);
+    }
+
+    /**
+     * The most that those may take in a burst, so that a leader holds all that one follower like it may forward. In a
+     * heap above 1 GiB, this overlaps the other shares.
+     */
+    public long peerBurstBytes() {
         return proposalBytes();
     }
 

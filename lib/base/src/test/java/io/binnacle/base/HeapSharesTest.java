@@ -30,6 +30,6 @@ class HeapSharesTest {
     void aLeadersInboxHoldsAllThatAFollowerWithTheSameHeapForwards(long heapMiB) {
         HeapShares heap = new HeapShares(heapMiB << 20);
 
-        assertThat(heap.peerInboxBytes()).isGreaterThanOrEqualTo(heap.proposalBytes());
+        assertThat(heap.peerBurstBytes()).isGreaterThanOrEqualTo(heap.proposalBytes());
     }
 }

@@ -33,7 +33,7 @@ public record MemberLimits(
             StoreLimits.DEFAULT,
             4096,
             HeapShares.PROCESS.appendBytes(),
-            HeapShares.PROCESS.peerInboxBytes(),
+            HeapShares.PROCESS.peerBurstBytes(),
             5000,
             CATCHUP_BYTES,
             HeapShares.PROCESS.indexBytes());
