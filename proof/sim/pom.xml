@@ -83,9 +83,13 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
-      <artifactId>binnacle-etcdutl</artifactId>
+      <artifactId>binnacle-restore</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-command</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>

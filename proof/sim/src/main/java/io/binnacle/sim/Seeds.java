@@ -11,6 +11,7 @@ final class Seeds {
     private static final List<Mode> MODES = List.of(Mode.OFF, Mode.SELF, Mode.SELF, Mode.FULL, Mode.FULL);
 
     private static final int FULL_EVERY = 5;
+    private static final int PODS_EVERY = 50;
     private static final int LEAN_SECONDS = 40;
     private static final List<Integer> FULL_SECONDS = List.of(25, 40, 60, 60, 110);
     private static final List<Integer> LEAN_MEMBERS = List.of(1, 2, 2, 3, 3, 3, 3, 3, 5);
@@ -29,8 +30,9 @@ final class Seeds {
         return isLean(seed) ? LEAN_SECONDS : pick(FULL_SECONDS, full + full / FULL_MEMBERS.size());
     }
 
-    /** The number of a seed's founders. */
+    /** The number of a seed's founders, or 0 if it runs a StatefulSet. */
     static int members(long seed) {
+        if (Math.floorMod(seed, PODS_EVERY) == 2) return 0;
         return isLean(seed) ? pick(LEAN_MEMBERS, seed) : pick(FULL_MEMBERS, seed / FULL_EVERY);
     }
 
@@ -40,6 +42,7 @@ final class Seeds {
 
     /** The mode of a seed's autopilots. */
     static Mode mode(long seed) {
+        if (members(seed) == 0) return Mode.FULL;
         return MODES.get(new World(seed, null).stream("autopilot").nextInt(MODES.size()));
     }
 

@@ -4,18 +4,23 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.sim.core.Search;
+import io.binnacle.sim.fault.FaultKind;
+import io.binnacle.sim.fault.Faults;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -24,16 +29,18 @@ public final class Sim {
 
     private static final String USAGE = """
         usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--threads N]
-                       [--keep-going] [--lean | --full] [--autopilot self|full] [--quiet] [--trace] [--traces]
-                       [--logs] [--end-to-end]
+                       [--keep-going] [--lean | --full] [--autopilot self|full] [--faults KIND,…] [--quiet] [--trace]
+                       [--traces] [--logs] [--end-to-end]
           SEED: runs one seed verbosely; otherwise runs --count seeds starting at --from (both default to 1)
           --soak runs consecutive seeds until a violation, for at most MINUTES
           --threads: how many seeds run at a time (default: 1); --keep-going: a violation does not end the run
           --lean: only seeds with few clients, which find the most in a given time; --full: only the others
           --autopilot: only seeds whose autopilot is at least in this mode
+          --faults: only seeds that draw one of these kinds of fault, such as restore,force or scaling
           --end-to-end: checks only responses, watches, leases and hashes, not internal state or liveness
           --trace prints the events, --traces only their hash, --logs the members' logs
-          --seconds: virtual seconds per seed (25 to 110); --members: 1 to 5; by default the seed picks both
+          --seconds: virtual seconds per seed (25 to 110); --members: 1 to 5, or 0 for a StatefulSet;
+            by default the seed picks both
         or: bin/sim --core --depth N, which tries every schedule of up to N actions on the Raft core alone
         """;
 
@@ -42,14 +49,17 @@ public final class Sim {
     /** A quiet run reports its progress after this many seeds. */
     private static final int PROGRESS_SEEDS = 250;
 
+    private static final int SKIPPED_MAX = 100_000;
+
     private final Tally tally = new Tally();
     private int seconds;
-    private int members;
+    private int members = -1;
     private int threads = 1;
     private boolean keepGoing;
     private boolean lean = true;
     private boolean full = true;
     private Mode leastMode = Mode.OFF;
+    private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
     private boolean quiet;
     private boolean trace;
     private boolean logs;
@@ -101,6 +111,7 @@ public final class Sim {
                     case "--lean" -> full = false;
                     case "--full" -> lean = false;
                     case "--autopilot" -> leastMode = Mode.valueOf(words.pop().toUpperCase(Locale.ROOT));
+                    case "--faults" -> Stream.of(words.pop().split(",")).map(FaultKind::of).forEach(kinds::add);
                     case "--quiet" -> quiet = true;
                     case "--trace" -> trace = true;
                     case "--traces" -> traces = true;
@@ -132,8 +143,7 @@ public final class Sim {
     private void work() {
         for (Long seed = nextSeed(); seed != null; seed = nextSeed()) {
             int length = seconds > 0 ? seconds : Seeds.seconds(seed);
-            int size = members > 0 ? members : Seeds.members(seed);
-            finished(new Simulation(seed, length, size, endToEnd, trace ? System.out : null).run());
+            finished(new Simulation(seed, length, size(seed), endToEnd, trace ? System.out : null).run());
         }
     }
 
@@ -141,8 +151,20 @@ public final class Sim {
         boolean stopped = (!keepGoing && !violated.isEmpty()) || standstills >= STANDSTILLS_MAX;
         if (stopped || begun == count || System.nanoTime() >= deadlineNanos) return null;
         begun++;
-        while (!(Seeds.isLean(from) ? lean : full) || Seeds.mode(from).compareTo(leastMode) < 0) from++;
-        return from++;
+        for (int skipped = 0; skipped < SKIPPED_MAX; skipped++, from++) {
+            if (isWanted(from)) return from++;
+        }
+        throw new IllegalArgumentException("no seed fits these options");
+    }
+
+    private boolean isWanted(long seed) {
+        return (Seeds.isLean(seed) ? lean : full)
+                && Seeds.mode(seed).compareTo(leastMode) >= 0
+                && (kinds.isEmpty() || Faults.drawsAny(kinds, seed, size(seed), Seeds.isLean(seed)));
+    }
+
+    private int size(long seed) {
+        return members >= 0 ? members : Seeds.members(seed);
     }
 
     private synchronized void finished(Report report) {
@@ -162,7 +184,7 @@ public final class Sim {
             System.out.println(violation.getMessage());
             if (violation.getCause() != null) violation.getCause().printStackTrace(System.out);
             System.out.println("reproduce: bin/sim " + report.seed() + (seconds == 0 ? "" : " --seconds " + seconds)
-                    + (members == 0 ? "" : " --members " + members) + (endToEnd ? " --end-to-end" : ""));
+                    + (members < 0 ? "" : " --members " + members) + (endToEnd ? " --end-to-end" : ""));
         }
         if (quiet && tally.seeds() % PROGRESS_SEEDS == 0) {
             System.out.println("so far " + tally.seeds() + " seeds, " + violated.size() + " violations");
@@ -174,7 +196,7 @@ public final class Sim {
         if (traces) return good;
         System.out.println(tally.text());
         if (!good) System.out.println("violations in seeds " + violated);
-        boolean narrowed = seconds > 0 || members > 0 || leastMode != Mode.OFF || !lean;
+        boolean narrowed = seconds > 0 || members >= 0 || leastMode != Mode.OFF || !kinds.isEmpty() || !lean;
         if (narrowed || tally.missed().isEmpty()) return good;
         System.out.println("the run proves too little, since these never occurred: " + tally.missed());
         return false;

@@ -1,52 +1,48 @@
 package io.binnacle.sim;
 
-import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.HashKVRequest;
+import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.base.Check;
 import io.binnacle.member.audit.AuditLog;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
-import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.sim.check.AuditCheck;
 import io.binnacle.sim.check.AutopilotCheck;
-import io.binnacle.sim.check.FinalChecks;
-import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.KvHistory;
 import io.binnacle.sim.check.Situation;
 import io.binnacle.sim.check.Situations;
-import io.binnacle.sim.check.StepChecks;
+import io.binnacle.sim.check.Timeline;
 import io.binnacle.sim.client.ClientKind;
 import io.binnacle.sim.client.Insistent;
 import io.binnacle.sim.client.Records;
 import io.binnacle.sim.client.Workload;
 import io.binnacle.sim.fault.Cluster;
 import io.binnacle.sim.fault.Faults;
-import io.binnacle.sim.world.Bounds;
-import io.binnacle.sim.world.ClientLink;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
-import io.binnacle.sim.world.LifeWatcher;
-import io.binnacle.sim.world.Links;
 import io.binnacle.sim.world.PeerNet;
-import io.binnacle.sim.world.User;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one seed: a cluster, its clients and its faults, from first start to final check. */
-final class Simulation implements Cluster, LifeWatcher {
+final class Simulation implements Cluster.Owner {
 
     private static final long SECOND = 1_000_000_000L;
     private static final long CALM_NANOS = 8 * SECOND;
@@ -59,40 +55,40 @@ final class Simulation implements Cluster, LifeWatcher {
     private static final int SILENCE_ELECTIONS_MAX = 5;
 
     private static final long SETTLE_NANOS_MAX = 60 * SECOND;
+    /** Members on copies wait up to a minute for those that are absent, and may do so twice. */
+    private static final long RECOVERY_NANOS_MAX = 180 * SECOND;
+
     private static final long QUOTA_BYTES = 400 << 10;
     private static final long PATIENCE_NANOS = 4 * SECOND;
     private static final long STEP_NANOS = SECOND / 10;
 
     private final long seed;
+    private final int founders;
     private final boolean lean;
     private final boolean endToEnd;
-    /** When the clients should stop. */
-    private long nanos;
-
+    private final long nanos;
     private final World world;
     private final SplittableRandom random;
-    private final Links links;
     private final PeerNet net;
-    private final List<Host> hosts = new ArrayList<>();
-    private final Leavers leavers;
     private final Setups setups;
+    private final Cluster cluster;
+    private final List<Host> hosts;
     private final Faults faults;
-    private final Invariants invariants = new Invariants();
-    private final StepChecks steps;
     private final Situations situations;
     private final AutopilotSettings autopilot;
-    private final Workload workload;
-    private final RetentionCheck retention;
     private final @Nullable AuditCheck audit;
-    private @Nullable Host leader;
+    private Timeline timeline;
+    private Workload workload;
+    /** The answered operations of the timelines that have ended. */
+    private int completedBefore;
+
     private int leaderChanges;
-    private int hostsMade;
     private long revision;
     /** The start of the current period with the same leader and no faults. */
     private long steadyNanos;
 
     /**
-     * Creates a simulation for a seed and a virtual duration. With {@code endToEnd}, only client-visible behavior is
+     * Creates a simulation for a seed and a virtual duration. No members stand for a StatefulSet. With {@code endToEnd}, only client-visible behavior is
      * checked. Events are printed to {@code out} unless it is null.
      */
     Simulation(long seed, int seconds, int members, boolean endToEnd, @Nullable PrintStream out) {
@@ -103,18 +99,19 @@ final class Simulation implements Cluster, LifeWatcher {
         this.world = new World(seed, out);
         this.situations = new Situations(world);
         this.random = world.stream("simulation");
-        this.links = new Links(world, User.ROOT);
+        this.founders = members;
         this.net = new PeerNet(world, this);
-        this.setups = new Setups(random, members, lean);
-        this.leavers = new Leavers(world, links, net, hosts);
-        this.workload = new Workload(world, leavers, lean);
-        if (workload.fillsUp()) setups.quotaBytes(QUOTA_BYTES);
-        this.faults = new Faults(world, this, net, members, lean);
-        this.steps = new StepChecks(new AutopilotCheck(faults.counts().keySet(), workload.fillsUp()));
-        this.autopilot = new AutopilotSettings(Seeds.mode(seed), PATIENCE_NANOS);
-        this.audit = Seeds.audits(seed) ? new AuditCheck(world) : null;
-        this.retention =
-                new RetentionCheck(world, workload.records(), workload.fillsUp() && autopilot.mode() == Mode.FULL);
+        this.setups = new Setups(random, lean);
+        this.cluster = new Cluster(world, net, setups, this, lean);
+        this.hosts = cluster.hosts();
+        this.workload = cluster.workload();
+        boolean fillsUp = workload.fillsUp();
+        if (fillsUp) setups.quotaBytes(QUOTA_BYTES);
+        this.audit = members > 0 && Seeds.audits(seed) ? new AuditCheck(world) : null;
+        this.faults = new Faults(world, cluster, net, members, lean, audit == null && !fillsUp);
+        this.autopilot = new AutopilotSettings(members == 0 ? Mode.FULL : Seeds.mode(seed), PATIENCE_NANOS);
+        AutopilotCheck causes = new AutopilotCheck(faults.counts().keySet(), fillsUp);
+        this.timeline = new Timeline(world, workload, causes, fillsUp && autopilot.mode() == Mode.FULL);
     }
 
     /** Runs the simulation. Any violation is returned in the report. */
@@ -125,16 +122,16 @@ final class Simulation implements Cluster, LifeWatcher {
             live();
         } catch (Violation found) {
             violation = found;
-        } catch (RuntimeException failed) {
+        } catch (IOException | RuntimeException failed) {
             violation = new Violation("simulator", "internal failure: " + failed, failed);
         }
         if (violation != null) world.note(String.valueOf(violation.getMessage()));
         return new Report(
                 seed,
-                setups.members(),
+                founders,
                 world.trace().hash(),
                 world.trace().events(),
-                workload.records().completedCount(),
+                completedBefore + workload.records().completedCount(),
                 leaderChanges,
                 workload.hashes().compared(),
                 net.snapshots(),
@@ -150,31 +147,20 @@ final class Simulation implements Cluster, LifeWatcher {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
-    private void live() {
+    private void live() throws IOException {
         world.note("autopilot " + autopilot.mode().label());
-        for (int number = 1; number <= setups.members(); number++) hosts.add(newHost());
-        for (Host host : hosts) world.after(random.nextLong(SECOND / 2), () -> restart(host));
         workload.start();
-        long faultsEndNanos = nanos - CALM_NANOS - (lean ? 0 : MINORITY_NANOS);
-        faults.start(faultsEndNanos);
-        world.runUntil(faultsEndNanos);
-        if (!lean && setups.members() >= 3 && random.nextBoolean()) {
-            withoutMinority();
+        if (founders == 0) {
+            new PodScenario(world, net, cluster, faults).play();
         } else {
-            world.runUntil(nanos - CALM_NANOS);
+            storm();
         }
-        faults.end();
         world.note("calm");
         calm();
         workload.records().stop();
         settle();
         world.runUntil(world.now() + 6 * SECOND); // lets slow and disconnected watchers catch up
-        KvHistory history = FinalChecks.check(
-                workload.records(),
-                retention.completed(workload.auditors().getFirst()),
-                Faults.driftMax(),
-                steadyNanos,
-                setups.electionNanos());
+        KvHistory history = timeline.end(steadyNanos, setups.electionNanos());
         revision = history.revision();
         if (audit != null) audit.judge(history);
         if (!endToEnd) {
@@ -187,26 +173,40 @@ final class Simulation implements Cluster, LifeWatcher {
                 + records.spaces().times().size() + " times");
     }
 
-    /**
-     * Heals everything except a minority, which is broken for a while. Every other member must respond and keep
-     * responding.
-     */
-    private void withoutMinority() {
+    /** Founds the cluster and injects faults. Returns once they have ended, and any disaster is over. */
+    private void storm() {
+        cluster.found(founders);
+        long faultsEndNanos = nanos - CALM_NANOS - (lean ? 0 : MINORITY_NANOS);
+        faults.start(faultsEndNanos);
+        world.runUntil(faultsEndNanos);
         faults.end();
-        long deadline = world.now() + SETTLE_NANOS_MAX;
-        while (faults.operating()) {
-            if (world.now() > deadline) throw new Violation("liveness", "an operator action did not finish");
+        await(() -> !faults.inDisaster(), RECOVERY_NANOS_MAX, () -> "no recovery from a disaster");
+        if (!lean && founders >= 3 && random.nextBoolean()) withoutMinority();
+    }
+
+    /** Lets time pass until a condition holds. */
+    private void await(BooleanSupplier condition, long nanosMax, Supplier<String> otherwise) {
+        long deadline = world.now() + nanosMax;
+        while (!condition.getAsBoolean()) {
+            if (world.now() > deadline) {
+                throw new Violation("liveness", otherwise.get() + ": " + WholeState.describe(hosts));
+            }
             world.runUntil(world.now() + STEP_NANOS);
         }
+    }
+
+    /** Breaks a minority for a while. Every other member must respond and keep responding. */
+    private void withoutMinority() {
+        await(() -> !faults.operating(), SETTLE_NANOS_MAX, () -> "an operator action did not finish");
         List<Insistent> asking = new ArrayList<>();
         for (Host host : faults.breakMinority(MINORITY_NANOS)) {
-            Insistent client = new Insistent(world, host, links.client(workload.clients() + 1 + host.number(), host));
+            Insistent client = new Insistent(world, host, cluster.link(workload.clients() + 1 + host.number(), host));
             client.next();
             asking.add(client);
         }
         world.runUntil(world.now() + MINORITY_NANOS);
         for (Insistent client : asking) client.end(SILENCE_ELECTIONS_MAX * setups.electionNanos());
-        nanos = world.now() + CALM_NANOS;
+        faults.end();
     }
 
     /**
@@ -219,17 +219,18 @@ final class Simulation implements Cluster, LifeWatcher {
         for (Host host : hosts) steadyNanos = Math.max(steadyNanos, host.pausedUntilNanos());
         Map<ClientKind, Integer> before = new EnumMap<>(ClientKind.class);
         for (ClientKind kind : ClientKind.values()) before.put(kind, records.completedCount(kind));
-        world.runUntil(nanos);
+        long endNanos = world.now() + CALM_NANOS;
+        world.runUntil(endNanos);
         before.forEach((kind, count) -> {
-            long deadline = nanos + CALM_NANOS;
+            long deadline = endNanos + CALM_NANOS;
             while (records.completedCount(kind) - count < answersMin(kind)) {
                 // Freeing space in a full database is time-bounded; exceeding that bound is a separate violation.
-                if (records.spaces().isFull()) deadline = Math.min(world.now() + CALM_NANOS, nanos + SETTLE_NANOS_MAX);
+                if (records.spaces().isFull()) deadline = Math.min(world.now() + CALM_NANOS, endNanos + SETTLE_NANOS_MAX);
                 if (world.now() > deadline) {
                     throw new Violation(
                             "liveness",
                             "only " + (records.completedCount(kind) - count) + " responses for clients of kind " + kind
-                                    + " in the " + (world.now() - nanos + CALM_NANOS) / SECOND
+                                    + " in the " + (world.now() - endNanos + CALM_NANOS) / SECOND
                                     + " s after the faults ended");
                 }
                 world.runUntil(world.now() + STEP_NANOS);
@@ -250,9 +251,9 @@ final class Simulation implements Cluster, LifeWatcher {
     /** Disconnects all clients, after which the members must hold nothing for them. */
     private void judgeLeftovers() {
         for (Host host : hosts) {
-            for (int client = 1; client <= clients(); client++) {
-                link(client, host).cut(true);
-                Check.present(host.life()).breakCalls(link(client, host), STEP_NANOS);
+            for (int client = 1; client <= workload.clients(); client++) {
+                cluster.link(client, host).cut(true);
+                Check.present(host.life()).breakCalls(cluster.link(client, host), STEP_NANOS);
             }
         }
         for (Host host : hosts) Leftovers.check(world, host);
@@ -260,20 +261,20 @@ final class Simulation implements Cluster, LifeWatcher {
 
     /** Waits until all members have reached and reported the same state. */
     private void settle() {
-        long deadline = world.now() + SETTLE_NANOS_MAX;
-        while (!settled()) {
-            if (world.now() > deadline)
-                throw new Violation(
-                        "liveness",
-                        "not settled: " + WholeState.describe(hosts) + ", leases live "
-                                + workload.records().leasesLive() + ", watched " + workload.knownRevision());
-            world.runUntil(world.now() + STEP_NANOS);
-        }
-        HashRound round = new HashRound(world, leavers, workload.hashes(), hosts);
-        while (!round.done()) {
-            if (world.now() > deadline) throw new Violation("liveness", "members did not return their hashes");
-            world.runUntil(world.now() + STEP_NANOS);
-        }
+        await(this::settled, SETTLE_NANOS_MAX, () -> "not settled, with the watchers at " + workload.knownRevision()
+                + (workload.records().leasesLive() ? " and live leases" : ""));
+        List<Host> unheard = new ArrayList<>(hosts);
+        hosts.forEach(host -> askHash(host, unheard));
+        await(unheard::isEmpty, SETTLE_NANOS_MAX, () -> "members did not return their hashes");
+    }
+
+    private void askHash(Host host, List<Host> unheard) {
+        Consumer<HashKVResponse> heard = hash -> {
+            workload.hashes().add(host.number(), hash);
+            unheard.remove(host);
+        };
+        var all = HashKVRequest.getDefaultInstance();
+        cluster.ask(host, "Maintenance/HashKV", all, HashKVResponse.parser(), heard, _ -> askHash(host, unheard));
     }
 
     private boolean settled() {
@@ -283,7 +284,7 @@ final class Simulation implements Cluster, LifeWatcher {
         long newest = -1;
         for (Host host : hosts) {
             Life life = host.life();
-            if (life == null || !life.member().health().isReady() || !retention.isDone(life)) return false;
+            if (life == null || !life.member().health().isReady() || !timeline.isCompacted(life)) return false;
             long index = life.member().published().appliedIndex();
             if (applied >= 0 && applied != index) return false;
             applied = index;
@@ -293,114 +294,23 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     @Override
-    public List<Host> hosts() {
-        return hosts;
+    public void prepare(Host host) {
+        host.compaction(timeline.compaction());
+        host.autopilot(autopilot);
+        faults.know(host);
     }
 
     @Override
-    public @Nullable Host leader() {
-        return leader;
+    public void forked(Workload next, long floor, long ceiling) {
+        completedBefore += workload.records().completedCount();
+        timeline = timeline.fork(next, floor, ceiling);
+        workload = next;
+        next.start();
     }
 
-    @Override
-    public void restart(Host host) {
-        if (host.isUp()) return;
-        if (!hosts.contains(host)) return;
-        MemberSetup setup = setups.of(host.number());
-        world.note("start host " + host.number());
-        if (lean) host.bounds(Bounds.tight(random));
-        host.start(setup);
-    }
-
-    @Override
-    public void flags(Host host, List<Host> named, boolean existing) {
-        setups.flags(host.number(), named.stream().map(Host::number).toList(), existing);
-    }
-
-    @Override
-    public void nameOnlyItself(Host host) {
-        setups.nameOnlyItself(host.number(), hosts().stream().map(Host::number).toList());
-    }
-
-    @Override
-    public boolean namesOnlyItself(Host host) {
-        return setups.of(host.number()).cluster().initialCluster().size() == 1;
-    }
-
-    @Override
-    public boolean namesAPeer(Host host) {
-        Collection<List<String>> named =
-                setups.of(host.number()).cluster().initialCluster().values();
-        return hosts.stream().anyMatch(other -> other != host && named.contains(List.of(peerUrl(other))));
-    }
-
-    @Override
-    public Host succeed(Host old) {
-        Host fresh = newHost();
-        setups.inherit(fresh.number(), old.number());
-        hosts.add(fresh);
-        flags(fresh, hosts, true);
-        restart(fresh);
-        return fresh;
-    }
-
-    @Override
-    public void move(Host host) {
-        setups.move(host.number());
-        flags(host, hosts, true);
-    }
-
-    @Override
-    public Host newHost() {
-        try {
-            Host host = new Host(world, ++hostsMade, net, this);
-            host.compaction(retention.policy());
-            host.autopilot(autopilot);
-            faults.know(host);
-            return host;
-        } catch (IOException failed) {
-            throw new IllegalStateException("I/O failed on an empty disk", failed);
-        }
-    }
-
-    @Override
-    public String peerUrl(Host host) {
-        return setups.address(host.number());
-    }
-
-    @Override
-    public void joinFlags(Host host, List<Member> members) {
-        setups.join(host.number(), members);
-    }
-
-    @Override
-    public void join(Host host) {
-        hosts.add(host);
-        restart(host);
-    }
-
-    @Override
-    public void retire(Host host) {
-        world.note("host " + host.number() + " is out of service");
-        hosts.remove(host);
-        if (leader == host) leader = null;
-        leavers.leave(host);
-    }
-
-    @Override
-    public void cutOff(Host host) {
-        world.note("host " + host.number() + " is cut off");
-        leavers.cutOff(host);
-    }
-
-    @Override
-    public int clients() {
-        return workload.clients();
-    }
-
-    @Override
-    public ClientLink link(int client, Host host) {
-        return links.client(client, host);
+    /** Whether the checks of each step apply to a process. */
+    private boolean judges(Life life) {
+        return !endToEnd && cluster.belongs(life);
     }
 
     @Override
@@ -411,10 +321,11 @@ final class Simulation implements Cluster, LifeWatcher {
     @Override
     public void started(Life life) {
         world.note("started host " + life.host().number());
-        retention.look(life);
-        if (endToEnd) return;
+        situations.started(life);
+        if (cluster.belongs(life)) timeline.look(life);
+        if (!judges(life)) return;
         faults.started(life.host());
-        steps.started(life);
+        timeline.steps().started(life);
     }
 
     @Override
@@ -432,22 +343,23 @@ final class Simulation implements Cluster, LifeWatcher {
 
     @Override
     public void changed(Life life, List<EventBatch> batches) {
-        retention.changed(batches);
+        if (!cluster.belongs(life)) return;
+        timeline.changed(batches);
         if (audit != null) audit.changed(life, batches);
-        if (!endToEnd) invariants.changed(life, batches);
+        if (!endToEnd) timeline.invariants().changed(life, batches);
     }
 
     @Override
     public void sent(Life life, Message message) {
         faults.sent(life, message);
         situations.sent(life, message);
-        if (!endToEnd) steps.sent(life, message, world.now());
+        if (judges(life)) timeline.steps().sent(life, message, world.now());
     }
 
     @Override
     public void received(Life life, Message message) {
         situations.received(life, message);
-        if (!endToEnd) steps.received(life, message, world.now());
+        if (judges(life)) timeline.steps().received(life, message, world.now());
     }
 
     @Override
@@ -462,20 +374,20 @@ final class Simulation implements Cluster, LifeWatcher {
 
     @Override
     public void turned(Life life) {
-        retention.look(life);
         situations.turned(life);
-        if (!endToEnd) steps.turned(life);
+        if (!cluster.belongs(life)) return;
+        timeline.look(life);
+        if (!endToEnd) timeline.steps().turned(life);
         if (life.member().autopilot().count(Action.DISARM) > 0)
             workload.records().spaces().doubt();
-        if (!invariants.look(life, !endToEnd)) return;
+        if (!timeline.invariants().look(life, !endToEnd)) return;
         situations.note(Situation.NEW_LEADER, life, leaderChanges++ > 0);
         situations.note(
                 Situation.ELECTION_WITHOUT_PRE_VOTE,
                 life,
                 !life.member().setup().timing().preVote());
-        if (!endToEnd) Leavers.judge(life);
         steadyNanos = Math.max(steadyNanos, world.now());
-        leader = hosts.contains(life.host()) ? life.host() : null;
+        cluster.elected(life.host());
         world.note("leader host " + life.host().number() + " term "
                 + life.member().raft().leadership().term());
     }
@@ -483,7 +395,7 @@ final class Simulation implements Cluster, LifeWatcher {
     @Override
     public void died(Life life, Throwable why) {
         world.note("host " + life.host().number() + " died: " + why);
-        invariants.forget(life);
+        timeline.invariants().forget(life);
         situations.died(life, why);
         if (!faults.died(life, why) && !endToEnd) {
             throw new Violation(

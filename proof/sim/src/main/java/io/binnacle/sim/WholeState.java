@@ -95,13 +95,13 @@ final class WholeState {
     /** How far each member has come, for a cluster that does not settle. */
     static List<String> describe(List<Host> hosts) {
         return hosts.stream()
-                .map(host -> host.number() + ": " + (host.life() == null ? "down" : describe(member(host))))
+                .map(host -> host.number() + ": " + (host.life() == null ? "down" : describe(member(host))) + " " + host.waitsFor())
                 .toList();
     }
 
     private static String describe(LocalMember member) {
         Published now = member.published();
-        return "ready " + member.health().isReady() + ", applied " + now.appliedIndex() + ", revision "
+        return member.health().state() + ", applied " + now.appliedIndex() + ", revision "
                 + now.kv().revision() + " above " + now.kv().compactRevision() + ", "
                 + member.raft().leadership();
     }

@@ -11,6 +11,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.start.StartError;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -19,6 +19,7 @@ import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 
 /**

@@ -18,6 +18,7 @@ import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.fault.DatabaseDamage;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import io.binnacle.wal.WalReading;
 import java.util.HashMap;

@@ -30,6 +30,7 @@ import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import java.util.ArrayList;

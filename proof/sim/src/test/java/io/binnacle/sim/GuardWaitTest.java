@@ -13,6 +13,7 @@ import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.setup.MemberSetup.Timing;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

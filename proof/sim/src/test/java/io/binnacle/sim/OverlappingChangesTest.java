@@ -19,6 +19,7 @@ import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.ArrayList;

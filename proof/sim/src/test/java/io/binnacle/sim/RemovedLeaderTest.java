@@ -3,16 +3,13 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
 import io.binnacle.member.consensus.ConsensusProbe;
-import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
@@ -123,21 +120,6 @@ class RemovedLeaderTest {
 
         assertThat(script.get(stays, "k").getKvs(0).getValue()).isEqualTo(Script.utf8("acknowledged"));
         assertThat(script.put(stays, "k", "after")).isPositive();
-    }
-
-    @Test
-    void onlyAMemberThatKnowsOfItsRemovalIsBarredFromLeading() throws Exception {
-        Script script = new Script(1, 3, 10_000);
-        script.run(6 * SECOND);
-        Life leaves = Check.present(script.follower().life());
-        long id = leaves.member().id();
-        LocalMember leader = script.member(script.leader());
-        script.core.stall(leaves.host(), "apply", SECOND / 2);
-        remove(script, script.leader(), leaves.host());
-        script.until("it is removed", () -> leader.membership().removed().contains(id));
-        Leavers.judge(leaves);
-        script.until("it knows", () -> leaves.member().membership().removed().contains(id));
-        assertThatThrownBy(() -> Leavers.judge(leaves)).hasMessageStartingWith("membership: ");
     }
 
     @Test

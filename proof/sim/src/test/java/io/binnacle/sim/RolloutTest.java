@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** What pods do when Kubernetes replaces them while something else changes too. */
 class RolloutTest {
-    private final StatefulSet set = new StatefulSet(Seed.value());
+    private final Pods set = new Pods(Seed.value());
 
     RolloutTest() throws IOException {
         set.rolls = true;
@@ -30,7 +30,7 @@ class RolloutTest {
         set.startsPerPull = 1;
         set.image++;
         set.scale(1);
-        set.script.hosts.forEach(set::delete);
+        set.hosts.forEach(set::delete);
         set.expectWhole();
     }
 
@@ -43,7 +43,7 @@ class RolloutTest {
         set.image++;
         set.pass(30 * SECOND);
         assertThat(set.pod(2).lives()).as("the starts of pod 2").isEqualTo(lives);
-        set.expectAllWrites();
+        set.expectService();
         set.pending.clear();
         set.expectWhole();
     }
@@ -53,9 +53,9 @@ class RolloutTest {
         scale(3);
         set.pending.addAll(List.of(0, 1, 2));
         set.kill(set.pod(0));
-        set.script.hosts.forEach(set::delete);
+        set.hosts.forEach(set::delete);
         set.pass(15 * SECOND);
-        assertThat(set.script.hosts).noneMatch(Host::isUp);
+        assertThat(set.hosts).noneMatch(Host::isUp);
     }
 
     @Test
@@ -74,7 +74,7 @@ class RolloutTest {
         set.scheme = scheme;
         set.pass(60 * SECOND);
         assertThat(set.pod(replicas - 1).waitsFor()).as("the advice").contains(Remedy.CHANGE_PEER_TLS);
-        set.expectAllWrites();
+        set.expectService();
         scale(1);
         scale(replicas);
     }

@@ -22,6 +22,7 @@ import io.binnacle.sim.check.Loyalty;
 import io.binnacle.sim.check.StateCheck;
 import io.binnacle.sim.check.WireInvariants;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;

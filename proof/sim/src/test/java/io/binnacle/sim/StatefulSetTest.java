@@ -2,25 +2,21 @@ package io.binnacle.sim;
 
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Seed;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.MemberFiles;
-import io.binnacle.io.SystemDisk;
 import io.binnacle.member.health.MemberState;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What pods must not do, and what they say instead. */
 class StatefulSetTest {
-    private final StatefulSet set = new StatefulSet(Seed.value());
+    private final Pods set = new Pods(Seed.value());
 
     StatefulSetTest() throws IOException {}
 
@@ -33,6 +29,13 @@ class StatefulSetTest {
         set.pass(60 * SECOND);
         assertThat(set.ready()).doesNotContain(set.pod(ordinal));
         assertThat(set.pod(ordinal).waitsFor()).contains(reason);
+    }
+
+    /** What was put aside on a pod's volume. */
+    private static List<String> leftovers(Host host) throws IOException {
+        return host.disk().list(Path.of("/d/data")).stream()
+                .filter(name -> name.startsWith(MemberFiles.QUARANTINE))
+                .toList();
     }
 
     @Test
@@ -52,8 +55,8 @@ class StatefulSetTest {
             scale(replicas);
             set.script.lead(set.pod(replicas - 1));
         }
-        for (Host host : set.script.hosts)
-            assertThat(set.leftovers(host)).as("old data").isEmpty();
+        for (Host host : set.hosts)
+            assertThat(leftovers(host)).as("old data").isEmpty();
     }
 
     @Test
@@ -105,19 +108,10 @@ class StatefulSetTest {
 
     @Test
     void aRestoreHappensOnceEvenIfItsPodLosesItsVolume() throws IOException {
-        Path temp = Files.createTempDirectory("backup"); // a mutation runs this test without JUnit
-        try {
-            restoreAndLoseTheVolume(temp);
-        } finally {
-            new SystemDisk().deleteTree(temp);
-        }
-    }
-
-    private void restoreAndLoseTheVolume(Path temp) throws IOException {
         scale(3);
-        set.restore("monday", temp);
+        set.restore("monday");
         scale(3);
-        set.script.hosts.forEach(set::kill);
+        set.hosts.forEach(set::kill);
         set.pending.addAll(List.of(1, 2));
         set.loseVolume(set.pod(0));
         expectWait(0, "etcd-1 does not answer");
@@ -141,7 +135,7 @@ class StatefulSetTest {
     @Test
     void theVolumesOfAnEarlierClusterAreKeptAndDoNotServe() throws IOException {
         scale(3);
-        set.giveUpCluster();
+        set.abandon();
         set.loseVolume(set.pod(0));
         scale(1);
         set.scale(3);
@@ -153,7 +147,7 @@ class StatefulSetTest {
     @Test
     void ordinalZeroHoldsAnEarlierClusterEvenBeforeItServes() throws IOException {
         scale(5);
-        set.giveUpCluster();
+        set.abandon();
         set.loseVolume(set.pod(0));
         set.loseVolume(set.pod(1));
         scale(2);
@@ -165,58 +159,58 @@ class StatefulSetTest {
     }
 
     @Test
-    void aRestoreThatRunsAgainNeverReplacesLaterWritesEvenAtOneReplica(@TempDir Path temp) throws IOException {
+    void aRestoreThatRunsAgainNeverReplacesLaterWritesEvenAtOneReplica() throws IOException {
         scale(3);
-        set.restore("monday", temp);
+        set.restore("monday");
         scale(3);
         set.loseVolume(set.pod(0));
         set.loseVolume(set.pod(1));
         expectWait(0, "etcd-2 has data, but no leader");
         set.scale(1);
-        set.script.hosts.forEach(set::kill);
+        set.hosts.forEach(set::kill);
         expectWait(0, "those writes would be lost");
     }
 
     @Test
-    void aRestoreThatRunsAgainRemembersTheClusterThatDidNotAdmitIt(@TempDir Path temp) throws IOException {
+    void aRestoreThatRunsAgainRemembersTheClusterThatDidNotAdmitIt() throws IOException {
         scale(3);
-        set.restore("monday", temp);
+        set.restore("monday");
         scale(3);
         set.losesJoinRequests = true;
         set.loseVolume(set.pod(0));
         expectWait(0, "the leader does not admit it");
         set.scale(1);
-        set.script.hosts.forEach(set::kill);
+        set.hosts.forEach(set::kill);
         expectWait(0, "those writes would be lost");
         set.losesJoinRequests = false;
         scale(3);
     }
 
     @Test
-    void aRestoredPodThatTheOldClusterHasOvertakenDoesNotStart(@TempDir Path temp) throws IOException {
+    void aRestoredPodThatTheOldClusterHasOvertakenDoesNotStart() throws IOException {
         scale(3);
-        set.restore("monday", temp);
+        set.restore("monday");
         scale(3);
         set.restoreId = "tuesday";
         set.delete(set.pod(0));
         expectWait(0, "those writes would be lost");
-        set.script.hosts.forEach(set::kill);
+        set.hosts.forEach(set::kill);
         expectWait(0, "those writes would be lost");
         set.restoreId = "";
-        set.script.hosts.forEach(set::kill);
+        set.hosts.forEach(set::kill);
         set.expectWhole();
     }
 
     @Test
-    void aRollbackToAnEarlierIdRestoresNothing(@TempDir Path temp) throws IOException {
+    void aRollbackToAnEarlierIdRestoresNothing() throws IOException {
         scale(3);
-        set.restore("monday", temp);
+        set.restore("monday");
         scale(3);
-        set.restore("tuesday", temp);
+        set.restore("tuesday");
         set.loseVolume(set.pod(0));
         scale(3);
         set.restoreId = "monday";
-        set.script.hosts.forEach(set::kill);
+        set.hosts.forEach(set::kill);
         set.expectWhole();
     }
 
@@ -243,21 +237,21 @@ class StatefulSetTest {
     @Test
     void anEarlierClusterStopsServingOnceItReachesOrdinalZero() throws IOException {
         scale(3);
-        set.giveUpCluster();
+        set.abandon();
         set.loseVolume(set.pod(0));
         scale(1);
         set.script.isolate(set.pod(0), true);
         set.scale(3);
-        assertThatThrownBy(() -> set.pass(90 * SECOND)).hasMessageContaining("the cluster of");
+        set.maySplit = true;
+        set.script.until("the earlier cluster serves", () -> set.ready().size() == 3);
         set.script.isolate(set.pod(0), false);
-        set.script.run(10 * SECOND);
         expectWait(1, "may be the right one");
     }
 
     @Test
-    void volumesFromBeforeARestoreGiveWayToAnOrdinalZeroThatStartsLater(@TempDir Path temp) throws IOException {
+    void volumesFromBeforeARestoreGiveWayToAnOrdinalZeroThatStartsLater() throws IOException {
         scale(3);
-        set.restore("monday", temp);
+        set.restore("monday");
         scale(1);
         set.restoreId = "";
         set.maySplit = true;
@@ -271,9 +265,9 @@ class StatefulSetTest {
     }
 
     @Test
-    void volumesFromBeforeARestoreAreToldByItsIdOrElseByOrdinalZero(@TempDir Path temp) throws IOException {
+    void volumesFromBeforeARestoreAreToldByItsIdOrElseByOrdinalZero() throws IOException {
         scale(3);
-        set.restore("monday", temp);
+        set.restore("monday");
         scale(1);
         set.script.isolate(set.pod(0), true);
         set.scale(3);
@@ -283,6 +277,6 @@ class StatefulSetTest {
         set.kill(set.pod(1));
         set.kill(set.pod(2));
         set.expectWhole();
-        assertThat(set.leftovers(set.pod(1))).as("the data from before").hasSize(1);
+        assertThat(leftovers(set.pod(1))).as("the data from before").hasSize(1);
     }
 }

@@ -16,6 +16,7 @@ import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.ArrayList;

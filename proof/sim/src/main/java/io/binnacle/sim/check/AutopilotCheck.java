@@ -20,9 +20,19 @@ public final class AutopilotCheck {
     private static final Set<Action> FOR_SPACE = EnumSet.of(Action.DISARM, Action.DEFRAGMENT, Action.COMPACT);
 
     private static final Set<FaultKind> LOSSES = EnumSet.of(
-            FaultKind.WIPE, FaultKind.STALE_COPY, FaultKind.ROLLBACK, FaultKind.BIT_FLIP, FaultKind.SUCCESSOR);
-    private static final Set<FaultKind> LEARNERS =
-            EnumSet.of(FaultKind.REPLACEMENT, FaultKind.RESHAPING, FaultKind.OVERLAP, FaultKind.FORGOTTEN_LEARNER);
+            FaultKind.WIPE,
+            FaultKind.STALE_COPY,
+            FaultKind.ROLLBACK,
+            FaultKind.BIT_FLIP,
+            FaultKind.SUCCESSOR,
+            FaultKind.SCALING);
+    private static final Set<FaultKind> LEARNERS = EnumSet.of(
+            FaultKind.REPLACEMENT,
+            FaultKind.RESHAPING,
+            FaultKind.OVERLAP,
+            FaultKind.FORGOTTEN_LEARNER,
+            FaultKind.FORCE,
+            FaultKind.STANDBY);
 
     /** A newcomer whose flags a second change has outdated asks the leader for its id, like one that lost its data. */
     private static final Set<FaultKind> WITHOUT_ID = EnumSet.of(FaultKind.OVERLAP);
@@ -48,8 +58,9 @@ public final class AutopilotCheck {
         for (Action action : ACTIONS) {
             if (autopilot.count(action) == 0) continue;
             boolean allowed = autopilot.settings().mode().compareTo(action.mode()) >= 0;
-            // Seeds damage pages but never values, so only a member that cannot read its database may be fenced.
-            if (action == Action.FENCE && !life.member().health().standsIn()) allowed = false;
+            // Without a flipped value, only a member that cannot read its database may be fenced.
+            boolean damaged = life.member().health().standsIn() || struck.contains(FaultKind.FLIPPED_VALUE);
+            if (action == Action.FENCE && !damaged) allowed = false;
             boolean byClients = action == Action.HOLD_WRITES || (fillsUp && FOR_SPACE.contains(action));
             if (allowed && (byClients || !Collections.disjoint(causes(action), struck))) continue;
             throw new Violation(
@@ -62,16 +73,9 @@ public final class AutopilotCheck {
 
     private static Set<FaultKind> causes(Action action) {
         return switch (action) {
-            case FENCE, FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE -> EnumSet.of(FaultKind.ROT);
-            case REFUSE_PREFIX,
-                    ADMIT_PREFIX,
-                    LIMIT_PREFIX,
-                    DISARM,
-                    DEFRAGMENT,
-                    COMPACT,
-                    HOLD_WRITES,
-                    SCALE_DOWN,
-                    DELETE_OLD_DATA -> Set.of();
+            case FENCE, FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE -> EnumSet.of(FaultKind.ROT, FaultKind.FLIPPED_VALUE);
+            case REFUSE_PREFIX, ADMIT_PREFIX, LIMIT_PREFIX, DISARM, DEFRAGMENT, COMPACT, HOLD_WRITES -> Set.of();
+            case SCALE_DOWN, DELETE_OLD_DATA -> EnumSet.of(FaultKind.SCALING);
             case HAND_OVER, HAND_OVER_SLOW, SHED_CLIENTS ->
                 EnumSet.of(
                         FaultKind.SLOW_DISK,
@@ -82,7 +86,7 @@ public final class AutopilotCheck {
             case REMOVE_MEMBER, ADD_LEARNER -> LOSSES;
             case REJOIN -> WITHOUT_ID;
             case PROMOTE -> LEARNERS;
-            case UPDATE_ADDRESS -> EnumSet.of(FaultKind.NEW_ADDRESS);
+            case UPDATE_ADDRESS -> EnumSet.of(FaultKind.NEW_ADDRESS, FaultKind.SCALING);
         };
     }
 }

@@ -74,11 +74,12 @@ public final class KvCheck {
     /**
      * Checks all operations.
      *
+     * @param inherited the last revision from before a fork, which none of these operations needs to explain
      * @param watchedNanos the true time at which a watcher first received each revision; {@link Long#MAX_VALUE} if none
      *     did
      * @throws Violation if the operations are not linearizable
      */
-    public static Findings check(KvHistory history, List<Operation> operations, long[] watchedNanos) {
+    public static Findings check(KvHistory history, long inherited, List<Operation> operations, long[] watchedNanos) {
         KvCheck check = new KvCheck(history, operations, Arrays.copyOf(watchedNanos, (int) history.revision() + 1));
         for (Operation operation : operations) {
             if (operation.request() instanceof CompactionRequest) continue;
@@ -91,7 +92,7 @@ public final class KvCheck {
             }
         }
         check.realTime();
-        check.authorsOfTheRest();
+        check.authorsOfTheRest((int) inherited + 1);
         Compactions.check(operations);
         Map<Long, Operation> authors = check.authorsByRevision();
         List<LeaseLog.Gone> refused = Refusals.check(history, operations, check.seenNanos, authors);
@@ -255,10 +256,10 @@ public final class KvCheck {
      * Each revision without an acknowledged author must come from a distinct operation with an unknown outcome, or from
      * the end of a lease.
      */
-    private void authorsOfTheRest() {
+    private void authorsOfTheRest(int first) {
         Map<Operation, Integer> takenBy = new HashMap<>();
         Map<Integer, List<Operation>> candidates = new HashMap<>();
-        for (int revision = 2; revision < authors.length; revision++) {
+        for (int revision = first; revision < authors.length; revision++) {
             if (authors[revision] != null) continue;
             List<Operation> fitting = new ArrayList<>();
             for (Operation operation : unknown) {

@@ -42,6 +42,14 @@ public enum Situation {
     LOG_LOST,
     /** A member is held back on a copy of its data, or on a disk that was rolled back. */
     QUARANTINE,
+    /** Members on old data hold an election, since no others are left or they have waited long enough. */
+    ELECTION_AMONG_STALE,
+    /** A pod is held back, because its volume may belong to an earlier cluster. */
+    POD_HELD,
+    /** A member stops serving, because its keys differ from the majority's. */
+    FENCED,
+    /** A member is closed and opened again inside its process. */
+    REOPENED,
     /** A member runs on an empty database, because its own is unreadable. */
     STAND_IN,
     /** A member notices that a write or a sync does not end. */

@@ -1,14 +1,17 @@
 package io.binnacle.sim.check;
 
+import ch.qos.logback.classic.Level;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.guard.Amnesia;
+import io.binnacle.member.health.LogEnd;
 import io.binnacle.member.health.MemberState;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.SnapshotStage;
+import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
 import java.util.EnumSet;
@@ -35,6 +38,8 @@ public final class Situations {
     private final World world;
     private final Set<Situation> occurred = EnumSet.noneOf(Situation.class);
     private final Map<Life, Seen> lives = new HashMap<>();
+    /** The number of the process in which each host last opened a member. */
+    private final Map<Host, Integer> processes = new HashMap<>();
 
     /** Creates an observer that notes each situation's first occurrence in the world's trace. */
     public Situations(World world) {
@@ -83,6 +88,12 @@ public final class Situations {
         return life.member().raft().snapshotStage() != SnapshotStage.INSTALLED;
     }
 
+    /** Sees a member that is about to run. */
+    public void started(Life life) {
+        Integer before = processes.put(life.host(), life.host().lives());
+        note(Situation.REOPENED, life, before != null && before == life.host().lives());
+    }
+
     /** Sees a message that a member sends. */
     public void sent(Life life, Message message) {
         switch (message.type()) {
@@ -128,6 +139,10 @@ public final class Situations {
         note(Situation.APPLY_AHEAD_OF_LOG, life, ahead && member.agents().logIsAside());
         MemberState state = member.health().state();
         note(Situation.QUARANTINE, life, state instanceof MemberState.OnCopy);
+        boolean elects = !state.electable().equals(LogEnd.UNREACHABLE);
+        note(Situation.ELECTION_AMONG_STALE, life, elects && state instanceof MemberState.OnCopy);
+        note(Situation.POD_HELD, life, state instanceof MemberState.Held);
+        note(Situation.FENCED, life, state instanceof MemberState.Fenced);
         note(Situation.STAND_IN, life, state instanceof MemberState.StandIn);
         note(Situation.DISK_STALLED, life, state instanceof MemberState.Stalled);
     }

@@ -31,9 +31,9 @@ final class WatchCheck {
         this.revision = log.fromRevision();
     }
 
-    /** Checks the log of a watcher that had time to receive everything. */
-    static void check(KvHistory history, WatchLog log) {
-        if (log.fromRevision() == 0) throw new Violation(NAME, log.name() + " was never created");
+    /** Checks a watcher's log. It must be {@code whole} if the watcher had time to receive everything. */
+    static void check(KvHistory history, WatchLog log, boolean whole) {
+        if (whole && log.fromRevision() == 0) throw new Violation(NAME, log.name() + " was never created");
         WatchCheck check = new WatchCheck(history, log);
         check.seek();
         long compactedAt = 0;
@@ -52,7 +52,7 @@ final class WatchCheck {
                 }
             }
         }
-        if (check.next() != null) check.wrong("it never received", check.next());
+        if (whole && check.next() != null) check.wrong("it never received", check.next());
     }
 
     /** A watcher that loses its stream between fragments requests its last revision again and receives all of it. */

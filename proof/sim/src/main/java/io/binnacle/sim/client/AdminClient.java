@@ -6,15 +6,8 @@ import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
-import io.binnacle.api.etcdserverpb.SnapshotRequest;
-import io.binnacle.api.etcdserverpb.SnapshotResponse;
-import io.binnacle.base.Bytes;
-import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.Status;
-import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Replies;
-import java.io.ByteArrayOutputStream;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Periodically compacts, defragments, saves snapshots and compares hashes. */
@@ -94,7 +87,7 @@ final class AdminClient extends UnaryClient {
             switch (answer) {
                 case Rpc.Answered<HashKVResponse>(var response) -> {
                     records.completed(ClientKind.UPKEEP);
-                    hashes.add(host.number(), response);
+                    if (!world.isCorrupted()) hashes.add(host.number(), response);
                 }
                 case Rpc.Failed<HashKVResponse>(var status) -> {
                     operation.failed(status, world.now());
@@ -105,59 +98,13 @@ final class AdminClient extends UnaryClient {
         });
     }
 
+    /** Saves a snapshot, then asks a member for its hash at the same revision. */
     private void snapshot(Host host) {
-        Saving saving = new Saving(host);
-        ClientCall call = host.call(
-                addresses.link(number, host),
-                "/etcdserverpb.Maintenance/Snapshot",
-                Metadata.EMPTY,
-                TIMEOUT_NANOS,
-                saving);
-        if (call == null) return; // the receiver is notified of the failure
-        call.send(Bytes.of(SnapshotRequest.getDefaultInstance().toByteArray()));
-        call.halfClose();
-        world.after(TIMEOUT_NANOS, () -> {
-            if (saving.over) return;
-            call.cancel();
-            saving.over = true;
-            next();
-        });
-    }
-
-    /** Downloads and inspects a snapshot, then asks a member for its hash at the same revision. */
-    private final class Saving implements Replies {
-        private final Host host;
-        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private boolean over;
-
-        Saving(Host host) {
-            this.host = host;
-        }
-
-        @Override
-        public long message(Bytes message) {
-            SnapshotResponse piece = Replies.parse(message, SnapshotResponse.parser());
-            bytes.writeBytes(piece.getBlob().toByteArray());
-            return random.nextInt(10) == 0 ? random.nextLong(30_000_000L) : 0;
-        }
-
-        @Override
-        public void ended(Status status) {
-            if (over) return;
-            over = true;
-            Endings.judge(host, "/etcdserverpb.Maintenance/Snapshot", status);
-            if (status.ok()) {
-                check();
-            } else {
-                next();
-            }
-        }
-
-        private void check() {
-            HashKVResponse hash = SavedDatabase.hash(bytes.toByteArray());
-            hashes.add(SAVED, hash);
+        Consumer<Backup> saved = backup -> {
+            if (!world.isCorrupted()) hashes.add(SAVED, backup.hash());
             records.completed(ClientKind.UPKEEP);
-            AdminClient.this.hash(anybody(), hash.getHashRevision());
-        }
+            hash(anybody(), backup.revision());
+        };
+        Backup.save(world, host, addresses.link(number, host), saved, this::next);
     }
 }

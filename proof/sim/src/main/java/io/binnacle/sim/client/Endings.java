@@ -3,6 +3,7 @@ package io.binnacle.sim.client;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
+import io.binnacle.sim.world.World;
 import java.util.Set;
 
 /**
@@ -44,7 +45,7 @@ final class Endings {
     private Endings() {}
 
     /** Checks the final status that a host returned for a call. */
-    static void judge(Host host, String path, Status status) {
+    static void judge(World world, Host host, String path, Status status) {
         boolean sound = switch (status.code()) {
             case OK, UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> true;
             case INVALID_ARGUMENT, NOT_FOUND, OUT_OF_RANGE, RESOURCE_EXHAUSTED, FAILED_PRECONDITION ->
@@ -59,7 +60,8 @@ final class Endings {
                         || status.message().startsWith(WITHOUT_DISK)
                         || path.startsWith("/v3"); // locks and elections use this code for every error
             case INTERNAL -> status.message().equals(OVERTAKEN);
-            case DATA_LOSS, UNIMPLEMENTED, ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED -> false;
+            case DATA_LOSS -> world.isCorrupted();
+            case UNIMPLEMENTED, ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED -> false;
         };
         if (!sound) throw new Violation("answers", "host " + host.number() + " ended " + path + " with " + status);
     }

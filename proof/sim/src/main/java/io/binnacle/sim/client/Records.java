@@ -121,7 +121,8 @@ public final class Records {
         };
     }
 
-    long seenRevision() {
+    /** The newest revision in any response about keys. */
+    public long seenRevision() {
         return seenRevision;
     }
 

@@ -58,7 +58,7 @@ public final class Rpc {
         });
     }
 
-    private static final class Pending<T> implements Replies {
+    private final class Pending<T> implements Replies {
         private final Host host;
         private final String path;
         /** Whether the caller may lack permission. */
@@ -90,7 +90,7 @@ public final class Rpc {
         public void ended(Status status) {
             if (over) return;
             over = true;
-            if (status.code() != Code.PERMISSION_DENIED || !guest) Endings.judge(host, path, status);
+            if (status.code() != Code.PERMISSION_DENIED || !guest) Endings.judge(world, host, path, status);
             if (!status.ok()) {
                 then.accept(new Failed<>(status));
             } else if (response != null) {

@@ -194,7 +194,7 @@ final class WatchClient {
         @Override
         public void ended(Status status) {
             if (over) return;
-            Endings.judge(host, "/etcdserverpb.Watch/Watch", status);
+            Endings.judge(world, host, "/etcdserverpb.Watch/Watch", status);
             if (status.ok()) {
                 throw new Violation("watch", "host " + host.number() + " has ended a stream for no reason");
             }

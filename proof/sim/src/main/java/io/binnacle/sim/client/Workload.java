@@ -1,10 +1,14 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** All clients of a cluster and their records. */
 public final class Workload {
@@ -28,14 +32,21 @@ public final class Workload {
     private final List<WatchLog> auditors = new ArrayList<>();
     private final boolean lean;
     private final boolean fillsUp;
-    private int clients = 1;
+    private final boolean first;
+    private int clients;
 
-    /** Creates a workload whose clients use the given addresses. A lean one has few. */
-    public Workload(World world, Addresses addresses, boolean lean) {
+    /**
+     * Creates a workload whose clients use the given addresses. A lean one has few.
+     *
+     * @param before the workload of the history from which this one has forked, or null
+     */
+    public Workload(World world, Addresses addresses, boolean lean, @Nullable Workload before) {
         this.world = world;
         this.addresses = addresses;
         this.lean = lean;
         this.fillsUp = !lean && world.stream("space").nextInt(4) == 0;
+        this.first = before == null;
+        this.clients = before == null ? 1 : before.clients;
     }
 
     /** Starts all clients. */
@@ -69,7 +80,7 @@ public final class Workload {
                     new WatchClient(world, addresses, records, clients++, logs, slow, random.nextInt(3) == 0);
             world.after(1 + random.nextLong(10_000_000_000L), watching::open);
         }
-        if (world.stream("users").nextInt(lean ? 16 : 3) == 0) {
+        if (first && world.stream("users").nextInt(lean ? 16 : 3) == 0) {
             for (int client = 0; client < GUESTS; client++) {
                 new GuestClient(this).next();
             }
@@ -77,6 +88,12 @@ public final class Workload {
         }
         if (fillsUp) new SpaceClient(this, this::knownRevision).next();
         new AdminClient(this, this::knownRevision, hashes, lean).next();
+    }
+
+    /** Makes one put as a new client, and passes on its revision, or 0 if that is not known. */
+    public void put(PutRequest request, LongConsumer then) {
+        UnaryClient client = new UnaryClient(this, "one-put", 4 * UnaryClient.SECOND) {};
+        client.operate(client.anybody(), "Put", request, PutResponse.parser(), put -> then.accept(Records.revision(put)));
     }
 
     /** How many clients of a kind run. Most lean workloads do without the kind, and the others have half. */

@@ -51,7 +51,6 @@ final class AmnesiaFault {
     private final List<Host> others;
     private @Nullable SimDisk image;
     private boolean struck;
-    private boolean givenUp;
 
     /** The victim must be serving, and one of at least three voters. {@code done} runs once all serve again. */
     AmnesiaFault(
@@ -120,7 +119,7 @@ final class AmnesiaFault {
                         guard.get("applied").get(Member.hex(before.id())).whole(), 0L);
     }
 
-    private static @Nullable Json guardFile(SimDisk disk) {
+    static @Nullable Json guardFile(SimDisk disk) {
         try {
             return disk.exists(GUARD) ? Json.parse(disk.read(GUARD, 1 << 20)) : null;
         } catch (IOException failed) {
@@ -171,35 +170,29 @@ final class AmnesiaFault {
         }
         struck = true;
         victim.kill(false);
-        if (image == null) {
-            wipe();
-        } else {
-            if (kind == FaultKind.STALE_COPY) image.renewFiles();
-            victim.replaceDisk(image);
-        }
+        if (image == null) drawFlags();
+        if (image != null && kind == FaultKind.STALE_COPY) image.renewFiles();
+        faults.replaceDisk(victim, image);
         world.note("host " + victim.number() + " has lost its memory: " + kind);
-        faults.know(victim);
         faults.restart(victim);
         if (!victim.rejoins()) {
             world.after(3 * SECOND + random.nextLong(4 * SECOND), this::repair);
         } else if (image == null) {
             incidents.awaitReturn(victim, done);
         } else { // no member is added meanwhile, since a new voter could not tell that the victim's disk is old
-            incidents.await(victim::votes, done);
+            world.await(victim::votes, done);
         }
     }
 
-    private void wipe() {
-        try {
-            victim.replaceDisk();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-        if (victim.rejoins() && !cluster.namesAPeer(victim)) cluster.flags(victim, cluster.hosts(), true);
-        switch (random.nextInt(3)) {
-            case 0 -> cluster.nameOnlyItself(victim);
-            case 1 -> cluster.flags(victim, cluster.hosts(), true);
-            default -> {} // the flags of its first start
+    /** A wiped member starts with the flags of its first start, or with those of another guess. */
+    private void drawFlags() {
+        Setups setups = cluster.setups();
+        boolean namesAPeer = !Collections.disjoint(setups.flags(victim).cluster.values(), setups.naming(others).values());
+        int guess = random.nextInt(3);
+        if (guess == 0) {
+            setups.nameOnlyItself(victim, cluster.hosts());
+        } else if (guess == 1 || (victim.rejoins() && !namesAPeer)) {
+            setups.name(victim, setups.naming(cluster.hosts()), true);
         }
     }
 
@@ -209,17 +202,15 @@ final class AmnesiaFault {
             done.run();
             return;
         }
-        givenUp = true;
-        victim.kill(false);
+        cluster.keepDown(victim, false);
         new Operator(world, cluster, random).replace(victim, before.id(), done);
     }
 
     /** Whether a host must stay down for now. */
     boolean keepsDown(Host host) {
-        if (host != victim || !struck) return false;
-        if (givenUp) return true;
-        return image == null
-                && cluster.namesOnlyItself(victim)
+        return hasStruck(host)
+                && image == null
+                && cluster.setups().flags(victim).cluster.size() == 1
                 && others.stream().noneMatch(this::canWarnVictim);
     }
 

@@ -1,66 +1,309 @@
 package io.binnacle.sim.fault;
 
-import io.binnacle.api.etcdserverpb.Member;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.binnacle.rpc.Status;
+import io.binnacle.sim.client.Addresses;
+import io.binnacle.sim.client.Backup;
+import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Workload;
+import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
+import io.binnacle.sim.world.LifeWatcher;
+import io.binnacle.sim.world.Links;
+import io.binnacle.sim.world.PeerNet;
+import io.binnacle.sim.world.User;
+import io.binnacle.sim.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The targets of fault injection: the hosts and their links to clients. */
-public interface Cluster {
+/**
+ * The machines that faults strike and operators work on, and the clients that use them. A host is a <em>stray</em>
+ * while its disk belongs to another history than the clients'. They avoid it, and no check judges its state.
+ */
+public final class Cluster {
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final long TIMEOUT_NANOS = 8 * SECOND;
+    /** Operators take time to stop the process of a removed member. */
+    private static final long STAY_NANOS_MAX = 20 * SECOND;
+
+    private static final int OPERATOR = 0;
+
+    /** What the simulation does for its cluster. */
+    public interface Owner extends LifeWatcher {
+        /** Configures a new machine. */
+        void prepare(Host host);
+
+        /** Judges the history so far, and begins another with new clients. See {@link Cluster#fork}. */
+        void forked(Workload next, long floor, long ceiling);
+    }
+
+    /** Kubernetes, where it starts the processes and routes the clients. */
+    public interface Orchestrator {
+        /** Injects a fault of its own, and returns whether it could. */
+        boolean strike(FaultKind kind, Host host);
+
+        /** Whether a process belongs to the cluster that the clients use. */
+        boolean isOfTheCluster(Life life);
+    }
+
+    private final World world;
+    private final PeerNet net;
+    private final Setups setups;
+    private final Owner owner;
+    private final boolean lean;
+    private final Links links;
+    private final SplittableRandom random;
+    private final List<Host> hosts = new ArrayList<>();
+    /** The hosts of removed members that still run. Clients still know their addresses. */
+    private final List<Host> leaving = new ArrayList<>();
+
+    private final Set<Host> cutOff = new HashSet<>();
+    private final Set<Host> keptDown = new HashSet<>();
+    private final Set<Host> strays = new HashSet<>();
+    /** Refuses the calls of clients that have no member to call. */
+    private final List<Host> nowhere;
+
+    private @Nullable Orchestrator orchestrator;
+    private @Nullable Host leader;
+    private Workload workload;
+    private int forks;
+    private int hostsMade;
+
+    /** Creates a cluster with no hosts, whose clients have not started. */
+    public Cluster(World world, PeerNet net, Setups setups, Owner owner, boolean lean) {
+        this.world = world;
+        this.net = net;
+        this.setups = setups;
+        this.owner = owner;
+        this.lean = lean;
+        this.links = new Links(world, User.ROOT);
+        this.random = world.stream("cluster");
+        this.nowhere = List.of(host(0));
+        this.workload = new Workload(world, new Endpoints(), lean, null);
+    }
+
+    /** The hosts that the clients of one history call. */
+    private final class Endpoints implements Addresses {
+        private final int history = forks;
+
+        @Override
+        public List<Host> hosts() {
+            if (history != forks || hosts.isEmpty()) return nowhere;
+            if (leaving.isEmpty() && strays.isEmpty() && orchestrator == null) return hosts;
+            List<Host> known = new ArrayList<>(hosts);
+            known.addAll(leaving);
+            known.removeIf(host -> host.life() == null ? orchestrator != null || isStray(host) : !belongs(host.life()));
+            return known.isEmpty() ? nowhere : known;
+        }
+
+        @Override
+        public ClientLink link(int client, Host host) {
+            return links.client(client, host);
+        }
+    }
+
+    /** Starts the founders, each within half a second. */
+    public void found(int members) {
+        while (hosts.size() < members) hosts.add(newHost());
+        setups.found(hosts, true);
+        for (Host host : hosts) {
+            setups.name(host, setups.naming(hosts), false);
+            world.after(random.nextLong(SECOND / 2), () -> restart(host));
+        }
+    }
+
+    /** Leaves it to Kubernetes to start the processes. */
+    public void orchestrate(Orchestrator kubernetes) {
+        orchestrator = kubernetes;
+    }
+
+    @Nullable
+    Orchestrator orchestrator() {
+        return orchestrator;
+    }
 
     /** The hosts of the current members. */
-    List<Host> hosts();
+    public List<Host> hosts() {
+        return hosts;
+    }
 
-    /** The leader's host; null if no leader is known. */
+    Host anybody(SplittableRandom chance) {
+        return hosts.get(chance.nextInt(hosts.size()));
+    }
+
+    boolean allVote() {
+        return hosts.stream().allMatch(Host::votes);
+    }
+
+    /** The host that was last seen to be elected; null if it has left. */
     @Nullable
-    Host leader();
+    Host leader() {
+        return leader;
+    }
 
-    /** Restarts a host's process as the same member. */
-    void restart(Host host);
+    /** Takes note of an election. */
+    public void elected(Host host) {
+        leader = hosts.contains(host) ? host : null;
+    }
 
-    /** Changes the flags of a host's later starts, so that they name these hosts as a new or an existing cluster. */
-    void flags(Host host, List<Host> named, boolean existing);
+    /** The members' flags. */
+    public Setups setups() {
+        return setups;
+    }
 
-    /** Changes the flags of a host's later starts, so that they name it alone as a new cluster. */
-    void nameOnlyItself(Host host);
+    String peerUrl(Host host) {
+        return setups.flags(host).address;
+    }
 
-    /** Whether a host's flags name only itself. */
-    boolean namesOnlyItself(Host host);
-
-    /** Whether a host's flags name the address of another of the {@link #hosts}. */
-    boolean namesAPeer(Host host);
-
-    /** Starts a new machine, one of the {@link #hosts}, with the name of a retired one. Nobody adds its member. */
-    Host succeed(Host old);
-
-    /** Gives a host another address for its later starts. */
-    void move(Host host);
-
-    /** Creates a machine for a new member. */
-    Host newHost();
-
-    /** The peer URL of a host's member. */
-    String peerUrl(Host host);
-
-    /** Changes the flags of a host's later starts, so that they name these members, its own among them. */
-    void joinFlags(Host host, List<Member> members);
-
-    /** Starts a host whose member has been added. It becomes one of the {@link #hosts}. */
-    void join(Host host);
-
-    /** Isolates a host until all faults are healed, or until some time after its member is removed. */
-    void cutOff(Host host);
-
-    /**
-     * Called once the host's member has been removed. Its process stops soon, if still running, and its disk is never
-     * used again.
-     */
-    void retire(Host host);
-
-    /** The number of clients. They are numbered from 1. */
-    int clients();
+    /** The clients of the present history. */
+    public Workload workload() {
+        return workload;
+    }
 
     /** The link between a client and a host. */
-    ClientLink link(int client, Host host);
+    public ClientLink link(int client, Host host) {
+        return links.client(client, host);
+    }
+
+    /** Calls a method of {@code etcdserverpb}, such as {@code KV/Range}, as an operator. Nothing records the call. */
+    public <T extends Message> void ask(
+            Host host, String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<Status> otherwise) {
+        String path = "/etcdserverpb." + method;
+        new Rpc(world).unary(host, link(OPERATOR, host), path, request, parser, TIMEOUT_NANOS, answer -> {
+            switch (answer) {
+                case Rpc.Answered<T>(T response) -> then.accept(response);
+                case Rpc.Failed<T>(Status why) -> otherwise.accept(why);
+            }
+        });
+    }
+
+    /** Saves a snapshot, from one member after another until that succeeds. */
+    void backUp(Consumer<Backup> then) {
+        Host host = anybody(random);
+        Backup.save(world, host, link(OPERATOR, host), then, () -> world.after(SECOND / 2, () -> backUp(then)));
+    }
+
+    /** Creates a machine that is not yet one of the {@link #hosts}. */
+    public Host newHost() {
+        Host host = host(++hostsMade);
+        owner.prepare(host);
+        return host;
+    }
+
+    private Host host(int number) {
+        try {
+            return new Host(world, number, net, owner);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Starts a process with the host's present flags. */
+    public void start(Host host) {
+        world.note("start host " + host.number());
+        if (lean) host.bounds(Bounds.tight(random));
+        host.start(setups.of(host));
+    }
+
+    /** Does what the supervisor of a member's process does. */
+    void restart(Host host) {
+        if (!host.isUp() && hosts.contains(host) && !keptDown.contains(host) && orchestrator == null) start(host);
+    }
+
+    /** Kills a host's process, which stays down until it is {@link #release}d. */
+    void keepDown(Host host, boolean power) {
+        keptDown.add(host);
+        host.kill(power);
+    }
+
+    void release(Host host) {
+        keptDown.remove(host);
+        restart(host);
+    }
+
+    /** Starts a host as one of the {@link #hosts}. */
+    void join(Host host) {
+        hosts.add(host);
+        restart(host);
+    }
+
+    /** Isolates a host until all faults are healed, or until some time after its member is removed. */
+    void cutOff(Host host) {
+        world.note("host " + host.number() + " is cut off");
+        cutOff.add(host);
+        cut(host, true);
+    }
+
+    private void cut(Host host, boolean now) {
+        for (Host other : hosts) {
+            if (other == host) continue;
+            net.cut(host, other, now);
+            net.cut(other, host, now);
+        }
+    }
+
+    /** Takes a host out of service for good. Some are shut down at once, and others run on for a while. */
+    void retire(Host host) {
+        world.note("host " + host.number() + " is out of service");
+        hosts.remove(host);
+        if (leader == host) leader = null;
+        boolean heals = cutOff.remove(host);
+        if (host.life() == null || random.nextInt(3) == 0) {
+            host.kill(false);
+            return;
+        }
+        leaving.add(host);
+        long stay = 1 + random.nextLong(STAY_NANOS_MAX);
+        if (heals) world.after(random.nextLong(stay), () -> cut(host, false));
+        world.after(stay, () -> {
+            leaving.remove(host);
+            host.kill(false);
+        });
+    }
+
+    /**
+     * Begins another history. Outside Kubernetes, every host is a stray until it is {@link #adopt}ed.
+     *
+     * @param floor the last revision that the new history must share with the old one
+     * @param ceiling the last revision that it may share
+     */
+    public void fork(long floor, long ceiling) {
+        world.note("the history forks, and keeps the revisions up to " + floor);
+        leaving.forEach(host -> host.kill(false));
+        leaving.clear();
+        if (orchestrator == null) strays.addAll(hosts);
+        leader = null;
+        forks++;
+        workload = new Workload(world, new Endpoints(), lean, workload);
+        owner.forked(workload, floor, ceiling);
+    }
+
+    /** Declares that a host's disk belongs to the present history. */
+    void adopt(Host host) {
+        strays.remove(host);
+    }
+
+    void disown(Host host) {
+        strays.add(host);
+    }
+
+    boolean isStray(Host host) {
+        return strays.contains(host);
+    }
+
+    /** Whether a process is part of the present history. */
+    public boolean belongs(Life life) {
+        return orchestrator == null ? !isStray(life.host()) : orchestrator.isOfTheCluster(life);
+    }
 }

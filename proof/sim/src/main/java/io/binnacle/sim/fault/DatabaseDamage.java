@@ -9,7 +9,6 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
-import io.binnacle.sim.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -27,7 +26,6 @@ public final class DatabaseDamage {
     private static final int PAGE_BYTES = 4096;
     private static final int META_PAGES = 2;
     private static final int TRIES_MAX = 16;
-    private static final long LOOK_NANOS = 500_000_000;
 
     /** Where a page's header has its type. */
     private static final int FLAGS_AT = 8;
@@ -62,10 +60,6 @@ public final class DatabaseDamage {
             file.read(page * PAGE_BYTES, id);
         }
         return id.getLong(0) == page;
-    }
-
-    static void afterRepair(World world, Host host, Runnable then) {
-        world.after(LOOK_NANOS, serves(host) ? then : () -> afterRepair(world, host, then));
     }
 
     static boolean serves(Host host) {

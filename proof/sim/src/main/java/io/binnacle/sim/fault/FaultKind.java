@@ -88,10 +88,33 @@ public enum FaultKind {
     NEW_ADDRESS,
     /** A learner is added and started, and nobody promotes it. */
     FORGOTTEN_LEARNER,
+    /** A member is down, and a cluster of one with another token runs at its address. */
+    STRANGER,
+    /** A standby joins. It is later removed, or takes over. */
+    STANDBY,
+    /** A bit flips in a stored value. */
+    FLIPPED_VALUE,
+    /** All members are restored from a snapshot, at once or in turn beside the old ones. */
+    RESTORE,
+    /** One member is forced to be a cluster by itself, which then grows again. */
+    FORCE,
+    /** All disks go back to images or copies, of one moment or of different ages. */
+    SITE_ROLLBACK,
+    /** A StatefulSet gets other replicas, or another image. */
+    SCALING,
+    /** One pod is deleted, or all are. */
+    POD_DELETION,
+    /** Kubernetes' API server does not answer, or its names do not resolve. */
+    KUBERNETES_OUTAGE,
     /** All members restart on data directories in the previous release's format. */
     OLDER_DATA,
     /** At the end of the run a minority stays broken for a while, and the others must make progress without it. */
     BROKEN_MINORITY;
+
+    /** The kind that a run prints under this name. */
+    public static FaultKind of(String label) {
+        return valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
 
     /** A human-readable list of the fault kinds that occurred and their counts. */
     public static String text(Map<FaultKind, Integer> counts) {

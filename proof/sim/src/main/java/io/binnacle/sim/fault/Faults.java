@@ -1,16 +1,22 @@
 package io.binnacle.sim.fault;
 
+import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
+import io.binnacle.io.sim.SimDisk;
 import io.binnacle.raft.Message;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,22 +47,33 @@ public final class Faults {
     /** Null if the cluster starts on data from its own release. */
     private final @Nullable OlderData older;
 
-    private boolean over;
+    private boolean over = true;
     private long calmNanos;
     /** No cue is taken before this time, so the founders start undisturbed and one burst of messages is one cue. */
     private long cueNanos = 3 * SECOND;
 
-    /** Creates a cluster's fault injector. Nothing is injected before {@link #start}. */
-    public Faults(World world, Cluster cluster, PeerNet net, int founders, boolean lean) {
+    /**
+     * Creates a cluster's fault injector. Nothing is injected before {@link #start}.
+     *
+     * @param founders 0 for a StatefulSet
+     * @param mayFork whether the seed's checks can follow a history that forks
+     */
+    public Faults(World world, Cluster cluster, PeerNet net, int founders, boolean lean, boolean mayFork) {
         this.lean = lean;
         this.net = net;
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream("faults");
-        this.weather = lean ? Weather.lean(world.stream("weather"), founders) : Weather.full(world.stream("weather"));
+        this.weather = Weather.of(world, founders, lean);
         this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
-        this.membership = new MembershipFaults(world, cluster, net, this, network, random);
-        this.older = olderData();
+        this.membership = new MembershipFaults(world, cluster, net, this, network, random, mayFork);
+        this.older = founders == 0 ? null : olderData();
+    }
+
+    /** Whether a seed draws any of these kinds. */
+    public static boolean drawsAny(Set<FaultKind> kinds, long seed, int founders, boolean lean) {
+        Weather weather = Weather.of(new World(seed, null), founders, lean);
+        return !Collections.disjoint(kinds, weather.ofOne()) || !Collections.disjoint(kinds, weather.ofMany());
     }
 
     /** The fraction by which a clock may run fast or slow. */
@@ -90,15 +107,16 @@ public final class Faults {
     /** Starts injecting faults; {@code calmNanos} is the time by which they must stop. */
     public void start(long calmNanos) {
         this.calmNanos = calmNanos;
-        membership.until(calmNanos - (lean ? 4 : 10) * SECOND);
+        over = false;
+        if (cluster.orchestrator() == null) membership.until(calmNanos - (lean ? 4 : 10) * SECOND);
         if (older != null) older.begin();
-        world.after(SECOND + random.nextLong(weather.gapNanosMax()), this::next);
+        world.after(SECOND + random.nextLong(weather.gapNanosMax()), () -> next(calmNanos));
     }
 
-    private void next() {
-        if (over) return;
+    private void next(long untilNanos) {
+        if (world.now() >= untilNanos) return;
         strike(victim());
-        world.after(SECOND / 5 + random.nextLong(weather.gapNanosMax()), this::next);
+        world.after(SECOND / 5 + random.nextLong(weather.gapNanosMax()), () -> next(untilNanos));
     }
 
     /** Sees a message leave. If it is a cue, a fault may strike either end while it travels or is acted on. */
@@ -149,10 +167,10 @@ public final class Faults {
             trouble(host).slow(false);
             host.resume();
             host.clock().drift(1);
-            for (int client = 1; client <= cluster.clients(); client++) {
+            for (int client = 1; client <= cluster.workload().clients(); client++) {
                 cluster.link(client, host).cut(false);
             }
-            if (host.life() == null && !membership.isGivenUp(host)) restart(host);
+            restart(host);
         }
     }
 
@@ -169,7 +187,7 @@ public final class Faults {
     private Host victim() {
         Host leader = cluster.leader();
         if (leader != null && random.nextInt(5) < 2) return leader;
-        return cluster.hosts().get(random.nextInt(cluster.hosts().size()));
+        return cluster.anybody(random);
     }
 
     private void strike(Host host) {
@@ -212,12 +230,15 @@ public final class Faults {
             case ROT -> membership.rot(host);
             case WIPE, STALE_COPY, ROLLBACK -> membership.loseMemory(host, kind);
             case SUCCESSOR, NEW_ADDRESS, FORGOTTEN_LEARNER -> membership.beginIncident(host, kind);
+            case STRANGER, STANDBY, FLIPPED_VALUE, RESTORE, FORCE, SITE_ROLLBACK -> membership.beginDisaster(host, kind);
+            case SCALING, POD_DELETION, KUBERNETES_OUTAGE -> Check.present(cluster.orchestrator()).strike(kind, host);
             case OLDER_DATA, BROKEN_MINORITY -> false; // one-off faults, at the start and the end
         };
         if (done) count(kind, host);
     }
 
-    private void count(FaultKind kind, Host host) {
+    /** Records that a fault has struck. */
+    public void count(FaultKind kind, Host host) {
         counts.merge(kind, 1, Integer::sum);
         world.note("fault " + kind + " host " + host.number());
     }
@@ -228,7 +249,7 @@ public final class Faults {
     }
 
     void restart(Host host) {
-        if (membership.keepsDown(host)) {
+        if (membership.keepsDown(host) && cluster.hosts().contains(host)) {
             world.after(SECOND / 2, () -> restart(host));
         } else {
             cluster.restart(host);
@@ -245,7 +266,7 @@ public final class Faults {
 
     /** Flips a bit in the log while its process is down. A member that detects it must report it. */
     private boolean flip(Host host) {
-        if (trouble(host).flipped() != null || host.life() == null) return false;
+        if (trouble(host).flipped() != null || host.life() == null || !membership.allowsFlips()) return false;
         long member = host.life().member().id();
         kill(host, false);
         trouble(host).flipped(BitFlip.inLog(host.disk(), member, random));
@@ -352,7 +373,7 @@ public final class Faults {
     }
 
     private boolean cutClient(Host host) {
-        ClientLink link = cluster.link(1 + random.nextInt(cluster.clients()), host);
+        ClientLink link = cluster.link(1 + random.nextInt(cluster.workload().clients()), host);
         if (link.isCut()) return false;
         link.cut(true);
         if (host.life() != null) host.life().breakCalls(link, SECOND);
@@ -384,6 +405,22 @@ public final class Faults {
         return membership.isUnderWay() || (older != null && !older.done());
     }
 
+    /** Whether the cluster is in a disaster, from which it has yet to recover. */
+    public boolean inDisaster() {
+        return membership.inDisaster();
+    }
+
+    /** Gives a host a disk, which is empty if {@code image} is null. */
+    void replaceDisk(Host host, @Nullable SimDisk image) {
+        try {
+            if (image == null) host.replaceDisk();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        if (image != null) host.replaceDisk(image);
+        know(host);
+    }
+
     /** Whether a host that finds its data lost may rejoin. If not, it has a flipped bit, which is turned back. */
     public boolean mayRejoin(Host host) {
         return membership.mayRejoin(host);
@@ -393,7 +430,7 @@ public final class Faults {
     public boolean died(Life life, Throwable why) {
         if (why instanceof Life.Removed) {
             life.host().kill(false);
-            return true;
+            return cluster.orchestrator() == null; // a pod stays, and waits to be deleted
         }
         return explained(life.host(), why);
     }

@@ -7,7 +7,6 @@ import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +25,7 @@ final class Incidents {
     private final SplittableRandom random;
     private final Operator operator;
     private final Consumer<Host> crash;
+    private int moves;
 
     /** {@code crash} makes a host's process die at one of its next disk operations. */
     Incidents(World world, Cluster cluster, Consumer<Host> crash) {
@@ -49,7 +49,7 @@ final class Incidents {
         switch (kind) {
             case SUCCESSOR -> succeed(host, done);
             case NEW_ADDRESS -> move(host, done);
-            default -> operator.add(true, (learner, _) -> await(learner::votes, done));
+            default -> operator.add(true, (learner, _) -> world.await(learner::votes, done));
         }
     }
 
@@ -57,16 +57,25 @@ final class Incidents {
     private void succeed(Host old, Runnable done) {
         if (random.nextBoolean()) cluster.cutOff(old);
         cluster.retire(old);
-        awaitReturn(cluster.succeed(old), done);
+        Host fresh = cluster.newHost();
+        cluster.setups().flags(fresh).name = cluster.setups().flags(old).name;
+        cluster.hosts().add(fresh);
+        startAsExisting(fresh);
+        awaitReturn(fresh, done);
+    }
+
+    private void startAsExisting(Host host) {
+        cluster.setups().name(host, cluster.setups().naming(cluster.hosts()), true);
+        cluster.restart(host);
     }
 
     private void move(Host host, Runnable done) {
         long id = Check.present(host.life()).member().id();
         host.kill(false);
-        cluster.move(host);
-        cluster.restart(host);
+        cluster.setups().flags(host).address = "http://10.0." + ++moves + "." + host.number() + ":2380";
+        startAsExisting(host);
         List<String> urls = List.of(cluster.peerUrl(host));
-        await(() -> cluster.hosts().stream().allMatch(each -> lists(each, id, urls)), done);
+        world.await(() -> cluster.hosts().stream().allMatch(each -> lists(each, id, urls)), done);
     }
 
     private static boolean lists(Host host, long id, List<String> urls) {
@@ -78,7 +87,7 @@ final class Incidents {
     /** Waits until a host that has lost its data, or never had any, votes under a new id. */
     void awaitReturn(Host host, Runnable done) {
         if (random.nextInt(3) == 0) crash.accept(host);
-        Runnable awaited = () -> await(host::votes, done);
+        Runnable awaited = () -> world.await(host::votes, done);
         if (random.nextInt(3) > 0) {
             awaited.run();
             return;
@@ -93,10 +102,5 @@ final class Incidents {
                         operator.remove(learner, id, awaited);
                     }
                 }));
-    }
-
-    /** Runs {@code then} once the condition holds. */
-    void await(BooleanSupplier condition, Runnable then) {
-        world.after(SECOND / 2, condition.getAsBoolean() ? then : () -> await(condition, then));
     }
 }

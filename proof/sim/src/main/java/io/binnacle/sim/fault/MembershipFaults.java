@@ -1,16 +1,17 @@
 package io.binnacle.sim.fault;
 
+import io.binnacle.member.guard.Amnesia;
+import io.binnacle.member.start.StartError;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that change who the members are. One runs at a time, and only an {@link Overlap} has several changes. */
 final class MembershipFaults {
 
+    private static final long SECOND = 1_000_000_000L;
     private static final int OPERATIONS_BEFORE_CRASH_MAX = 30;
 
     private final World world;
@@ -20,18 +21,19 @@ final class MembershipFaults {
     private final NetworkFaults network;
     private final SplittableRandom random;
     private final Incidents incidents;
-    /** Hosts whose members are being removed because of corrupted logs. They are not restarted. */
-    private final Set<Host> broken = new HashSet<>();
+    private final boolean mayFork;
 
     /** The wipe or rollback that is under way, or null. */
     private @Nullable AmnesiaFault loss;
 
     private boolean underWay;
     private boolean overlapping;
+    private boolean disaster;
     private long untilNanos;
 
     MembershipFaults(
-            World world, Cluster cluster, PeerNet net, Faults faults, NetworkFaults network, SplittableRandom random) {
+            World world, Cluster cluster, PeerNet net, Faults faults, NetworkFaults network, SplittableRandom random, boolean mayFork) {
+        this.mayFork = mayFork;
         this.world = world;
         this.cluster = cluster;
         this.net = net;
@@ -59,8 +61,13 @@ final class MembershipFaults {
         return underWay;
     }
 
-    boolean isGivenUp(Host host) {
-        return broken.contains(host);
+    boolean inDisaster() {
+        return disaster;
+    }
+
+    /** A member with a damaged log needs an operator, who does one thing at a time. */
+    boolean allowsFlips() {
+        return !disaster && cluster.orchestrator() == null;
     }
 
     boolean keepsDown(Host host) {
@@ -70,11 +77,12 @@ final class MembershipFaults {
     boolean explains(Host host, Throwable why) {
         String text = String.valueOf(why.getMessage());
         boolean flagsOutdated = text.startsWith(Faults.OTHER_MEMBERS) || text.endsWith(Faults.NO_ANSWER);
+        if (cluster.isStray(host)) return why instanceof Amnesia || why instanceof StartError;
         return (overlapping && flagsOutdated) || (loss != null && loss.explains(host, why));
     }
 
     FaultKind insteadOf(FaultKind kind, Host host) {
-        return incidents.insteadOf(kind, host);
+        return hasTime() ? incidents.insteadOf(kind, host) : kind;
     }
 
     /** One member is replaced at a time, and only if that can finish before the fault-free phase. */
@@ -109,7 +117,7 @@ final class MembershipFaults {
     boolean rot(Host host) {
         if (!host.repairs() || !DatabaseDamage.serves(host) || faults.operating() || !mayReplace()) return false;
         underWay = faults.kill(host, false) && DatabaseDamage.page(host, random);
-        if (underWay) DatabaseDamage.afterRepair(world, host, () -> underWay = false);
+        if (underWay) world.await(() -> DatabaseDamage.serves(host), () -> underWay = false);
         return underWay;
     }
 
@@ -117,6 +125,28 @@ final class MembershipFaults {
         if (!host.votes() || !mayReplace()) return false;
         underWay = true;
         incidents.begin(kind, host, () -> underWay = false);
+        return true;
+    }
+
+    boolean beginDisaster(Host host, FaultKind kind) {
+        boolean flipped = cluster.hosts().stream().anyMatch(each -> faults.trouble(each).flipped() != null);
+        if (!mayFork || faults.operating() || !hasTime() || !host.votes() || flipped) return false;
+        if (kind == FaultKind.FLIPPED_VALUE && !mayReplace()) return false;
+        underWay = true;
+        disaster = true;
+        Runnable done = () -> {
+            underWay = false;
+            disaster = false;
+        };
+        Disaster its = new Disaster(world, cluster, faults, world.stream("disaster-" + world.now()), done);
+        switch (kind) {
+            case STRANGER -> its.stranger(host);
+            case STANDBY -> its.standby();
+            case FORCE -> its.force(host);
+            case RESTORE -> cluster.backUp(backup -> world.after(random.nextLong(8 * SECOND), () -> its.restore(backup)));
+            case FLIPPED_VALUE -> cluster.backUp(backup -> new FlippedValue(its, host, backup).begin());
+            default -> new SiteRollback(its).begin();
+        }
         return true;
     }
 
@@ -172,7 +202,7 @@ final class MembershipFaults {
     /** Half of the corrupted members are replaced, if time allows; the others have their bit restored. */
     boolean replaceBroken(Host host, BitFlip flip) {
         if (faults.isOver() || !mayReplace() || random.nextBoolean()) return false;
-        broken.add(host);
+        cluster.keepDown(host, false);
         replace(host, flip.member());
         return true;
     }

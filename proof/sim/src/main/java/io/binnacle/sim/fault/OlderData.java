@@ -5,7 +5,6 @@ import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.DowngradeResponse;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
@@ -20,13 +19,11 @@ import java.util.function.Predicate;
 final class OlderData {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final long TIMEOUT_NANOS = 8 * SECOND;
     private static final SemVer OLDER = SemVer.SERVER.oneMinorBelow().minorOnly();
 
     private final World world;
     private final Cluster cluster;
     private final SplittableRandom random;
-    private final Rpc rpc;
     private final Runnable stopAll;
     private boolean hurries;
     private boolean done;
@@ -36,7 +33,6 @@ final class OlderData {
         this.world = world;
         this.cluster = cluster;
         this.random = world.stream("older-data");
-        this.rpc = new Rpc(world);
         this.stopAll = stopAll;
     }
 
@@ -68,19 +64,11 @@ final class OlderData {
      * member was out of date.
      */
     private void ask(DowngradeAction action, Runnable then) {
-        Host host = cluster.hosts().get(random.nextInt(cluster.hosts().size()));
         DowngradeRequest request = DowngradeRequest.newBuilder()
                 .setAction(action)
                 .setVersion(OLDER.toString())
                 .build();
-        rpc.unary(
-                host,
-                cluster.link(cluster.clients() + 1, host),
-                "/etcdserverpb.Maintenance/Downgrade",
-                request,
-                DowngradeResponse.parser(),
-                TIMEOUT_NANOS,
-                answer -> then.run());
+        cluster.ask(cluster.anybody(random), "Maintenance/Downgrade", request, DowngradeResponse.parser(), _ -> then.run(), _ -> then.run());
     }
 
     private boolean all(Predicate<LocalMember> holds) {

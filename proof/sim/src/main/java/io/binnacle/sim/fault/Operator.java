@@ -14,7 +14,6 @@ import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.rpc.Status;
-import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
@@ -31,12 +30,10 @@ import java.util.stream.Stream;
 final class Operator {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final long TIMEOUT_NANOS = 8 * SECOND;
 
     private final World world;
     private final Cluster cluster;
     private final SplittableRandom random;
-    private final Rpc rpc;
     private final long bootNanos;
 
     Operator(World world, Cluster cluster, SplittableRandom random) {
@@ -49,7 +46,6 @@ final class Operator {
         this.world = world;
         this.cluster = cluster;
         this.random = random;
-        this.rpc = new Rpc(world);
     }
 
     /** Callback for a newly added member. */
@@ -109,7 +105,7 @@ final class Operator {
      * If an earlier attempt succeeded unnoticed, the retry is rejected for its duplicate URL and the member is then
      * looked up.
      */
-    private void add(Host host, boolean learner, Joined then) {
+    void add(Host host, boolean learner, Joined then) {
         MemberAddRequest request = MemberAddRequest.newBuilder()
                 .addPeerURLs(cluster.peerUrl(host))
                 .setIsLearner(learner)
@@ -167,7 +163,7 @@ final class Operator {
     }
 
     private void join(Host host, long id, List<Member> members, Joined then) {
-        cluster.joinFlags(host, members);
+        cluster.setups().join(host, members);
         world.after(bootNanos, () -> {
             cluster.join(host);
             awaitReady(host, id, then);
@@ -181,19 +177,19 @@ final class Operator {
             return;
         }
         List<Member> members = host.isUp() ? List.of() : listedOnPeerPort();
-        if (members.stream().anyMatch(member -> member.getID() == id)) cluster.joinFlags(host, members);
+        if (members.stream().anyMatch(member -> member.getID() == id)) cluster.setups().join(host, members);
         later(() -> awaitReady(host, id, then));
     }
 
     /** Promotes a learner to a voter. */
     void promote(long id, Runnable then) {
-        promote(anybody(), id, then);
+        promote(cluster.anybody(random), id, then);
     }
 
     private void promote(Host host, long id, Runnable then) {
         MemberPromoteRequest request =
                 MemberPromoteRequest.newBuilder().setID(id).build();
-        ask(host, "MemberPromote", request, MemberPromoteResponse.parser(), promoted -> then.run(), why -> {
+        cluster.ask(host, "Cluster/MemberPromote", request, MemberPromoteResponse.parser(), promoted -> then.run(), why -> {
             Host leader = cluster.leader();
             if (why.message().endsWith("can only promote a learner member")) {
                 then.run();
@@ -223,29 +219,8 @@ final class Operator {
         world.after(SECOND / 2, step);
     }
 
-    private Host anybody() {
-        return cluster.hosts().get(random.nextInt(cluster.hosts().size()));
-    }
-
     private <T extends Message> void ask(
             String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<Status> otherwise) {
-        ask(anybody(), method, request, parser, then, otherwise);
-    }
-
-    private <T extends Message> void ask(
-            Host host, String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<Status> otherwise) {
-        rpc.unary(
-                host,
-                cluster.link(cluster.clients() + 1, host),
-                "/etcdserverpb.Cluster/" + method,
-                request,
-                parser,
-                TIMEOUT_NANOS,
-                answer -> {
-                    switch (answer) {
-                        case Rpc.Answered<T>(T response) -> then.accept(response);
-                        case Rpc.Failed<T>(Status why) -> otherwise.accept(why);
-                    }
-                });
+        cluster.ask(cluster.anybody(random), "Cluster/" + method, request, parser, then, otherwise);
     }
 }

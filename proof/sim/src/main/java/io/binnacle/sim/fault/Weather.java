@@ -1,5 +1,6 @@
 package io.binnacle.sim.fault;
 
+import io.binnacle.sim.world.World;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -92,8 +93,34 @@ record Weather(
             FaultKind.ROLLBACK,
             FaultKind.ROT);
 
+    /** One lean seed in four has one of these, and one full seed in two. */
+    private static final List<FaultKind> DISASTERS = List.of(
+            FaultKind.RESTORE,
+            FaultKind.RESTORE,
+            FaultKind.FORCE,
+            FaultKind.SITE_ROLLBACK,
+            FaultKind.FLIPPED_VALUE,
+            FaultKind.STANDBY,
+            FaultKind.STRANGER);
+
+    private static final List<FaultKind> OF_PODS =
+            List.of(FaultKind.SCALING, FaultKind.SCALING, FaultKind.POD_DELETION, FaultKind.KUBERNETES_OUTAGE);
+
+    /** Draws a seed's weather. No founders stand for a StatefulSet. */
+    static Weather of(World world, int founders, boolean lean) {
+        SplittableRandom random = world.stream("weather");
+        if (founders == 0) return ofPods(random);
+        return lean ? lean(random, founders) : full(random);
+    }
+
+    private static Weather ofPods(SplittableRandom random) {
+        List<FaultKind> one = draw(OF_ONE_HOST, 3, random);
+        one.addAll(OF_PODS);
+        return new Weather(draw(OF_MANY_HOSTS, 2, random), one, 6 * SECOND, 8 * SECOND, Set.of(Cue.CHANGE), null);
+    }
+
     /** Draws a lean seed's weather. Fewer than three members can only change, since they have none to spare. */
-    static Weather lean(SplittableRandom random, int founders) {
+    private static Weather lean(SplittableRandom random, int founders) {
         List<FaultKind> many = draw(OF_MANY_HOSTS, 1 + random.nextInt(2), random);
         List<FaultKind> one = draw(OF_ONE_HOST, 1 + random.nextInt(3), random);
         Set<Cue> cues = EnumSet.allOf(Cue.class);
@@ -105,6 +132,7 @@ record Weather(
         } else {
             many.addAll(draw(THEMES, 1, random));
         }
+        if (random.nextInt(4) == 0) one.addAll(draw(DISASTERS, 1, random));
         return new Weather(many, one, SECOND / 4 + random.nextLong(3 * SECOND), 4 * SECOND, cues, lagging);
     }
 
@@ -115,7 +143,7 @@ record Weather(
     }
 
     /** Draws a full seed's weather. */
-    static Weather full(SplittableRandom random) {
+    private static Weather full(SplittableRandom random) {
         int kind = random.nextInt(20);
         if (kind == 0) return new Weather(List.of(), List.of(), SECOND, SECOND, Set.of(), null);
         if (kind < 4) {
@@ -124,9 +152,11 @@ record Weather(
             return new Weather(many, one, 4 * SECOND, 8 * SECOND, Set.of(), null);
         }
         int hundredth = 40 + random.nextInt(100); // 100 or more keeps all kinds
+        List<FaultKind> one = some(OF_ONE_HOST, hundredth, random);
+        one.addAll(draw(DISASTERS, random.nextInt(2), random));
         return new Weather(
                 some(OF_MANY_HOSTS, hundredth, random),
-                some(OF_ONE_HOST, hundredth, random),
+                one,
                 SECOND / 2 + random.nextLong(5 * SECOND),
                 4 * SECOND,
                 Set.of(),
@@ -136,7 +166,7 @@ record Weather(
     private static List<FaultKind> some(List<FaultKind> kinds, int hundredth, SplittableRandom random) {
         List<FaultKind> some = new ArrayList<>(kinds);
         some.removeIf(_ -> random.nextInt(100) >= hundredth);
-        return List.copyOf(some);
+        return some;
     }
 
     /** The fault kinds to choose from. */

@@ -167,6 +167,11 @@ public final class Host {
         raisesAlarms(ofAll, ofAll);
     }
 
+    /** Whether its processes compare the hashes of all keys. */
+    public boolean raisesAlarms() {
+        return checksKeys;
+    }
+
     /** Switches etcd's check of all keys and its check of compactions separately. */
     public void raisesAlarms(boolean forKeys, boolean forCompactions) {
         checksKeys = forKeys;

@@ -328,7 +328,9 @@ final class SimCall implements Call {
     @Override
     public void finish(Status status, Metadata trailers) {
         onLoop();
-        if (NEVER.contains(status.code())) throw new Violation("answers", path() + " ended with " + status);
+        if (NEVER.contains(status.code()) && !(status.code() == Code.DATA_LOSS && world.isCorrupted())) {
+            throw new Violation("answers", path() + " ended with " + status);
+        }
         if (ended) return;
         close();
         if (pulling) {

@@ -4,6 +4,7 @@ import io.binnacle.io.sim.SimTime;
 import java.io.PrintStream;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Virtual time and the event queue, driven by one seed. */
@@ -33,6 +34,7 @@ public final class World {
     private long made;
     private long busySecond;
     private int busyEvents;
+    private boolean corrupted;
 
     /** Creates an empty world. Events are printed to {@code out} unless it is null. */
     public World(long seed, @Nullable PrintStream out) {
@@ -79,6 +81,27 @@ public final class World {
     /** Runs the work after a delay in true nanoseconds. */
     public void after(long nanos, Runnable work) {
         at(time.nanos() + nanos, work);
+    }
+
+    /** Runs the work once the condition holds, which is tested twice a second. */
+    public void await(BooleanSupplier condition, Runnable work) {
+        after(500_000_000L, () -> {
+            if (condition.getAsBoolean()) {
+                work.run();
+            } else {
+                await(condition, work);
+            }
+        });
+    }
+
+    /** Declares that a fault has changed a stored value. Members may then report corruption, and their hashes differ. */
+    public void corrupt() {
+        corrupted = true;
+    }
+
+    /** Whether a fault has changed a stored value. */
+    public boolean isCorrupted() {
+        return corrupted;
     }
 
     private void count() {

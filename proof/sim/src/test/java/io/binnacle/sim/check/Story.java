@@ -111,7 +111,7 @@ final class Story {
     KvCheck.Findings findings() {
         long[] watched = new long[(int) history.revision() + 1];
         Arrays.fill(watched, Long.MAX_VALUE);
-        return KvCheck.check(history, operations, watched);
+        return KvCheck.check(history, 1, operations, watched);
     }
 
     /** A single response to a range watcher with the events of these revisions. */

@@ -23,7 +23,7 @@ final class WatchCheckTest {
     }
 
     private void passes() {
-        WatchCheck.check(story.history, log);
+        WatchCheck.check(story.history, log, true);
     }
 
     private void finds(String what) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.Violation;
+import io.binnacle.sim.world.World;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EndingsTest {
 
     private static void ends(Code code, String text) throws IOException {
-        Endings.judge(Silence.host(), "/etcdserverpb.KV/Put", new Status(code, text));
+        Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.KV/Put", new Status(code, text));
     }
 
     @ParameterizedTest
@@ -54,7 +55,7 @@ class EndingsTest {
     void whatCanAlwaysBeDoneIsNeverRefused() {
         Status refused = new Status(Code.FAILED_PRECONDITION, "etcdserver: lease already exists");
 
-        assertThatThrownBy(() -> Endings.judge(Silence.host(), "/etcdserverpb.Lease/LeaseGrant", refused))
+        assertThatThrownBy(() -> Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.Lease/LeaseGrant", refused))
                 .isInstanceOf(Violation.class);
     }
 
@@ -62,7 +63,7 @@ class EndingsTest {
     void aClusterMayLearnOfUsersWhileAnythingIsUnderWay() {
         Status refused = new Status(Code.INVALID_ARGUMENT, "etcdserver: user name is empty");
 
-        assertThatCode(() -> Endings.judge(Silence.host(), "/etcdserverpb.Lease/LeaseRevoke", refused))
+        assertThatCode(() -> Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.Lease/LeaseRevoke", refused))
                 .doesNotThrowAnyException();
     }
 }

@@ -1,31 +1,27 @@
 package io.binnacle.sim;
 
-import static io.binnacle.sim.Script.SECOND;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.io.RestoreIds;
-import io.binnacle.io.sim.PowerLost;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.autopilot.AutopilotSettings;
-import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.autopilot.membership.MembershipRoute;
 import io.binnacle.member.autopilot.membership.Scale;
 import io.binnacle.member.autopilot.membership.ScaleWatch;
+import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.Pod;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.PodController.Template;
-import io.binnacle.sim.client.Rpc;
-import io.binnacle.sim.world.Bounds;
+import io.binnacle.sim.client.Backup;
+import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
-import io.binnacle.sim.world.User;
+import io.binnacle.sim.world.PeerNet;
+import io.binnacle.sim.world.Violation;
+import io.binnacle.sim.world.World;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,19 +32,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulated pods with their controller and kubelets, an API server and a name service that lag, and a client that
- * writes through the Service all the time. It fails as soon as a process exits, two clusters serve, or a
- * copy of a volume starts its member.
+ * Simulated pods with their controller and kubelets, and an API server and a name service that lag. It fails as soon as
+ * two clusters serve, or a copy of a volume starts its member.
  */
-final class StatefulSet {
+abstract class StatefulSet {
+    static final long SECOND = 1_000_000_000L;
     static final int PODS = 5;
     private static final Path DATA = Path.of("/d/data");
     private static final long STEP_NANOS = SECOND / 4;
@@ -57,12 +53,18 @@ final class StatefulSet {
     /** Longer than a leaver waits. */
     private static final long PULL_NANOS = ScaleWatch.LEAVE_NANOS + 5 * SECOND;
 
+    private static final Pattern COPY_WAITS =
+            Pattern.compile("is a copy|leaves this pod out|cannot read the StatefulSet");
+
     /** A pod whose process has started, with the time from which its name resolves. */
     private record Running(String url, long resolvesAt) {}
 
-    final Script script;
+    final World world;
     final SplittableRandom random;
-    final List<String> events = new ArrayList<>();
+    /** The machines of the ordinals from 0 on. */
+    final List<Host> hosts = new ArrayList<>();
+
+    final List<Host> copies = new ArrayList<>();
 
     /** The ordinals that no node has room for. */
     final Set<Integer> pending = new HashSet<>();
@@ -91,49 +93,65 @@ final class StatefulSet {
     boolean mayFound = true;
     int image;
 
-    private final Set<String> acknowledged = new TreeSet<>();
-
+    private final PeerNet net;
     private final PodController controller = new PodController();
     /** When the kubelet starts each pod that it has seen. */
     private final Map<Host, Long> startsAt = new HashMap<>();
 
     private final Map<Host, Running> running = new HashMap<>();
-    private final List<Host> copies = new ArrayList<>();
 
     /** The pods that have had their signal, each with whether its process has ended its wait. */
     private final Map<Host, BooleanSupplier> stopping = new HashMap<>();
 
-    private @Nullable Path backups;
+    private @Nullable Backup backup;
     private long clusterId;
-    private int writes;
     private long lastEventAt;
 
-    StatefulSet(long seed) throws IOException {
-
-        this.random = new SplittableRandom(seed);
-        this.script = new Script(seed, 0, random.nextBoolean() ? 10_000 : random.nextInt(10, 40));
-        script.actAs(User.ROOT);
-        for (int ordinal = 0; ordinal < PODS; ordinal++) prepare(script.newHost(), ordinal);
-        script.net.overrides.response = (urls, path) -> losesJoinRequests && path.equals(MembershipRoute.PATH)
+    StatefulSet(World world, PeerNet net) {
+        this.world = world;
+        this.net = net;
+        this.random = world.stream("stateful-set");
+        net.overrides.response = (urls, path) -> losesJoinRequests && path.equals(MembershipRoute.PATH)
                 ? new PeerAnswer.Failed("connection reset")
                 : lookUp(urls, path);
-        script.net.overrides.drops = message -> isCutOff(message.from(), message.to());
+        net.overrides.drops = message -> isCutOff(message.from(), message.to());
     }
 
-    private void prepare(Host host, int ordinal) {
-        host.bounds(Bounds.WIDE);
+    /** Makes a machine whose autopilot is in mode {@code full}. */
+    abstract Host newHost();
+
+    /** Starts a pod's process. */
+    abstract void start(Host host, Pod pod);
+
+    /** The link of a person, who is root. */
+    abstract ClientLink link(Host host);
+
+    /** Called when the pods are gone, and a cluster that is restored from this backup is to follow. */
+    abstract void restores(Backup from);
+
+    /** Makes the machines, and starts Kubernetes. */
+    final void install() {
+        while (hosts.size() < PODS) hosts.add(newPod());
+        world.after(STEP_NANOS, this::step);
+    }
+
+    private Host newPod() {
+        Host host = newHost();
         host.raisesAlarms(false);
-        host.autopilot(new AutopilotSettings(Mode.FULL, AutopilotSettings.DEFAULT.patienceNanos()));
         host.scale(this::readScale);
-        script.names.put(host, "etcd-" + ordinal);
+        return host;
     }
 
     Host pod(int ordinal) {
-        return script.host(ordinal + 1);
+        return hosts.get(ordinal);
     }
 
-    private static int ordinal(Host host) {
-        return host.number() - 1;
+    private int ordinal(Host host) {
+        return hosts.indexOf(host);
+    }
+
+    private static LocalMember member(Host host) {
+        return Check.present(host.life()).member();
     }
 
     private Template template(String in) {
@@ -141,12 +159,12 @@ final class StatefulSet {
     }
 
     long now() {
-        return script.world.now();
+        return world.now();
     }
 
     void note(String event) {
         lastEventAt = now();
-        events.add("%.1f s: %s".formatted((double) now() / SECOND, event));
+        world.note(event);
     }
 
     private void readScale(Consumer<Scale> then) {
@@ -154,13 +172,13 @@ final class StatefulSet {
         Scale read = now() < apiDownUntil
                 ? new Scale.Unknown("connection refused")
                 : new Scale.Known(replicas, controller.pods().size(), ready().size(), next);
-        script.world.after(random.nextLong(random.nextInt(8) == 0 ? 3 * SECOND : SECOND / 50), () -> then.accept(read));
+        world.after(random.nextLong(random.nextInt(8) == 0 ? 3 * SECOND : SECOND / 50), () -> then.accept(read));
     }
 
     /** A name that is not up to date leads nowhere, or to an empty pod of another StatefulSet. */
     private @Nullable PeerAnswer lookUp(List<String> urls, String path) {
         if (now() >= namesDownUntil
-                && script.hosts.stream().anyMatch(host -> resolves(host) && urls.contains(url(host)))) return null;
+                && hosts.stream().anyMatch(host -> resolves(host) && urls.contains(url(host)))) return null;
         if (!path.equals("/binnacle/pod") || random.nextBoolean()) return new PeerAnswer.Failed("no such host");
         JsonObject other = new JsonObject()
                 .put("peerURL", "http://other-0:2380")
@@ -186,19 +204,19 @@ final class StatefulSet {
     }
 
     private @Nullable Host hostOf(long id) {
-        for (Host host : script.hosts) {
-            if (host.life() != null && script.member(host).id() == id) return host;
+        for (Host host : hosts) {
+            if (host.life() != null && member(host).id() == id) return host;
         }
         return null;
     }
 
     /** A member dials the URL that it lists, and needs a certificate if that has TLS. */
     private boolean dials(Host from, Host to) {
-        List<String> listed = script.member(from)
+        List<String> listed = member(from)
                 .raft()
                 .admission()
                 .peers()
-                .get(script.member(to).id());
+                .get(member(to).id());
         return resolves(to) && (listed == null || listed.contains(url(to))) && (hasTls(from) || !hasTls(to));
     }
 
@@ -219,7 +237,7 @@ final class StatefulSet {
 
     private void signal(Host host) {
         if (!controller.isTerminating(ordinal(host)) || stopping.containsKey(host)) return;
-        note("signal " + script.names.get(host));
+        note("signal etcd-" + ordinal(host));
         Life life = host.life();
         Future<Void> left = life == null ? CompletableFuture.completedFuture(null) : life.leave();
         long deadline = now() + ScaleWatch.LEAVE_NANOS;
@@ -228,7 +246,7 @@ final class StatefulSet {
 
     /** Deletes a pod at once. */
     void kill(Host host) {
-        note("end " + script.names.get(host));
+        note("end etcd-" + ordinal(host));
         host.kill(random.nextBoolean());
         controller.ended(ordinal(host));
         startsAt.remove(host);
@@ -243,11 +261,10 @@ final class StatefulSet {
     }
 
     /** Starts pods in another namespace, on copies of the volumes of those that are ready. */
-    void copyVolumes() throws IOException {
+    void copyVolumes() {
         note("copy the volumes");
         for (Host original : ready()) {
-            Host copy = new Host(script.world, PODS + 1 + copies.size(), script.net, script);
-            prepare(copy, ordinal(original));
+            Host copy = newPod();
             copy.replaceDisk(original.image());
             copy.disk().processCrash();
             if (random.nextBoolean()) copy.disk().renewFiles();
@@ -257,21 +274,26 @@ final class StatefulSet {
     }
 
     /** Backs up now, goes on for a while, scales to 0, and sets a restore of that backup. */
-    void restore(String id, Path temp) throws IOException {
-        backups = temp;
-        Set<String> saved = Set.copyOf(acknowledged);
-        Restores.saveWhileWriting(temp, script);
+    void restore(String id) {
+        backup = null;
+        save();
+        until("a backup is saved", () -> backup != null);
         pass(2 * SECOND);
         giveUpCluster();
-        acknowledged.addAll(saved);
+        restores(Check.present(backup));
         note("restore " + id);
         restoreId = id;
         hasMoment = true;
     }
 
+    private void save() {
+        Host host = hosts.get(random.nextInt(replicas));
+        Backup.save(world, host, link(host), saved -> backup = saved, this::save);
+    }
+
     /** Such a volume needs the restore's id to stay set: without it, only ordinal 0 could tell that it is outdated. */
     boolean hasVolumeFromBeforeTheRestore() throws IOException {
-        for (Host host : script.hosts) {
+        for (Host host : hosts) {
             if (host.disk().exists(DATA.resolve(DataLayout.WAL))
                     && !new RestoreIds(host.disk(), DATA).read().contains(restoreId)) return true;
         }
@@ -279,52 +301,61 @@ final class StatefulSet {
     }
 
     /** Scales to 0, and waits until the pods are gone. */
-    void pause() throws IOException {
+    void pause() {
         scale(0);
-        while (!controller.pods().isEmpty()) pass(SECOND);
+        until("the pods are gone", controller.pods()::isEmpty);
         pass(SECOND);
     }
 
     /** Pauses, after which another cluster may serve. */
-    void giveUpCluster() throws IOException {
+    void giveUpCluster() {
         pause();
-        script.forkHistory();
-        acknowledged.clear();
         clusterId = 0;
     }
 
-    void pass(long nanos) throws IOException {
-        for (long left = nanos; left > 0; left -= STEP_NANOS) {
-            script.run(Math.min(left, STEP_NANOS));
-            if (now() >= apiDownUntil && random.nextBoolean())
-                controller.sync(replicas, template(namespace), rolls, ordinal -> isReady(pod(ordinal)));
-            for (Host host : script.hosts) runKubelet(host);
-            if (copies.stream().anyMatch(copy -> copy.life() != null)) throw new AssertionError("a copy runs");
-            List<Host> ready = ready().stream().filter(this::isOfTheCluster).toList();
-            script.net.certificates(ready.stream().allMatch(this::hasTls));
-            if (!ready.isEmpty() && random.nextBoolean()) write(ready.get(random.nextInt(ready.size())));
+    void pass(long nanos) {
+        world.runUntil(now() + nanos);
+    }
+
+    private void until(String what, BooleanSupplier condition) {
+        for (long deadline = now() + SETTLE_NANOS_MAX; !condition.getAsBoolean(); pass(STEP_NANOS)) {
+            expect(now() < deadline, what);
         }
     }
 
-    private boolean isOfTheCluster(Host host) {
-        long id = script.member(host).clusterId();
-        if (clusterId == 0) clusterId = id;
-        if (id != clusterId && !maySplit) throw new AssertionError("the cluster of " + url(host) + " is a second one");
-        return id == clusterId;
+    /** Fails with what the pods say, unless the condition holds. */
+    void expect(boolean holds, String what) {
+        if (!holds) throw new Violation("pods", "expected that " + what + "; the pods say " + waits());
     }
 
-    private void write(Host through) {
-        String key = "/app/" + writes++;
-        var put = script.api.sendPut(through, key, "", SECOND / 2);
-        script.world.after(SECOND / 2, () -> {
-            if (put.answer instanceof Rpc.Answered) acknowledged.add(key);
-        });
+    private void step() {
+        world.after(STEP_NANOS, this::step);
+        if (now() >= apiDownUntil && random.nextBoolean())
+            controller.sync(replicas, template(namespace), rolls, ordinal -> isReady(pod(ordinal)));
+        try {
+            for (Host host : hosts) runKubelet(host);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        expect(copies.stream().allMatch(copy -> copy.life() == null), "no copy runs");
+        if (clusterId == 0 && !ready().isEmpty()) clusterId = member(ready().getFirst()).clusterId();
+        expect(maySplit || serving().equals(ready()), "only one cluster serves");
+        net.certificates(serving().stream().allMatch(this::hasTls));
+    }
+
+    /** Whether a process is of the first cluster that has served. */
+    public boolean isOfTheCluster(Life life) {
+        return life.member().clusterId() == clusterId;
+    }
+
+    /** The ready pods of that cluster. */
+    List<Host> serving() {
+        return ready().stream().filter(host -> member(host).clusterId() == clusterId).toList();
     }
 
     private void runKubelet(Host host) throws IOException {
-        Throwable death = script.deaths.remove(host);
-        if (death != null && !lostPower(death)) throw new AssertionError(url(host) + " has exited", death);
-        if (death != null || stopping.getOrDefault(host, () -> false).getAsBoolean()) kill(host);
+        boolean exited = running.containsKey(host) && !host.isUp();
+        if (exited || stopping.getOrDefault(host, () -> false).getAsBoolean()) kill(host);
         Template made = controller.pods().get(ordinal(host));
         if (made == null || now() < apiDownUntil || random.nextInt(3) != 0) return;
         if (controller.isTerminating(ordinal(host))) {
@@ -347,40 +378,30 @@ final class StatefulSet {
         start(host, pod);
     }
 
-    private void start(Host host, Pod pod) {
-        script.start(
-                host, new MemberSetup.Cluster(List.of(pod.peerUrl()), Map.of(), "etcd-cluster", false, 1, false, pod));
-    }
-
-    private static boolean lostPower(@Nullable Throwable why) {
-        return why != null && (why instanceof PowerLost || lostPower(why.getCause()));
-    }
-
     private void runInitContainer(Host host, String id) throws IOException {
         host.disk().faults(_ -> null);
         if (new RestoreIds(host.disk(), DATA).read().contains(id)) return;
         Path old = new MemberFiles(host.disk(), DATA, null).setAside(Instant.EPOCH);
-        Restores.restore(
-                Check.present(backups), host, "etcd-0", url(host), List.of("etcd-0=" + url(host)), 0, "at " + now());
+        Check.present(backup).restore(host.disk(), "etcd-0", Map.of("etcd-0", List.of(url(host))), "at " + now());
         new RestoreIds(host.disk(), old == null ? DATA : old).stage(id, "--latest", DATA);
     }
 
     /** The pods that would pass their readiness probe, as far as they can tell. */
     List<Host> ready() {
-        return script.hosts.stream().filter(this::isReady).toList();
+        return hosts.stream().filter(this::isReady).toList();
     }
 
     private boolean isReady(Host host) {
-        return host.votes() && script.member(host).raft().leadership().leader() != 0;
+        return host.votes() && member(host).raft().leadership().leader() != 0;
     }
 
     /** Waits for the voters to be the pods, and returns whether they are. {@code meanwhile} runs every second. */
-    boolean settles(Runnable meanwhile) throws IOException {
+    boolean settles(Runnable meanwhile) {
         int calm = 0; // a reading of the replicas may still be under way
         for (lastEventAt = now(); now() - lastEventAt < SETTLE_NANOS_MAX && calm < 5; pass(SECOND)) {
             meanwhile.run();
             boolean whole = controller.pods().size() == replicas
-                    && script.hosts.stream().limit(replicas).allMatch(this::isInPlace);
+                    && hosts.stream().limit(replicas).allMatch(this::isInPlace);
             calm = whole ? calm + 1 : 0;
         }
         return calm == 5;
@@ -389,52 +410,25 @@ final class StatefulSet {
     private boolean isInPlace(Host host) {
         if (!isReady(host) || !resolves(host) || controller.isTerminating(ordinal(host))) return false;
         if (rolls && !template(namespace).equals(controller.pods().get(ordinal(host)))) return false;
-        return isOfTheCluster(host)
-                && script.member(host).membership().members().size() == replicas;
+        return serving().contains(host)
+                && member(host).membership().members().size() == replicas;
     }
 
-    /** Asserts that it settles, and has lost no write. */
-    void expectWhole() throws IOException {
-        assertThat(settles(() -> {}))
-                .as("the voters are the pods; they say %s", waits())
-                .isTrue();
-        expectAllWrites();
+    /** Fails unless it settles. */
+    void expectWhole() {
+        expect(settles(() -> {}), "the voters are the pods");
+        expectService();
     }
 
-    /** Asserts that the ready pods take a write, and hold the same keys, with every acknowledged one. */
-    void expectAllWrites() {
-        assertThat(ready()).as("the pods that serve; they say %s", waits()).isNotEmpty();
-        script.run(SECOND);
-        long revision = script.put(ready().getFirst(), "now", "");
-        var held = ready().stream()
-                .map(host -> script.api
-                        .range(host, ApiCalls.rangeOf("/app/", "/app0").setRevision(revision))
-                        .getKvsList())
-                .distinct()
-                .toList();
-        assertThat(held).as("the pods' different keys").hasSize(1);
-        Set<String> lost = new TreeSet<>(acknowledged);
-        held.getFirst().forEach(pair -> lost.remove(pair.getKey().toStringUtf8()));
-        assertThat(lost).as("lost writes").isEmpty();
-        assertThat(copies)
-                .allSatisfy(copy -> assertThat(copy.waitsFor())
-                        .containsAnyOf("is a copy", "leaves this pod out", "cannot read the StatefulSet"));
-    }
-
-    /** What was put aside on a pod's volume. */
-    List<String> leftovers(Host host) throws IOException {
-        return host.disk().list(DATA).stream()
-                .filter(name -> name.startsWith(MemberFiles.QUARANTINE))
-                .toList();
+    /** Fails unless a pod serves, and the copies say why they stay out. */
+    void expectService() {
+        expect(!serving().isEmpty(), "a pod serves");
+        for (Host copy : copies) {
+            expect(COPY_WAITS.matcher(copy.waitsFor()).find(), "a copy says more than '" + copy.waitsFor() + "'");
+        }
     }
 
     List<String> waits() {
-        return script.hosts.stream().map(Host::waitsFor).toList();
-    }
-
-    List<Long> ids() {
-        return script.member(pod(0)).membership().members().stream()
-                .map(Member::id)
-                .toList();
+        return hosts.stream().map(Host::waitsFor).toList();
     }
 }

@@ -1,14 +1,14 @@
 package io.binnacle.sim;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.member.start.Remedy;
+import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,9 +34,9 @@ final class PodOperator {
      * Brings the cluster to the values that are set. Without faults it must get there by itself, or else stop at a
      * change of TLS while it still serves.
      */
-    void finish(boolean afterFaults) throws IOException {
+    void finish(boolean afterFaults) {
         if (set.settles(this::admitByHand)) {
-            set.expectAllWrites();
+            set.expectService();
             scheme = set.scheme;
             password = set.password;
             return;
@@ -46,7 +46,7 @@ final class PodOperator {
         if (afterFaults && scaleUp.find()) {
             set.note("as advised");
             set.scale(Integer.parseInt(scaleUp.group(1)));
-            assertThat(set.replicas).as("the advised size").isGreaterThan(wanted);
+            set.expect(set.replicas > wanted, "the advised size is larger");
             finish(true); // a pod that was away may know of more members
         } else {
             changeTlsAlone(afterFaults);
@@ -55,18 +55,16 @@ final class PodOperator {
         finish(false);
     }
 
-    private void changeTlsAlone(boolean afterFaults) throws IOException {
-        assertThat(set.waits().toString()).as("the advice").contains(Remedy.CHANGE_PEER_TLS);
-        assertThat(set.scheme)
-                .as("a change to roll back; the pods say %s", set.waits())
-                .isNotEqualTo(scheme);
-        if (!afterFaults) set.expectAllWrites();
+    private void changeTlsAlone(boolean afterFaults) {
+        boolean advised = set.waits().toString().contains(Remedy.CHANGE_PEER_TLS);
+        set.expect(advised && !set.scheme.equals(scheme), "the voters are the pods, or a change of TLS is stuck");
+        if (!afterFaults) set.expectService();
         String wantedScheme = set.scheme;
         String wantedPassword = set.password;
         set.note("roll back, as advised");
         set.scheme = scheme;
         set.password = password;
-        for (Host host : set.script.hosts) { // without a quorum, the rollback ends at its first pod too
+        for (Host host : set.hosts) { // without a quorum, the rollback ends at its first pod too
             if (afterFaults && host.waitsFor().contains(Remedy.CHANGE_PEER_TLS)) set.delete(host);
         }
         finish(afterFaults);
@@ -87,10 +85,16 @@ final class PodOperator {
             Matcher remove = REMOVE.matcher(said);
             if (remove.find()) {
                 var request = MemberRemoveRequest.newBuilder().setID(Long.parseUnsignedLong(remove.group(1), 16));
-                set.script.ask(through, "Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser());
+                run(through, "MemberRemove", request.build(), MemberRemoveResponse.parser());
             }
             var request = MemberAddRequest.newBuilder().setIsLearner(true).addPeerURLs(add.group(1));
-            set.script.ask(through, "Cluster/MemberAdd", request.build(), MemberAddResponse.parser());
+            run(through, "MemberAdd", request.build(), MemberAddResponse.parser());
         }
+    }
+
+    private <T extends Message> void run(Host host, String method, Message request, Parser<T> parser) {
+        String path = "/etcdserverpb.Cluster/" + method;
+        new Rpc(set.world).unary(host, set.link(host), path, request, parser, StatefulSet.SECOND, _ -> {});
+        set.pass(StatefulSet.SECOND);
     }
 }
