@@ -23,7 +23,7 @@ class ForwardingTest {
     @Test
     void aMemberWhoseInboxIsFullOfProposalsTakesPartInAnElection() throws Exception {
         var limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, INBOX_BYTES, 5000, 1 << 30, 1 << 30);
-        script.found(2, host -> host.bounds(new Bounds(limits, 10_000, 4 << 20, 4_000_000)));
+        script.found(2, host -> host.bounds(Bounds.WIDE.with(limits)));
         Host old = script.leader();
         Host follower = script.follower();
         script.net.overrides.drops =

@@ -1,6 +1,5 @@
 package io.binnacle.sim;
 
-import static io.binnacle.sim.Script.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
@@ -22,7 +21,7 @@ class IndexRoomTest {
     void aFollowerReopensOnTheSnapshotOnlyIfTwoIndexesDoNotFit(long indexBytes, boolean reopens) throws Exception {
         MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 1 << 30, indexBytes);
         script.keepLog(50, 20, 40_000);
-        script.found(3, host -> host.bounds(new Bounds(limits, 10_000, 1 << 20, MILLI)));
+        script.found(3, host -> host.bounds(Bounds.WIDE.with(limits)));
         Host leader = script.leader();
         Host away = script.others(leader).getFirst();
         script.core.putAll(leader, 10, "before");

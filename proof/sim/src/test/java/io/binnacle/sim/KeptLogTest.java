@@ -53,7 +53,7 @@ class KeptLogTest {
     @Test
     void aTransferThatTheLogOutgrowsIsAbortedAndRepeated() throws Exception {
         MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 10_000, 1 << 30);
-        script.found(3, host -> host.bounds(new Bounds(limits, 10_000, 1 << 20, MILLI)));
+        script.found(3, host -> host.bounds(Bounds.WIDE.with(limits)));
         Host leader = script.leader();
         Host away = script.others(leader).getFirst();
         away.kill(false);

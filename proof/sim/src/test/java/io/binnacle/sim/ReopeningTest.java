@@ -122,7 +122,7 @@ class ReopeningTest {
         long bytes =
                 (long) (indexes * script.member(host).published().kv().index().heapBytes());
         MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 1 << 30, bytes);
-        host.bounds(new Bounds(limits, 10_000, 1 << 20, Script.MILLI));
+        host.bounds(Bounds.WIDE.with(limits));
         host.stop();
         script.start(host);
         script.awaitReady();

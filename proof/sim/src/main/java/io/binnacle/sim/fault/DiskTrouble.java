@@ -2,6 +2,7 @@ package io.binnacle.sim.fault;
 
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
+import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,8 @@ final class DiskTrouble implements DiskFault.Plan {
     private @Nullable DiskFault struck;
 
     private boolean struckDatabaseSync;
+    /** A received database that turns out not to fit when it is synced, which is no reason for its member to stop. */
+    private @Nullable Path tooLarge;
 
     private @Nullable BitFlip flipped;
     private @Nullable BitFlip unjudged;
@@ -130,9 +133,13 @@ final class DiskTrouble implements DiskFault.Plan {
 
     /** Kills the process while it stores or installs the next snapshot that it receives. */
     void killProcessAtSnapshot() {
-        cue = operation -> operation.kind() == DiskOperation.Kind.RENAME
-                && String.valueOf(operation.path().getFileName()).startsWith("tmp");
+        DiskOperation.Kind first = random.nextInt(4) == 0 ? DiskOperation.Kind.CREATE : DiskOperation.Kind.RENAME;
+        cue = operation -> operation.kind() == first && receives(operation);
         killProcess(random.nextInt(2 * AFTER_RENAME_MAX));
+    }
+
+    private static boolean receives(DiskOperation operation) {
+        return String.valueOf(operation.path().getFileName()).startsWith("tmp");
     }
 
     void refuseReads(int after) {
@@ -199,6 +206,11 @@ final class DiskTrouble implements DiskFault.Plan {
             struck = failure;
             return failure;
         }
+        if (operation.kind() == DiskOperation.Kind.CREATE && receives(operation)) {
+            tooLarge = random.nextInt(8) == 0 ? operation.path() : null;
+        }
+        if (operation.kind() == DiskOperation.Kind.SYNC && operation.path().equals(tooLarge))
+            return new DiskFault.NoSpace();
         if (syncHangs && operation.kind() == DiskOperation.Kind.SYNC) {
             syncHangs = false;
             return new DiskFault.Delay(LONG_SYNC_NANOS);

@@ -1,5 +1,6 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.member.peer.PeerLimits;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
 import java.util.SplittableRandom;
@@ -12,11 +13,13 @@ import java.util.SplittableRandom;
  * @param loopKeys reads of up to this many keys stay on the event loops
  * @param uncommittedBytes the maximum bytes waiting to be written to the database
  * @param turnNanosMax the maximum time between two yields while a large entry is applied
+ * @param pieceBytes the size of the pieces in which a database is sent, and the unit of the limits for receiving one
  */
-public record Bounds(MemberLimits member, int loopKeys, long uncommittedBytes, long turnNanosMax) {
+public record Bounds(MemberLimits member, int loopKeys, long uncommittedBytes, long turnNanosMax, int pieceBytes) {
 
     /** The production limits. */
-    public static final Bounds WIDE = new Bounds(MemberLimits.DEFAULT, 10_000, 4 << 20, 4_000_000);
+    public static final Bounds WIDE =
+            new Bounds(MemberLimits.DEFAULT, 10_000, 4 << 20, 4_000_000, PeerLimits.PIECE_BYTES);
 
     /** Picks random limits for each process run. No response may depend on them. */
     static Bounds draw(SplittableRandom random) {
@@ -25,22 +28,30 @@ public record Bounds(MemberLimits member, int loopKeys, long uncommittedBytes, l
                 4 + random.nextInt(29), 2 << random.nextInt(9), 8 << random.nextInt(10), 1 << (10 + random.nextInt(7)));
         MemberLimits member = new MemberLimits(store, 8 << random.nextInt(6), 100L << random.nextInt(7));
         return new Bounds(
-                member, 4 << random.nextInt(8), 64L << (10 + random.nextInt(7)), 1L << (10 + random.nextInt(11)));
+                member,
+                4 << random.nextInt(8),
+                64L << (10 + random.nextInt(7)),
+                1L << (10 + random.nextInt(11)),
+                1024 << random.nextInt(8));
     }
 
     /** Picks limits of which some are so low that a few clients reach them. */
     public static Bounds tight(SplittableRandom random) {
         Bounds usual = draw(random);
         MemberLimits wide = usual.member();
-        MemberLimits member = new MemberLimits(
+        return usual.with(new MemberLimits(
                 wide.store(),
                 (int) sometimes(random, 4, wide.logBatches()),
                 sometimes(random, 64, wide.logBytes()),
                 sometimes(random, 64, wide.inboxBytes()),
                 sometimes(random, 4, wide.applyLag()),
                 sometimes(random, 64, wide.catchupBytes()),
-                sometimes(random, 64, wide.indexBytes()));
-        return new Bounds(member, usual.loopKeys(), usual.uncommittedBytes(), usual.turnNanosMax());
+                sometimes(random, 64, wide.indexBytes())));
+    }
+
+    /** These bounds, with other limits for the member itself. */
+    public Bounds with(MemberLimits limits) {
+        return new Bounds(limits, loopKeys, uncommittedBytes, turnNanosMax, pieceBytes);
     }
 
     private static long sometimes(SplittableRandom random, long least, long usual) {

@@ -1,7 +1,5 @@
 package io.binnacle.sim.world;
 
-import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
@@ -19,7 +17,6 @@ import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class Host {
 
     private static final long WALL_MILLIS = 1_700_000_000_000L;
-    private static final Path SNAPSHOTS = Life.DATA.resolve("member/snap");
 
     private final World world;
     private final int number;
@@ -55,7 +51,6 @@ public final class Host {
 
     boolean hasItsAddress = true;
     private boolean joined;
-    private int received; // number of databases received
 
     /** Creates a machine with no process. {@code number} starts at 1 and is never reused. */
     public Host(World world, int number, PeerNet net, LifeWatcher watcher) throws IOException {
@@ -316,36 +311,6 @@ public final class Host {
     /** Replaces the disk with an image. */
     public void replaceDisk(SimDisk image) {
         disk = mounted(image);
-    }
-
-    /** Writes a received database to a new file without syncing it; null on a disk error. */
-    @Nullable
-    Path write(byte[] database) {
-        Path file = SNAPSHOTS.resolve("tmp" + ++received);
-        try (DiskFile out = disk.open(file, Disk.Open.CREATE_OR_TRUNCATE)) {
-            out.write(0, ByteBuffer.wrap(database));
-            return file;
-        } catch (IOException failed) {
-            return null; // the sender is notified; the member hits the disk fault soon anyway
-        }
-    }
-
-    /** Makes the file durable where the member expects it, or deletes it. Returns whether it was kept. */
-    boolean keep(Path file, long index, boolean wanted) {
-        try {
-            if (!wanted) {
-                disk.delete(file);
-                return false;
-            }
-            try (DiskFile written = disk.open(file, Disk.Open.WRITE)) {
-                written.sync();
-            }
-            disk.rename(file, SNAPSHOTS.resolve(String.format("%016x.snap.db", index)));
-            disk.syncDirectory(SNAPSHOTS);
-            return true;
-        } catch (IOException failed) {
-            return false;
-        }
     }
 
     /** Starts a call to this host's process. The call may fail immediately. */

@@ -8,9 +8,11 @@ import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.io.sim.PowerLost;
+import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.peer.LocalPeer;
 import io.binnacle.member.setup.MemberListener;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberThread;
@@ -25,6 +27,7 @@ import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.mvcc.watch.WatchLimits;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
@@ -42,8 +45,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a member's process on its host, from startup until it stops or crashes. */
@@ -128,7 +129,8 @@ public final class Life implements PeerPort {
                 host.logConfig == null ? logConfig(random) : host.logConfig,
                 this::offload,
                 ReadAhead.BY_TURNS,
-                (id, _, inbox) -> net.transport(this, id, inbox),
+                (id, cluster, inbox) -> net.transport(
+                        this, new LocalPeer(id, cluster, setup.cluster().advertisePeerUrls(), SemVer.SERVER), inbox),
                 net.remote(),
                 bounds.member());
         for (int index = 0; index < LOOPS; index++) loops.add(new SimLoop(world, this, index, LOOPS));
@@ -211,9 +213,13 @@ public final class Life implements PeerPort {
         private static final long serialVersionUID = 1L;
     }
 
-    private void offload(Runnable work) {
+    void offload(Runnable work) {
+        offload(work, OFFLOAD_NANOS_MAX);
+    }
+
+    void offload(Runnable work, long nanosMax) {
         world.after(
-                random.nextLong(OFFLOAD_NANOS_MAX),
+                random.nextLong(nanosMax),
                 () -> step(null, () -> {
                     work.run();
                     return 1;
@@ -310,6 +316,14 @@ public final class Life implements PeerPort {
         return member;
     }
 
+    Bounds bounds() {
+        return bounds;
+    }
+
+    List<Loop> loops() {
+        return List.copyOf(loops);
+    }
+
     /** Whether the process is in the middle of a large entry, where it can only be killed. */
     boolean waiting() {
         return waiting;
@@ -326,7 +340,7 @@ public final class Life implements PeerPort {
     }
 
     void wakeLoop(int index) {
-        loopSeats.get(index).wake();
+        if (index < loopSeats.size()) loopSeats.get(index).wake(); // or else it is woken when the process begins
     }
 
     /** One uninterrupted piece of a process's work. Returns the amount of work done. */
@@ -358,24 +372,6 @@ public final class Life implements PeerPort {
             die(failure);
         }
         return work;
-    }
-
-    /** Writes a received database and returns its path; null on failure. */
-    @Nullable
-    Path receive(byte[] database, Consumer<Path> arrived) {
-        AtomicReference<@Nullable Path> written = new AtomicReference<>();
-        step(null, () -> {
-            Path file = host.write(database);
-            written.set(file);
-            if (file != null) arrived.accept(file);
-            return 1;
-        });
-        return ended ? null : written.get();
-    }
-
-    /** Makes the file durable where the member expects it, or deletes it. Returns whether it was kept. */
-    boolean keep(Path file, long index, boolean wanted) {
-        return step(null, () -> host.keep(file, index, wanted) ? 1 : 0) == 1 && !ended;
     }
 
     /** Whether the process has terminated or will after its current step. */

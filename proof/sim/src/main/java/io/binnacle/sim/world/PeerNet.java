@@ -1,12 +1,21 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.bolt.BoltException;
+import io.binnacle.base.url.Lookups.Found;
+import io.binnacle.io.DataLayout;
+import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.peer.Incoming;
+import io.binnacle.member.peer.LocalPeer;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.peer.PeerEvents;
+import io.binnacle.member.peer.PeerLimits;
+import io.binnacle.member.peer.PeerRoutes;
+import io.binnacle.member.peer.RaftTransport;
+import io.binnacle.member.peer.SnapshotFolder;
 import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.SnapshotSource;
@@ -14,10 +23,14 @@ import io.binnacle.member.transport.Transport;
 import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
+import io.binnacle.rpc.HttpClientCall;
+import io.binnacle.rpc.HttpClientReceiver;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.HttpRoutes;
+import io.binnacle.rpc.HttpTarget;
+import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -40,12 +53,12 @@ public final class PeerNet {
     private static final long DELAY_NANOS_MIN = 100_000;
     private static final long DELAY_NANOS_MAX = 1_000_000;
     private static final long REDIAL_NANOS = 100_000_000;
-    private static final int PIECE_BYTES = 64 << 10;
-    private static final long PIECE_NANOS = 2_000_000;
+    private static final long ELECTION_NANOS = 1_000_000_000;
+    private static final long SILENCE_NANOS = 5_000_000_000L;
     /** Some transfers stall for several commits, which must leave the pinned pages alone. */
     private static final long STALL_NANOS_MAX = 600_000_000;
 
-    private static final long SYNC_NANOS_MAX = 50_000_000; // for syncing a received database
+    private static final long WRITE_NANOS_MAX = 50_000_000; // for each write or sync of a received database
 
     /** A reachable process. */
     private record Port(Life life, TransportInbox inbox, OneTransport transport) {}
@@ -65,6 +78,9 @@ public final class PeerNet {
     /** The processes that have no member yet. */
     final List<RejoiningProcess> rejoinings = new ArrayList<>();
 
+    /** How many snapshots their receivers have taken. */
+    int snapshots;
+
     private final World world;
     private final LifeWatcher watcher;
     private final SplittableRandom random;
@@ -74,7 +90,6 @@ public final class PeerNet {
     private double doubling;
     private double reordering;
     private long slowNanosMax;
-    private int snapshots;
     private boolean certified = true;
 
     /** Creates a network with no faults. */
@@ -301,23 +316,39 @@ public final class PeerNet {
     }
 
     /** The transport of a process. */
-    Transport transport(Life life, long self, TransportInbox inbox) {
+    Transport transport(Life life, LocalPeer self, TransportInbox inbox) {
         OneTransport made = new OneTransport(life, self, inbox);
-        up(self, life, inbox, made);
+        up(self.id(), life, inbox, made);
         return made;
     }
 
+    /** Carries each message as an event of its own, and leaves snapshots to the product's transport. */
     private final class OneTransport implements Transport {
         private final Life life;
         private final long self;
         private final TreeSet<Long> known = new TreeSet<>();
         private final Map<Long, List<String>> dialled = new TreeMap<>();
         private final TransportInbox inbox;
+        private final Incoming incoming;
+        private final Streams streams;
+        private final RaftTransport posts;
+        private final HttpHandler routes;
 
-        OneTransport(Life life, long self, TransportInbox inbox) {
+        OneTransport(Life life, LocalPeer self, TransportInbox inbox) {
             this.inbox = inbox;
             this.life = life;
-            this.self = self;
+            this.self = self.id();
+            this.incoming = new Incoming(self, inbox);
+            this.streams = new Streams(self.id(), random.split());
+            PeerLimits limits =
+                    PeerLimits.of(ELECTION_NANOS, SILENCE_NANOS, life.bounds().pieceBytes());
+            this.posts = new RaftTransport(
+                    self, inbox, life.loops(), this::open, life.host().clock(), life::offload, PeerEvents.NONE, limits);
+            Offload writer = work -> life.offload(work, WRITE_NANOS_MAX >> random.nextInt(8));
+            SnapshotFolder folder = new SnapshotFolder(life.host().disk(), Life.DATA.resolve(DataLayout.SNAP), writer);
+            this.routes = new PeerRoutes(posts, folder)
+                    .addTo(HttpRoutes.builder(HttpExchange::abort))
+                    .build();
         }
 
         @Override
@@ -343,14 +374,15 @@ public final class PeerNet {
                 return;
             }
             if (random.nextDouble() < loss) return;
-            Bytes bytes = PeerWire.encode(message);
-            deliver(way, message.to(), bytes);
+            Message decoded = streams.carry(message);
+            deliver(way, message.to(), decoded);
             // A duplicated forwarded proposal would be applied twice, in etcd too, but its TCP channels never duplicate
             // messages.
-            if (message.type() != MessageType.PROP && random.nextDouble() < doubling) deliver(way, message.to(), bytes);
+            if (message.type() != MessageType.PROP && random.nextDouble() < doubling)
+                deliver(way, message.to(), decoded);
         }
 
-        private void deliver(Way way, long to, Bytes bytes) {
+        private void deliver(Way way, long to, Message arrived) {
             long due = world.now() + overrides.latencyNanos + random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
             if (slowNanosMax > 0) due += random.nextLong(slowNanosMax);
             if (random.nextDouble() >= reordering) {
@@ -371,11 +403,15 @@ public final class PeerNet {
                     if (!life.ended()) inbox.refusedAsRemoved(to);
                     return;
                 }
-                world.trace().event(world.now(), 100, bytes.hashCode(), to);
+                world.trace()
+                        .event(world.now(), 100 + arrived.type().number(), arrived.term() << 32 ^ arrived.index(), to);
                 receiver.transport().known.add(self); // a sender advertises its reply address
-                Message arrived = PeerWire.decode(bytes);
                 watcher.received(receiver.life(), arrived);
-                if (!receiver.inbox().received(arrived)) watcher.overflowed(receiver.life());
+                Incoming.Verdict verdict = receiver.transport().incoming.take(arrived);
+                if (verdict == Incoming.Verdict.FULL) watcher.overflowed(receiver.life());
+                if (verdict == Incoming.Verdict.REFUSED && !receiver.inbox().removed(arrived.from())) {
+                    throw new Violation("wire", "a member refuses as malformed: " + arrived);
+                }
             });
         }
 
@@ -389,68 +425,30 @@ public final class PeerNet {
         public void sendSnapshot(Message message, SnapshotSource database) {
             watcher.sent(life, message);
             long stall = random.nextInt(4) == 0 ? random.nextLong(STALL_NANOS_MAX) : 0;
-            Runnable transfer = () -> read(message, database, new byte[Math.toIntExact(database.length())], 0);
-            world.after(PIECE_NANOS + stall, () -> overrides.beforeSnapshot.accept(database, transfer));
+            Runnable transfer = () -> posts.sendSnapshot(message, database);
+            world.after(stall, () -> overrides.beforeSnapshot.accept(database, transfer));
         }
 
-        /** Reads the database in chunks at the link's pace, then delivers it. */
-        private void read(Message message, SnapshotSource database, byte[] into, int done) {
-            if (life.ended()) return;
-            if (done == into.length) {
-                database.close();
-                arrive(message, into);
-                return;
-            }
-            ByteBuffer piece = ByteBuffer.wrap(into, done, Math.min(PIECE_BYTES, into.length - done));
-            try {
-                database.read(done, piece);
-            } catch (IOException failed) {
-                database.close();
-                inbox.snapshotSent(message.to(), false);
-                return;
-            } catch (BoltException unreadable) {
-                life.failed(unreadable); // a server reads in offloaded work, whose failure stops it
-                return;
-            }
-            int reached = piece.position();
-            world.after(PIECE_NANOS, () -> read(message, database, into, reached));
-        }
-
-        private void arrive(Message message, byte[] database) {
-            Port receiver = port(message.to());
-            boolean open = receiver != null
-                    && known.contains(message.to())
-                    && !way(life.host().number(), receiver.life().host().number()).cut
-                    && random.nextDouble() >= loss;
-            long index = message.snapshot() == null ? 0 : message.snapshot().index();
-            Path file = open && receiver != null
-                    ? receiver.life()
-                            .receive(database, written -> receiver.inbox().arrived(index, written))
-                    : null;
-            if (file == null || receiver == null) {
-                later(() -> inbox.snapshotSent(message.to(), false));
-                return;
-            }
-            boolean kept = random.nextInt(8) != 0;
-            world.after(
-                    random.nextLong(SYNC_NANOS_MAX),
-                    () -> stored(message, receiver, receiver.life().keep(file, index, kept)));
-        }
-
-        private void stored(Message message, Port receiver, boolean durable) {
-            if (durable) {
-                Bytes bytes = PeerWire.encode(message);
-                receiver.inbox().received(PeerWire.decode(bytes));
-                snapshots++;
-                world.note("snapshot " + bytes.length() + " to host "
-                        + receiver.life().host().number());
-            }
-            later(() -> inbox.snapshotSent(message.to(), durable));
+        /** Opens the connection for a snapshot, which is all that the product's transport posts here. */
+        private HttpClientCall open(
+                Loop loop,
+                HttpTarget target,
+                String method,
+                String path,
+                Metadata headers,
+                long bodyBytes,
+                long connectNanos,
+                HttpClientReceiver response) {
+            Port to = port(Long.parseUnsignedLong(target.host().substring(1)));
+            SimPost post = new SimPost(world, PeerNet.this, life, loop, response, random.split());
+            if (to == null || !reaches(life.host(), to.life().host())) return post.fail("connection refused");
+            return post.connect(to.life(), to.transport().routes, method, path, headers, random.nextDouble() < loss);
         }
 
         @Override
         public void addPeer(long id, List<String> peerUrls) {
             known.add(id);
+            posts.addPeer(id, List.of("http://m" + Long.toUnsignedString(id) + ":2380"), false); // routed by id
             dialled.put(id, peerUrls);
         }
 
@@ -462,12 +460,14 @@ public final class PeerNet {
         @Override
         public void removePeer(long id) {
             known.remove(id);
+            posts.removePeer(id);
             dialled.remove(id);
         }
 
         @Override
         public void removeAll() {
             known.clear();
+            posts.removeAll();
             dialled.clear();
         }
 

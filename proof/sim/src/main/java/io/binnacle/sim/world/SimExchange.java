@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One small request to a member's peer port, with a complete request body and a complete response. Streaming is not
- * supported.
- */
+/** One request to a member's peer port. Its body is whole, or comes from a {@link SimPost}. The response is whole. */
 final class SimExchange implements HttpExchange {
 
     /** Callback for the response. */
@@ -33,6 +30,13 @@ final class SimExchange implements HttpExchange {
     private final Answer answer;
     private Metadata always = Metadata.EMPTY;
     private boolean ended;
+    private Runnable gone = () -> {};
+
+    /** Null until the handler reads the body as it arrives. */
+    @Nullable
+    HttpBody reader;
+
+    boolean paused;
 
     SimExchange(
             @Nullable Loop loop, User from, String method, String target, Metadata headers, Bytes body, Answer answer) {
@@ -109,8 +113,15 @@ final class SimExchange implements HttpExchange {
     }
 
     @Override
-    public void onClosed(Runnable gone) {
-        // the caller just stops waiting, which is not observable here
+    public void onClosed(Runnable callback) {
+        gone = callback;
+    }
+
+    /** Tells the handler that the caller has disconnected. */
+    void close() {
+        if (ended) return;
+        ended = true;
+        gone.run();
     }
 
     @Override
@@ -129,12 +140,12 @@ final class SimExchange implements HttpExchange {
 
     @Override
     public void read(HttpBody received) {
-        throw streaming();
+        reader = received;
     }
 
     @Override
-    public void pauseBody(boolean paused) {
-        throw streaming();
+    public void pauseBody(boolean now) {
+        paused = now;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.binnacle.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.PowerLost;
@@ -41,9 +42,11 @@ class LifeTest {
         assertThat(life.member().health().isReady()).isTrue();
 
         host.disk().faults(operation -> operation.kind().mutates() ? new DiskFault.PowerLoss() : null);
-        assertThat(life.receive(new byte[4096], written -> {}))
-                .as("a database that arrives")
-                .isNull();
+        life.step(null, () -> {
+            // like the receipt of a snapshot, which takes a failed write for a failed transfer
+            assertThatIOException().isThrownBy(() -> host.disk().createDirectories(Life.DATA.resolve("new")));
+            return 1;
+        });
 
         assertThat(deaths.reasons).singleElement().isInstanceOf(PowerLost.class);
         assertThat(life.ended()).isTrue();

@@ -1,7 +1,7 @@
 package io.binnacle.member.peer;
 
 /** A peer sent malformed data. Has no stack trace, since it indicates bad input rather than a bug. */
-final class BadFrame extends Exception {
+public final class BadFrame extends Exception {
     private static final long serialVersionUID = 1L;
 
     BadFrame(String message) {

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes received messages to consensus, rejecting those this member must not accept. Thread-safe. */
-final class Incoming {
+public final class Incoming {
 
     private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
 
@@ -20,7 +20,7 @@ final class Incoming {
     private final TransportInbox inbox;
 
     /** The result of delivering a message. */
-    enum Verdict {
+    public enum Verdict {
         /** Queued, or of a type that needs no delivery. */
         TAKEN,
         /** The inbox is full. */
@@ -29,7 +29,8 @@ final class Incoming {
         REFUSED
     }
 
-    Incoming(LocalPeer self, TransportInbox inbox) {
+    /** Creates the checks in front of a member's inbox. */
+    public Incoming(LocalPeer self, TransportInbox inbox) {
         this.self = self;
         this.inbox = inbox;
     }
@@ -86,7 +87,8 @@ final class Incoming {
         }
     }
 
-    Verdict take(Message message) {
+    /** Checks a message, and queues it for consensus. */
+    public Verdict take(Message message) {
         if (refuses(message)) return Verdict.REFUSED;
         if (message.type().isLocal()) return Verdict.TAKEN; // local message types from peers are ignored
         return inbox().received(message) ? Verdict.TAKEN : Verdict.FULL;

@@ -4,7 +4,7 @@ import io.binnacle.raft.Message;
 
 /** Receives decoded messages in stream order. */
 @FunctionalInterface
-interface MessageSink {
+public interface MessageSink {
 
     /**
      * Called for each complete message, including link heartbeats ({@link RaftMessages#isLinkHeartbeat}).

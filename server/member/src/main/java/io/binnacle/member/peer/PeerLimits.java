@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
  * @param snapshotStallNanos how long a snapshot transfer may stall
  * @param snapshotAnswerNanos response timeout once the receiver has the whole snapshot
  * @param snapshotBytesPerSecond rate limit for sending a snapshot
+ * @param snapshotPieceBytes how much of a database is read and sent at once; its receiver's limits are multiples of it
  */
 public record PeerLimits(
         long connectNanos,
@@ -22,7 +23,11 @@ public record PeerLimits(
         long postNanos,
         long snapshotStallNanos,
         long snapshotAnswerNanos,
-        long snapshotBytesPerSecond) {
+        long snapshotBytesPerSecond,
+        int snapshotPieceBytes) {
+
+    /** The default size of a piece of a database. */
+    public static final int PIECE_BYTES = 1 << 20;
 
     /** Maximum queued messages per stream. */
     static final int STREAM_MESSAGES_MAX = 4096;
@@ -39,6 +44,11 @@ public record PeerLimits(
      * @param silence the stream idle timeout; heartbeats are sent at a third of this interval
      */
     public static PeerLimits of(long electionNanos, long silence) {
+        return of(electionNanos, silence, PIECE_BYTES);
+    }
+
+    /** The default limits, with another size for the pieces of a database. */
+    public static PeerLimits of(long electionNanos, long silence, int snapshotPieceBytes) {
         long second = TimeUnit.SECONDS.toNanos(1);
         return new PeerLimits(
                 second + electionNanos,
@@ -48,6 +58,7 @@ public record PeerLimits(
                 10 * second,
                 30 * second,
                 300 * second,
-                1L << 30);
+                1L << 30,
+                snapshotPieceBytes);
     }
 }

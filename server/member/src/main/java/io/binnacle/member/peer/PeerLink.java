@@ -46,7 +46,7 @@ final class PeerLink {
     /**
      * Creates a link to a peer.
      *
-     * @param full true for a known cluster member; false for a sender not yet known here, which only gets responses
+     * @param full whether to dial its streams and probe it; a sender not yet known here only gets responses
      */
     PeerLink(long id, List<String> urls, Loop loop, Surroundings around, boolean full) {
         this.id = id;

@@ -92,8 +92,13 @@ public final class RaftTransport implements Transport {
 
     @Override
     public void addPeer(long id, List<String> peerUrls) {
+        addPeer(id, peerUrls, true);
+    }
+
+    /** Adds a peer. Unless {@code dials}, it is only posted to, and no stream or probe stays open. */
+    public void addPeer(long id, List<String> peerUrls, boolean dials) {
         if (id == around.self().id() || peers.containsKey(id)) return;
-        PeerLink link = new PeerLink(id, peerUrls, loopOf(id), around, true);
+        PeerLink link = new PeerLink(id, peerUrls, loopOf(id), around, dials);
         peers.put(id, link);
         link.start();
         PeerLink remote = remotes.remove(id);

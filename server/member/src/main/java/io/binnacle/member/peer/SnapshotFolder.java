@@ -32,7 +32,7 @@ public final class SnapshotFolder {
 
     /** Starts receiving a database. Returns null if too many transfers are in progress. */
     @Nullable
-    SnapshotReceipt begin(long index, SnapshotReceipt.Watcher watcher) {
+    SnapshotReceipt begin(long index, int pieceBytes, SnapshotReceipt.Watcher watcher) {
         if (open.incrementAndGet() > RECEIPTS_MAX) {
             open.decrementAndGet();
             return null;
@@ -41,6 +41,7 @@ public final class SnapshotFolder {
                 disk,
                 folder.resolve("tmp" + made.incrementAndGet()),
                 folder.resolve(DataLayout.receivedName(index)),
+                pieceBytes,
                 offload,
                 watcher,
                 open::decrementAndGet);

@@ -28,7 +28,6 @@ final class SnapshotPost implements PostAnswer.Outcome {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotPost.class);
     private static final String SOURCE = "sendMsgSnap";
     private static final String PATH = "/raft/snapshot";
-    private static final int PIECE_BYTES = 1024 * 1024;
     /** The longest delay that later chunks may make up for by bursting. */
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -64,7 +63,8 @@ final class SnapshotPost implements PostAnswer.Outcome {
         this.progress = new LongWork(
                 loop::nanoTime,
                 text -> withTransfer(LOG.atInfo()).addKeyValue("progress", text).log("still sending the database"));
-        for (int at = 0; at < 2; at++) free.add(ByteBuffer.allocateDirect((int) Math.min(PIECE_BYTES, total)));
+        int pieceBytes = (int) Math.min(link.limits().snapshotPieceBytes(), total);
+        for (int at = 0; at < 2; at++) free.add(ByteBuffer.allocateDirect(pieceBytes));
     }
 
     void start() {
@@ -147,7 +147,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
 
     /** Runs off the event loop, one read at a time. */
     private void readPiece(ByteBuffer piece) {
-        piece.clear().limit((int) Math.min(PIECE_BYTES, total - offset));
+        piece.clear().limit((int) Math.min(piece.capacity(), total - offset));
         String failure = null;
         try {
             database.read(offset, piece);

@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 final class SnapshotReceipt {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceipt.class);
-    private static final int WAITING_BYTES_HIGH = 4 << 20; // unwritten bytes that trigger backpressure
-    private static final int WAITING_BYTES_LOW = 1 << 20;
-    /** A database up to this size is synced only at its end, and read meanwhile. */
-    private static final long SMALL_BYTES = 64 << 20;
-    /** Beyond that size, the bytes between syncs. A long sync would hold up the log's syncs, and the sender. */
-    private static final long SYNC_BYTES = 8 << 20;
+    /** More unwritten pieces than this trigger backpressure, which lasts until less than one is left. */
+    private static final long WAITING_PIECES_MAX = 4;
+    /** A database of up to this many pieces is synced only at its end, and read meanwhile. */
+    private static final long SMALL_PIECES = 64;
+    /** Beyond that size, the pieces between syncs. A long sync would hold up the log's syncs, and the sender. */
+    private static final long SYNC_PIECES = 8;
 
     /** A progress listener, called on the offload thread. */
     interface Watcher {
@@ -45,6 +45,7 @@ final class SnapshotReceipt {
     private final Disk disk;
     private final Path temporary;
     private final Path target;
+    private final int pieceBytes;
     private final Offload offload;
     private final Watcher watcher;
     private final Runnable released;
@@ -57,12 +58,21 @@ final class SnapshotReceipt {
     private @Nullable DiskFile file; // owned by the running task, as are the fields below
     private long length;
     private long synced;
+    private boolean written;
     private boolean over;
 
-    SnapshotReceipt(Disk disk, Path temporary, Path target, Offload offload, Watcher watcher, Runnable released) {
+    SnapshotReceipt(
+            Disk disk,
+            Path temporary,
+            Path target,
+            int pieceBytes,
+            Offload offload,
+            Watcher watcher,
+            Runnable released) {
         this.disk = disk;
         this.temporary = temporary;
         this.target = target;
+        this.pieceBytes = pieceBytes;
         this.offload = offload;
         this.watcher = watcher;
         this.released = released;
@@ -76,7 +86,7 @@ final class SnapshotReceipt {
         synchronized (pieces) {
             pieces.add(new Piece(bytes, release));
             waitingBytes += bytes.remaining();
-            full |= waitingBytes > WAITING_BYTES_HIGH;
+            full |= waitingBytes > WAITING_PIECES_MAX * pieceBytes;
             runUnlessRunning();
             return full;
         }
@@ -113,7 +123,7 @@ final class SnapshotReceipt {
             synchronized (pieces) {
                 piece = pieces.poll();
                 if (piece != null) waitingBytes -= piece.bytes().remaining();
-                room = full && waitingBytes < WAITING_BYTES_LOW;
+                room = full && waitingBytes < pieceBytes;
                 full &= !room;
                 drop = abandoned || over;
                 last = piece == null && (complete || drop);
@@ -127,6 +137,10 @@ final class SnapshotReceipt {
                     end("abandoned");
                 } else if (piece != null) {
                     append(piece.bytes());
+                } else if (!written) {
+                    written();
+                    offload.run(this::work); // a task of its own, so that a single thread reads before it syncs
+                    return;
                 } else {
                     finish();
                     end(null);
@@ -149,17 +163,25 @@ final class SnapshotReceipt {
         int bytes = piece.remaining();
         to.write(length, piece);
         length += bytes;
-        if (length > SMALL_BYTES && length - synced >= SYNC_BYTES) {
+        if (isLarge() && length - synced >= SYNC_PIECES * pieceBytes) {
             to.datasync();
             synced = length;
         }
     }
 
-    private void finish() throws IOException {
+    private boolean isLarge() {
+        return length > SMALL_PIECES * pieceBytes;
+    }
+
+    private void written() throws IOException {
         // empty database; the next reader reports it
         if (file == null) file = disk.open(temporary, Disk.Open.CREATE_OR_TRUNCATE);
+        written = true;
+        if (!isLarge()) watcher.written(temporary);
+    }
+
+    private void finish() throws IOException {
         DiskFile whole = Check.present(file);
-        if (length <= SMALL_BYTES) watcher.written(temporary);
         whole.sync();
         whole.close();
         file = null;
@@ -179,7 +201,7 @@ final class SnapshotReceipt {
         try {
             if (file != null) file.close();
             file = null;
-            if (length > SMALL_BYTES) {
+            if (isLarge()) {
                 GradualShrink.delete(disk, temporary); // a small one may have a reader, and must not shrink
             } else if (disk.exists(temporary)) {
                 disk.delete(temporary);

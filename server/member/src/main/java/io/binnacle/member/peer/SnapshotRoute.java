@@ -115,7 +115,7 @@ final class SnapshotRoute implements HttpHandler {
                 refuse(500, "failed to process raft message (" + Incoming.Verdict.REFUSED + ")");
                 return null;
             }
-            receipt = folder.begin(index(), this);
+            receipt = folder.begin(index(), around.limits().snapshotPieceBytes(), this);
             if (receipt == null) {
                 refuse(500, "failed to save KV snapshot (too many snapshots are being received)");
                 return null;

@@ -6,7 +6,7 @@ import io.binnacle.base.Bytes;
  * Decodes one stream incrementally, regardless of chunk boundaries. Use from one thread at a time; unusable after an
  * error.
  */
-sealed interface StreamDecoder permits AppendDecoder, MessageDecoder {
+public sealed interface StreamDecoder permits AppendDecoder, MessageDecoder {
 
     /** Maximum message size in bytes, as in etcd. */
     long MESSAGE_BYTES_MAX = 512L << 20;

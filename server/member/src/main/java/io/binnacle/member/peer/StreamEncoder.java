@@ -4,7 +4,7 @@ import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.raft.Message;
 
 /** Writes messages into one stream, in order. One thread at a time. */
-sealed interface StreamEncoder permits AppendEncoder, MessageEncoder {
+public sealed interface StreamEncoder permits AppendEncoder, MessageEncoder {
 
     /**
      * Appends a message's frame.

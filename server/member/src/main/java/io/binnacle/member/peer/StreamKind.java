@@ -3,7 +3,7 @@ package io.binnacle.member.peer;
 import org.jspecify.annotations.Nullable;
 
 /** The two streams between members. */
-enum StreamKind {
+public enum StreamKind {
     /** Append requests only, in their compact encoding. */
     APPEND("msgapp", "stream MsgApp v2"),
     /** All other messages, plus append requests while their own stream is unavailable. */
@@ -34,14 +34,16 @@ enum StreamKind {
         return null;
     }
 
-    StreamEncoder encoder() {
+    /** An encoder for a new stream. */
+    public StreamEncoder encoder() {
         return switch (this) {
             case APPEND -> new AppendEncoder();
             case MESSAGE -> new MessageEncoder();
         };
     }
 
-    StreamDecoder decoder(long local, long remote, MessageSink sink) {
+    /** A decoder for a new stream from the remote member to the local one. */
+    public StreamDecoder decoder(long local, long remote, MessageSink sink) {
         return switch (this) {
             case APPEND -> new AppendDecoder(local, remote, sink);
             case MESSAGE -> new MessageDecoder(sink);

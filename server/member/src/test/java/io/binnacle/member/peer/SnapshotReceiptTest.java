@@ -48,7 +48,8 @@ class SnapshotReceiptTest implements SnapshotReceipt.Watcher {
     }
 
     private SnapshotReceipt receipt() {
-        return Check.present(new SnapshotFolder(new SystemDisk(), folder, work::add).begin(7, this));
+        return Check.present(
+                new SnapshotFolder(new SystemDisk(), folder, work::add).begin(7, PeerLimits.PIECE_BYTES, this));
     }
 
     private boolean write(SnapshotReceipt to, int value) {
@@ -98,7 +99,8 @@ class SnapshotReceiptTest implements SnapshotReceipt.Watcher {
                 };
             }
         };
-        SnapshotReceipt receipt = Check.present(new SnapshotFolder(disk, folder, Runnable::run).begin(7, this));
+        SnapshotReceipt receipt =
+                Check.present(new SnapshotFolder(disk, folder, Runnable::run).begin(7, PeerLimits.PIECE_BYTES, this));
         ByteBuffer piece = ByteBuffer.allocateDirect(1 << 20);
 
         for (int mib = 0; mib < 85; mib++) receipt.write(piece.clear(), () -> {});

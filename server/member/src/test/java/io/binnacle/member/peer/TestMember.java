@@ -32,7 +32,15 @@ final class TestMember extends QueueInbox implements AutoCloseable {
 
     /** Short timeouts: streams are dropped after 1.2 s of silence. */
     static final PeerLimits LIMITS = new PeerLimits(
-            1000 * MILLI, 1200 * MILLI, 300 * MILLI, 50 * MILLI, 2000 * MILLI, 5000 * MILLI, 10_000 * MILLI, 1L << 30);
+            1000 * MILLI,
+            1200 * MILLI,
+            300 * MILLI,
+            50 * MILLI,
+            2000 * MILLI,
+            5000 * MILLI,
+            10_000 * MILLI,
+            1L << 30,
+            PeerLimits.PIECE_BYTES);
 
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     final ConcurrentLinkedQueue<String> changes = new ConcurrentLinkedQueue<>(); // reachability changes
