@@ -97,11 +97,8 @@ class AmnesiaTest {
 
     @Test
     void aLoneMemberThatInheritedAnAddressServesOnWhenStrangersCallIt() throws IOException {
-        script.damaged.add(b);
         script.isolate(b, true);
-        wipe(b);
-        script.names.put(b, "stranger");
-        script.start(b, Map.of("stranger", List.of(Setups.peerUrl(b.number()))), false);
+        wipeAndFoundAs("stranger");
         script.put(b, "k", "own");
 
         script.isolate(b, false);
@@ -112,12 +109,9 @@ class AmnesiaTest {
 
     @Test
     void aLoneMemberDoesNotWaitForEverForStrangersThatItCannotAsk() throws IOException {
-        script.damaged.add(b);
         script.net.cut(b, a, true);
         script.net.cut(b, c, true);
-        wipe(b);
-        script.names.put(b, "stranger");
-        script.start(b, Map.of("stranger", List.of(Setups.peerUrl(b.number()))), false);
+        wipeAndFoundAs("stranger");
         script.run(6 * SECOND);
         assertThat(script.member(b).health().isReady()).isTrue();
     }
@@ -190,8 +184,7 @@ class AmnesiaTest {
 
         three.start(three.hosts.getLast());
 
-        three.until("it stops", () -> three.deaths.containsKey(wiped));
-        assertThat(three.deaths.get(wiped)).hasMessageContaining("must not use its id again");
+        assertThat(three.end(wiped)).contains("must not use its id again");
         assertThat(three.member(three.hosts.getLast()).raft().leaderChanges()).isZero();
     }
 
@@ -295,12 +288,9 @@ class AmnesiaTest {
     @CsvSource({"m2, another", "stranger, sim"})
     void aNewClusterWithItsOwnNameOrTokenServesAtAnAddressThatOthersStillDial(String name, String token)
             throws IOException {
-        script.damaged.add(b);
-        wipe(b);
-        script.names.put(b, name);
         script.token = token;
 
-        script.start(b, Map.of(name, List.of(Setups.peerUrl(b.number()))), false);
+        wipeAndFoundAs(name);
 
         script.put(b, "k", "own");
         script.run(10 * SECOND);
@@ -440,6 +430,14 @@ class AmnesiaTest {
     private void wipe(Host host) throws IOException {
         host.kill(false);
         host.replaceDisk();
+    }
+
+    /** Starts a new cluster of one at b's address. */
+    private void wipeAndFoundAs(String name) throws IOException {
+        script.damaged.add(b);
+        wipe(b);
+        script.names.put(b, name);
+        script.start(b, Map.of(name, List.of(Setups.peerUrl(b.number()))), false);
     }
 
     private void move(Host host) {

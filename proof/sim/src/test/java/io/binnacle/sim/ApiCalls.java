@@ -1,5 +1,6 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.Script.SECOND;
 import static io.binnacle.sim.Script.utf8;
 
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
@@ -10,14 +11,21 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
+import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
+import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
@@ -93,5 +101,41 @@ record ApiCalls(Script script) {
     void removeMember(Host through, long id) {
         var request = MemberRemoveRequest.newBuilder().setID(id);
         script.must(through, "Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser());
+    }
+
+    /** Waits for the outcome of a call. */
+    <T> Rpc.Answer<T> await(Script.Pending<T> call) {
+        script.until("the call is answered", () -> call.answer != null);
+        return call.get();
+    }
+
+    Script.Pending<RangeResponse> sendGet(Host host, String key, long timeoutNanos) {
+        return script.send(host, "KV/Range", rangeOf(key, "").build(), RangeResponse.parser(), timeoutNanos);
+    }
+
+    static RequestOp putOp(String key, String value) {
+        return RequestOp.newBuilder().setRequestPut(putOf(key, value)).build();
+    }
+
+    Rpc.Answer<TxnResponse> tryTxn(Host host, TxnRequest.Builder txn) {
+        return script.ask(host, "KV/Txn", txn.build(), TxnResponse.parser());
+    }
+
+    Rpc.Answer<LeaseTimeToLiveResponse> tryTimeToLive(Host host, long id) {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(id);
+        return script.ask(host, "Lease/LeaseTimeToLive", request.build(), LeaseTimeToLiveResponse.parser());
+    }
+
+    Script.Pending<MemberRemoveResponse> sendRemove(Host through, Host removed) {
+        var request =
+                MemberRemoveRequest.newBuilder().setID(script.member(removed).id());
+        return script.send(
+                through, "Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser(), 30 * SECOND);
+    }
+
+    Script.Pending<MemberUpdateResponse> sendUpdate(Host through, long id, String peerUrl) {
+        var request = MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(peerUrl);
+        return script.send(
+                through, "Cluster/MemberUpdate", request.build(), MemberUpdateResponse.parser(), 30 * SECOND);
     }
 }

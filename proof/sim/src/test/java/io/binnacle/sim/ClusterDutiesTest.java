@@ -21,6 +21,7 @@ import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import io.binnacle.wal.WalReading;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,10 +29,9 @@ import org.junit.jupiter.api.Test;
 /** Three members agree on a version and detect which of them has corrupted keys. */
 class ClusterDutiesTest {
 
-    private static final long SEED = Seed.value();
     private static final String VALUE = "x".repeat(500);
 
-    private final Script script = Script.strict(SEED);
+    private final Script script = Script.strict(Seed.value());
 
     /** What peers hear from {@code /version} in place of the truth, by peer URL. */
     private final Map<String, PeerAnswer> versions = new HashMap<>();
@@ -231,5 +231,18 @@ class ClusterDutiesTest {
         script.until("the alarm", this::corrupt);
 
         assertThat(accused()).isEqualTo(script.member(damaged).id());
+    }
+
+    @Test
+    void aFollowerMayLagBehindTheCompactionOfAnEmptiedStore() throws IOException {
+        script.found(3);
+        Host leader = script.leader();
+        script.compact(leader, script.put(leader, "k", "v"));
+        long emptied = script.api.delete(leader, "k", "");
+        script.converged();
+        script.core.stall(script.follower(), "apply", 12 * SECOND);
+        script.compact(leader, emptied);
+        script.run(12 * SECOND);
+        assertThat(script.core.alarms(leader)).as("alarms").isEmpty();
     }
 }

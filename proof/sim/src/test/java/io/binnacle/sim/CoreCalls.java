@@ -28,6 +28,7 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.RaftControl;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.KvExecutor;
+import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.fault.Setups;
@@ -89,15 +90,18 @@ final class CoreCalls {
         throw new AssertionError(kind + ": " + write.outcome);
     }
 
-    /** Adds the user root with the role root, and turns authentication on. */
-    void enableAuth() {
-        commit(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root"));
-        commit(
-                Kind.AUTH_USER_ADD,
-                AuthUserAddRequest.newBuilder().setName("root").setHashedPassword("aGFzaA=="));
+    /** Adds a user with a role of the same name. */
+    void addUser(String name) {
+        commit(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(name));
+        commit(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(name).setHashedPassword("aGFzaA=="));
         commit(
                 Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
+                AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
+    }
+
+    /** Adds the user root, and turns authentication on. */
+    void enableAuth() {
+        addUser("root");
         commit(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
     }
 
@@ -148,9 +152,21 @@ final class CoreCalls {
         assertThat(write.outcome).isInstanceOf(Outcome.Done.class);
     }
 
+    /** Makes a leader append its own removal, as it does when no other member takes over in time. */
+    void appendOwnRemoval(Host leader) {
+        raft(leader)
+                .proposeConfChange(new ConfChange(
+                        77, true, ConfChangeType.REMOVE_NODE, raft(leader).id(), null));
+        script.member(leader).agents().wakeCore();
+    }
+
+    RaftNode raft(Host host) {
+        return ConsensusProbe.raft(script.member(host));
+    }
+
     /** Waits until the leader knows that a member has all of its log. */
     void awaitMatch(long id) {
-        RaftNode leader = ConsensusProbe.raft(script.member(script.leader()));
+        RaftNode leader = raft(script.leader());
         script.until("it has all of the log", () -> leader.match(id) == leader.lastIndex());
     }
 
@@ -233,7 +249,7 @@ final class CoreCalls {
     void settle() {
         script.until("all have settled", () -> {
             Host leader = script.leading();
-            if (leader == null || !ConsensusProbe.raft(script.member(leader)).leadsWithCommit()) return false;
+            if (leader == null || !raft(leader).leadsWithCommit()) return false;
             long committed = script.running().stream()
                     .mapToLong(host -> script.member(host).raft().committed())
                     .max()

@@ -1,9 +1,9 @@
 package io.binnacle.sim;
 
+import static io.binnacle.io.sim.DiskOperation.Kind.RENAME;
+import static io.binnacle.sim.DiskFaults.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.io.sim.DiskFault;
-import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class CrashPointsTest {
         for (int seed = 0; seed < 24; seed++) {
             Script script = new Script(seed, 1, 10_000);
             Host host = script.leader();
-            dieAfterRename(host, "/wal/", seed % 2);
+            DiskFaults.failPower(host, on(RENAME, DiskFaults.LOG), 1 + seed % 2);
             for (int puts = 0; puts < PUTS_MAX && host.life() != null; puts++) {
                 script.api.tryPut(host, "k", VALUE);
             }
@@ -41,24 +41,15 @@ class CrashPointsTest {
             Host host = script.follower();
             host.kill(false);
             script.puts(script.leader(), "k", PUTS_MAX);
-            dieAfterRename(host, "/snap/tmp", operation);
+            DiskFaults.failPower(host, on(RENAME, "/snap/tmp"), 1 + operation);
             script.start(host);
-            script.until("it dies", () -> host.life() == null);
+            long end = script.world.now() + 60 * Script.SECOND;
+            while (host.isUp() && !host.disk().isOff() && script.world.now() < end) script.world.runNext(end);
+            assertThat(host.life())
+                    .as("a process without power, whichever thread met the loss")
+                    .isNull();
             carryOn(script, host);
         }
-    }
-
-    private static void dieAfterRename(Host host, String from, int operations) {
-        int[] left = {-1};
-        host.disk().faults(operation -> {
-            if (!operation.kind().mutates()) return null;
-            if (left[0] >= 0) return left[0]-- == 0 ? new DiskFault.PowerLoss() : null;
-            if (operation.kind() == DiskOperation.Kind.RENAME
-                    && operation.path().toString().contains(from)) {
-                left[0] = operations;
-            }
-            return null;
-        });
     }
 
     private static void carryOn(Script script, Host host) {

@@ -18,14 +18,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** What a leader has decided never reaches its successor. What a client has asked for does. */
 class DeposedLeaderTest {
-
-    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Script script = Script.strict(Seed.value());
     private final List<Outcome> outcomes = new ArrayList<>();
@@ -51,15 +48,10 @@ class DeposedLeaderTest {
 
     private Outcome addLearner(Host through, long term) {
         outcomes.clear();
+        Bytes learner = CoreCalls.learner(9, 9);
         script.member(through)
                 .raft()
-                .proposeConfChange(
-                        ConfChangeType.ADD_LEARNER_NODE,
-                        9,
-                        CoreCalls.learner(9, 9),
-                        term,
-                        Long.MAX_VALUE,
-                        outcomes::add);
+                .proposeConfChange(ConfChangeType.ADD_LEARNER_NODE, 9, learner, term, Long.MAX_VALUE, outcomes::add);
         script.until("an outcome", () -> !outcomes.isEmpty());
         return outcomes.getFirst();
     }
@@ -81,8 +73,8 @@ class DeposedLeaderTest {
     void aDeposedLeadersMembershipChangeIsRefusedEvenWhenItLeadsAgain() throws Exception {
         Host old = found();
         long term = term(old);
-        script.member(depose(old)).raft().transferLeadership(script.member(old).id());
-        script.until("it leads again", () -> script.leading() == old);
+        depose(old);
+        script.lead(old);
 
         assertThat(addLearner(old, term)).isEqualTo(new Outcome.Refused(Refusal.NOT_LEADER));
         assertThat(addLearner(old, term(old))).isInstanceOf(Outcome.Done.class);
@@ -105,7 +97,7 @@ class DeposedLeaderTest {
         List<Consumer<String>> rounds = new ArrayList<>();
         Host old = found();
         for (Host host : script.hosts)
-            drive(new Duty("put", script.member(host), PERIOD_NANOS) {
+            drive(new Duty("put", script.member(host), SECOND) {
                 @Override
                 protected void round() {
                     if (!leads()) return;

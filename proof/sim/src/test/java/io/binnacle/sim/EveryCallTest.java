@@ -1,13 +1,13 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.putOf;
 import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.kv.Compaction;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
@@ -135,40 +135,26 @@ class EveryCallTest {
         Called call = new Called("m" + host.number() + " in round " + round);
         calls.add(call);
         switch (random.nextInt(8)) {
-            case 0, 1, 2 ->
-                propose(
-                        member,
-                        call,
-                        Kind.PUT,
-                        PutRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8("k" + round % 7))
-                                .setValue(ByteString.copyFrom(new byte[random.nextInt(3000)]))
-                                .build()
-                                .toByteArray());
-            case 3 ->
-                propose(
-                        member,
-                        call,
-                        Kind.LEASE_GRANT,
-                        LeaseGrantRequest.newBuilder()
-                                .setID(1 + random.nextInt(1000))
-                                .setTTL(2)
-                                .build()
-                                .toByteArray());
-            case 4 ->
+            case 0, 1, 2 -> propose(member, call, Kind.PUT, putOf("k" + round % 7, "x".repeat(random.nextInt(3000))));
+            case 3 -> {
+                var grant = LeaseGrantRequest.newBuilder().setID(1 + random.nextInt(1000));
+                propose(member, call, Kind.LEASE_GRANT, grant.setTTL(2).build());
+            }
+            case 4 -> {
+                long revision = Math.max(1, member.published().kv().revision() - 3);
+                var compaction = CompactionRequest.newBuilder().setRevision(revision);
                 propose(
                         member,
                         call,
                         Kind.COMPACTION,
-                        new Compaction(Math.max(1, member.published().kv().revision() - 3), true)
-                                .encoded()
-                                .toByteArray());
+                        compaction.setPhysical(true).build());
+            }
             case 5 -> script.core.update(host, (5 + random.nextInt(20)) * SECOND, _ -> call.answers++);
             default -> member.raft().readBarrier(call);
         }
     }
 
-    private static void propose(LocalMember member, Called call, Kind kind, byte[] request) {
-        member.proposals().propose(kind, Bytes.of(request), Identity.NONE, _ -> call.answers++);
+    private static void propose(LocalMember member, Called call, Kind kind, MessageLite request) {
+        member.proposals().propose(kind, Bytes.of(request.toByteArray()), Identity.NONE, _ -> call.answers++);
     }
 }

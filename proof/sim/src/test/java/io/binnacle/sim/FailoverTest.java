@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how long a cluster stays leaderless after its leader dies, and how soon a member is back. */
 class FailoverTest {
@@ -23,16 +25,6 @@ class FailoverTest {
     private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
 
     private final Script script = Script.strict(SEED);
-
-    @Test
-    void theTwoThatAreLeftNeverSplitTheirVotes() throws Exception {
-        kill(3);
-    }
-
-    @Test
-    void theFourThatAreLeftOfFiveNeverSplitTheirVotes() throws Exception {
-        kill(5);
-    }
 
     @Test
     void aStartingMemberSoonRepeatsAPublicationThatNeverReachedTheLeader() throws Exception {
@@ -66,7 +58,9 @@ class FailoverTest {
         assertThat(script.member(joined).id()).isEqualTo(id);
     }
 
-    private void kill(int members) throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void thoseThatAreLeftNeverSplitTheirVotes(int members) throws Exception {
         script.net.overrides.latencyNanos = 5 * MILLI;
         script.found(members);
         for (int kill = 1; kill <= KILLS; kill++) {
@@ -83,6 +77,23 @@ class FailoverTest {
             long term = script.core.leadership(next).term();
             script.start(leader);
             script.untilAll("all follow", member -> member.raft().leadership().term() == term);
+        }
+    }
+
+    /** Time that a member spends paused must not count as silence from its leader. The script checks every vote. */
+    @Test
+    void aMemberThatWasPausedStaysLoyalToTheLeaderItHearsOfOnceItIsBack() throws Exception {
+        for (long seed = 1; seed <= 25; seed++) {
+            Script trio = new Script(seed, 3, 10_000);
+            trio.run(10 * SECOND);
+            Host leader = trio.leader();
+            trio.follower().pause(3 * SECOND);
+            trio.run(2_980 * MILLI);
+            leader.kill(false);
+            trio.run(20 * MILLI);
+            trio.start(leader); // soon requests votes, since others contact it
+            trio.run(2 * SECOND);
+            assertThat(trio.deaths).isEmpty();
         }
     }
 }

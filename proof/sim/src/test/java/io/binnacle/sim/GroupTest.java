@@ -5,8 +5,6 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
@@ -16,6 +14,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
@@ -23,7 +22,6 @@ import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** A group's members, complete except for sockets, stay in agreement under any fault. */
@@ -31,15 +29,12 @@ class GroupTest {
 
     private final long seed = Seed.value();
     private final Script script = Script.strict(seed);
-    private final SplittableRandom random = script.world.stream("test");
 
     @Test
     void threeFoundersElectALeaderAndReplicate() throws Exception {
         script.found(3);
 
         putEach(60);
-        script.core.settle();
-
         assertEqual();
         assertThat(script.core.value(script.host(2), "k7")).isEqualTo("v7");
         assertThat(script.member(script.host(2)).membership().members())
@@ -61,8 +56,6 @@ class GroupTest {
         putEach(20);
         script.start(first);
         script.start(second);
-        script.core.settle();
-
         assertEqual();
     }
 
@@ -85,18 +78,14 @@ class GroupTest {
         assertThat(Check.present(away.life()).snapshotsInstalled()).isPositive();
         assertEqual();
         assertThat(script.core.value(away, "k3")).isEqualTo("r29-3");
-        assertThat(Check.present(KvExecutor.pair(
-                                held.kv(), Bytes.utf8("k3"), held.kv().revision()))
-                        .value()
-                        .toUtf8())
-                .isEqualTo("v3");
+        var pair = KvExecutor.pair(held.kv(), Bytes.utf8("k3"), held.kv().revision());
+        assertThat(Check.present(pair).value().toUtf8()).isEqualTo("v3");
         held.kv().release();
 
         putEach(10); // and it continues from there
         script.core.settle();
         away.kill(true);
         script.start(away);
-        script.core.settle();
         assertEqual();
     }
 
@@ -159,33 +148,6 @@ class GroupTest {
     }
 
     @Test
-    void everyMembersPowerMayFailAtAnyTimeAndNothingAcknowledgedIsLost() throws Exception {
-        script.net.unreliable(0.02);
-        script.found(3);
-
-        List<Written> written = new ArrayList<>();
-        for (int round = 0; round < 12; round++) {
-            Host victim = script.hosts.get(random.nextInt(3));
-            writeSome(written, round);
-            script.run(random.nextInt(400) * MILLI);
-            victim.kill(random.nextBoolean());
-            if (random.nextInt(4) == 0) { // all members lose power
-                for (Host other : script.running()) other.kill(true);
-            }
-            writeSome(written, 100 + round);
-            script.run(random.nextInt(3000) * MILLI);
-            script.startAll();
-            script.leader();
-        }
-        script.core.settle();
-
-        assertEqual();
-        int acknowledged = assertKept(written);
-        assertThat(acknowledged).isGreaterThan(50);
-        System.out.println("group: acknowledged " + acknowledged + " of " + written.size());
-    }
-
-    @Test
     void aLeaderThatIsCutOffAnswersNoLinearizableReadAndGivesItsLeadUp() throws Exception {
         script.found(3);
         Host old = script.leader();
@@ -220,10 +182,8 @@ class GroupTest {
         List<Message> voteRequests = new ArrayList<>();
         script.net.overrides.drops = message -> message.type() == MessageType.VOTE && voteRequests.add(message);
 
-        for (Host follower : script.others(leader)) {
-            follower.disk()
-                    .faults(operation -> operation.path().toString().endsWith(".wal") ? new DiskFault.IoError() : null);
-        }
+        for (Host follower : script.others(leader))
+            DiskFaults.failSyncs(follower, DiskFaults.LOG, new DiskFault.IoError());
         script.isolate(leader, true);
 
         assertThatThrownBy(() -> script.run(10 * SECOND))
@@ -266,7 +226,6 @@ class GroupTest {
         Host joined = script.join();
         assertThat(script.member(joined).id()).isEqualTo(id);
         script.awaitReady();
-        script.core.settle();
         assertEqual();
         assertThat(script.core.listing(joined).learner()).isTrue();
 
@@ -280,16 +239,14 @@ class GroupTest {
                 ConfChangeType.REMOVE_NODE,
                 script.member(gone).id(),
                 null);
-        script.until("the removed one ends", () -> script.deaths.containsKey(gone));
+        script.end(gone);
         script.hosts.remove(gone);
         script.leader();
         putEach(9);
-        script.core.settle();
         assertEqual();
         assertThat(script.member(script.host(4)).membership().removed()).hasSize(1);
         joined.kill(true);
         script.start(joined);
-        script.core.settle();
         assertEqual();
     }
 
@@ -297,8 +254,7 @@ class GroupTest {
     void aLeaseOutlivesItsLeaderAndEndsUnderTheNext() throws Exception {
         script.found(3);
         Host leader = script.leader();
-        script.core.commit(
-                Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(77).setTTL(10));
+        script.api.grant(leader, 77, 10);
         script.core.settle();
         script.run(5 * SECOND);
 
@@ -314,47 +270,17 @@ class GroupTest {
         assertThat(script.member(next).published().leases().find(77)).isNotNull();
         script.untilAll(
                 "it has ended everywhere", member -> member.published().leases().find(77) == null);
-        script.core.settle();
         assertEqual();
     }
 
     @Test
     void theLeadIsHandedOverOnRequest() throws Exception {
         script.found(3);
-        Host leader = script.leader();
-        Host next = script.follower();
 
-        script.member(leader).raft().transferLeadership(script.member(next).id());
-        script.until("it leads", () -> script.core.leadership(next).local());
+        script.lead(script.follower());
 
         putEach(9);
-        script.core.settle();
         assertEqual();
-    }
-
-    private record Written(CoreCalls.Write put, String key, String value) {}
-
-    private void writeSome(List<Written> written, int round) {
-        for (Host host : script.running()) {
-            for (int at = 0; at < 5; at++) {
-                String key = "w" + round + "m" + host.number() + at;
-                written.add(new Written(script.core.put(host, key, "value"), key, "value"));
-            }
-        }
-    }
-
-    private int assertKept(List<Written> written) {
-        int acknowledged = 0;
-        for (Written write : written) {
-            if (!write.put.succeeded()) continue;
-            acknowledged++;
-            for (Host host : script.running()) {
-                assertThat(script.core.value(host, write.key))
-                        .as("seed %d: %s on %s", seed, write.key, "m" + host.number())
-                        .isEqualTo(write.value);
-            }
-        }
-        return acknowledged;
     }
 
     /** Puts through each member in turn. A forwarded put may be lost in transit and is then retried. */
@@ -372,7 +298,9 @@ class GroupTest {
         }
     }
 
+    /** Waits until all have settled, and compares their keys and members. */
     private void assertEqual() {
+        script.core.settle();
         List<Host> hosts = script.running();
         for (Host host : hosts) {
             assertThat(script.core.hash(host))
@@ -382,5 +310,25 @@ class GroupTest {
                     .as("seed %d: members of %s", seed, "m" + host.number())
                     .isEqualTo(script.member(hosts.getFirst()).membership().members());
         }
+    }
+
+    /** One agent in a process can stall while the others keep running. */
+    @Test
+    void aMemberThatDoesNotApplyTakesPartAndCatchesUp() throws Exception {
+        script.found(3);
+        Host host = script.follower();
+        LocalMember member = script.member(host);
+        script.put(script.leader(), "a", "before");
+        script.converged();
+
+        script.core.stall(host, "apply", 5 * Script.SECOND);
+        long applied = member.published().appliedIndex();
+        script.puts(script.leader(), "a", 10);
+
+        assertThat(member.published().appliedIndex()).isEqualTo(applied);
+        assertThat(member.raft().committed()).isGreaterThanOrEqualTo(applied + 10);
+
+        script.converged();
+        assertThat(script.get(host, "a").getKvs(0).getVersion()).isEqualTo(11);
     }
 }

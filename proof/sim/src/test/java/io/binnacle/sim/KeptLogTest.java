@@ -14,14 +14,16 @@ import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The leader's log retains the entries that follow a snapshot sent to a member. */
+/** A snapshot, and the entries that follow it, fit the log and the memory of its sender and its receiver. */
 class KeptLogTest {
 
     private final Script script = Script.strict(Seed.value());
@@ -31,12 +33,10 @@ class KeptLogTest {
         script.keepLog(50, 20, 40_000);
         script.found(3, host -> host.logConfig(new WalConfig(8192, 1024)));
         Host leader = script.leader();
-        Host away = script.others(leader).getFirst();
-        away.kill(false);
-        write(leader, 30);
+        Host away = leaveBehind();
 
-        script.net.overrides.beforeSnapshot = (_, transfer) -> script.world.after(20 * SECOND, transfer);
-        script.start(away);
+        startAndHoldSnapshot(away);
+        script.world.after(20 * SECOND, script.net.overrides::releaseSnapshots);
         for (int second = 0; second < 60 && script.core.applied(away) < script.core.applied(leader); second++) {
             write(leader, 10);
             script.run(900 * MILLI);
@@ -55,19 +55,10 @@ class KeptLogTest {
         MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 10_000, 1 << 30);
         script.found(3, host -> host.bounds(Bounds.WIDE.with(limits)));
         Host leader = script.leader();
-        Host away = script.others(leader).getFirst();
-        away.kill(false);
-        write(leader, 30);
-        List<SnapshotSource> transfers = new ArrayList<>();
-        List<Runnable> held = new ArrayList<>();
-        script.net.overrides.beforeSnapshot = (source, transfer) -> {
-            transfers.add(source);
-            held.add(transfer);
-        };
-        script.start(away);
-        script.until("a transfer", () -> !transfers.isEmpty());
+        Host away = leaveBehind();
 
-        SnapshotSource slow = transfers.getFirst();
+        SnapshotSource slow = startAndHoldSnapshot(away);
+
         int batchesPerDatabase = (int) (slow.length() / 2000);
         write(leader, batchesPerDatabase);
         slow.read(0, ByteBuffer.allocate(100)); // still within the limit
@@ -77,8 +68,7 @@ class KeptLogTest {
         assertThatThrownBy(() -> slow.read(100, ByteBuffer.allocate(100)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("exceeded the size of a new snapshot");
-        script.net.overrides.beforeSnapshot = (_, transfer) -> transfer.run();
-        held.forEach(Runnable::run);
+        script.net.overrides.releaseSnapshots();
         script.core.settle();
         assertThat(Check.present(away.life()).snapshotsInstalled()).isEqualTo(1);
         assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
@@ -88,19 +78,13 @@ class KeptLogTest {
     void aTransferEndsWithTheTermOfItsSender() throws Exception {
         script.found(3);
         Host leader = script.leader();
-        Host away = script.others(leader).getFirst();
-        away.kill(false);
-        write(leader, 30);
-        List<SnapshotSource> transfers = new ArrayList<>();
-        script.net.overrides.beforeSnapshot = (source, _) -> transfers.add(source);
-        script.start(away);
-        script.until("a transfer", () -> !transfers.isEmpty());
+        Host away = leaveBehind();
+        SnapshotSource slow = startAndHoldSnapshot(away);
 
         script.lead(script.others(leader, away).getFirst());
         script.run(SECOND);
 
-        assertThatThrownBy(() -> transfers.getFirst().read(0, ByteBuffer.allocate(100)))
-                .hasMessageContaining("the term has ended");
+        assertThatThrownBy(() -> slow.read(0, ByteBuffer.allocate(100))).hasMessageContaining("the term has ended");
     }
 
     @Test
@@ -108,16 +92,10 @@ class KeptLogTest {
         script.keepLog(50, 20, 40_000);
         script.found(3);
         Host leader = script.leader();
-        Host away = script.others(leader).getFirst();
-        away.kill(false);
-        write(leader, 30);
-        List<Runnable> held = new ArrayList<>();
-        script.net.overrides.beforeSnapshot = (_, transfer) -> held.add(transfer);
-        script.start(away);
-        script.until("a transfer", () -> !held.isEmpty());
+        Host away = leaveBehind();
+        startAndHoldSnapshot(away);
         script.core.stall(away, "apply", 20 * SECOND);
-        script.net.overrides.beforeSnapshot = (_, transfer) -> transfer.run();
-        held.forEach(Runnable::run);
+        script.net.overrides.releaseSnapshots();
         script.run(SECOND);
 
         write(leader, 60);
@@ -155,6 +133,21 @@ class KeptLogTest {
         assertThat(script.net.snapshots()).isZero();
     }
 
+    /** Kills a follower, and writes until it needs a snapshot. */
+    private Host leaveBehind() {
+        Host away = script.follower();
+        away.kill(false);
+        write(script.leader(), 30);
+        return away;
+    }
+
+    private SnapshotSource startAndHoldSnapshot(Host away) {
+        List<SnapshotSource> held = script.net.overrides.holdSnapshots();
+        script.start(away);
+        script.until("a transfer", () -> !held.isEmpty());
+        return held.getFirst();
+    }
+
     private void exceedSpareBytes(Host leader) {
         write(leader, 150);
         // Entries go when a later one is applied, once the leader has heard from its followers.
@@ -171,5 +164,28 @@ class KeptLogTest {
 
     private void write(Host through, int batches) {
         for (int batch = 0; batch < batches; batch++) script.core.putAll(through, 10, "-".repeat(198));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, true", "1000000, false"})
+    void aFollowerReopensOnTheSnapshotOnlyIfTwoIndexesDoNotFit(long indexBytes, boolean reopens) throws Exception {
+        MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 1 << 30, indexBytes);
+        script.keepLog(50, 20, 40_000);
+        script.found(3, host -> host.bounds(Bounds.WIDE.with(limits)));
+        Host leader = script.leader();
+        Host away = script.others(leader).getFirst();
+        script.core.putAll(leader, 10, "before");
+        script.core.settle();
+        away.stop();
+        write(leader, 30);
+
+        script.start(away);
+        Life started = away.life();
+        script.until("it has caught up", () -> away.isUp() && script.core.applied(away) >= script.core.applied(leader));
+        script.core.settle();
+
+        assertThat(away.life() != started).as("opened again").isEqualTo(reopens);
+        assertThat(script.net.snapshots()).isEqualTo(1);
+        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
     }
 }

@@ -1,47 +1,42 @@
 package io.binnacle.sim;
 
 import static io.binnacle.sim.ApiCalls.putOf;
+import static io.binnacle.sim.ApiCalls.putOp;
 import static io.binnacle.sim.ApiCalls.rangeOf;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.authpb.UserAddOptions;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.io.sim.DiskFault;
-import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
-import java.util.function.Predicate;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Regression tests for data divergence and data loss reported in etcd's issue tracker. Each test's name states what
- * must not happen here. Watchers are tested separately.
+ * Regression tests for data divergence, data loss and stale responses reported in etcd's issue tracker. Each test's
+ * name states what must not happen here. Watchers are tested separately.
  */
 class KnownInconsistenciesTest {
 
-    /** Cuts a host's power just before the n-th matching disk operation. */
-    private static void failPower(Host host, int after, Predicate<DiskOperation> concerned) {
+    /** Cuts a host's power just before the n-th change of its database. */
+    private static void failPower(Host host, int after) {
         int[] left = {after};
         host.disk()
-                .faults(operation -> operation.kind().mutates() && concerned.test(operation) && left[0]-- <= 0
-                        ? new DiskFault.PowerLoss()
-                        : null);
+                .faults(operation ->
+                        operation.kind().mutates() && operation.path().endsWith("db") && left[0]-- <= 0
+                                ? new DiskFault.PowerLoss()
+                                : null);
     }
 
     private static void restart(Script script, Host host) {
@@ -51,17 +46,13 @@ class KnownInconsistenciesTest {
         script.awaitReady();
     }
 
-    private static boolean ofDatabase(DiskOperation operation) {
-        return operation.path().endsWith("db");
-    }
-
     /** Known etcd bug: the applied index was stored separately from the data it covers. */
     @Test
     void aCrashInTheMiddleOfACommitAppliesNoEntryTwiceAndLosesNone() throws Exception {
         Script script = new Script(1, 3, 10_000);
         for (int round = 0; round < 14; round++) {
             Host victim = script.follower();
-            failPower(victim, round, KnownInconsistenciesTest::ofDatabase);
+            failPower(victim, round);
             for (int put = 0; !script.deaths.containsKey(victim); put++) {
                 script.put(script.leader(), "k" + put % 5, "round " + round);
             }
@@ -87,12 +78,6 @@ class KnownInconsistenciesTest {
         }
     }
 
-    private static AuthUserAddRequest.Builder user(String name) {
-        return AuthUserAddRequest.newBuilder()
-                .setName(name)
-                .setOptions(UserAddOptions.newBuilder().setNoPassword(true));
-    }
-
     /**
      * Known etcd bugs: the auth revision was not restored, or not together with the data, so members disagreed on which
      * writes to allow.
@@ -100,19 +85,15 @@ class KnownInconsistenciesTest {
     @Test
     void membersThatStartAgainOrTakeASnapshotHaveTheUsersAndTheirRevisionOfTheOthers() throws Exception {
         Script script = new Script(2, 3, 40);
-        script.core.commit(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root"));
-        script.core.commit(Kind.AUTH_USER_ADD, user("root"));
+        script.core.addUser("root");
         restart(script, script.follower());
-        script.core.commit(
-                Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
         script.core.commit(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
         restart(script, script.leader());
         Host away = script.follower();
         script.isolate(away, true);
         script.leaderOtherThan(away);
         for (int at = 0; at < 120; at++) {
-            if (at % 10 == 0) script.core.commit(Kind.AUTH_USER_ADD, user("u" + at));
+            if (at % 10 == 0) script.core.addUser("u" + at);
             script.core.commit(Kind.PUT, putOf("k" + at % 7, "v").toBuilder());
         }
         script.isolate(away, false);
@@ -141,7 +122,7 @@ class KnownInconsistenciesTest {
             for (int put = 0; put < 60; put++) script.put(script.leader(), "k" + put, "x".repeat(400));
             script.compact(script.leader(), script.put(script.leader(), "last", "round " + round));
             Host victim = script.follower();
-            failPower(victim, round * 3, operation -> ofDatabase(operation));
+            failPower(victim, round * 3);
             script.send(
                     victim,
                     "Maintenance/Defragment",
@@ -208,17 +189,11 @@ class KnownInconsistenciesTest {
         script.puts(script.leader(), "k", 10);
         long revision = script.put(script.leader(), "k", "last");
         script.compact(script.leader(), revision - 2);
-        RangeRequest old = rangeOf("k", "").setRevision(revision - 5).build();
-        RangeRequest future = old.toBuilder().setRevision(revision + 50).build();
-        PutRequest put = putOf("written", "v");
-        for (RangeRequest range : new RangeRequest[] {old, future}) {
+        for (long unreadable : new long[] {revision - 5, revision + 50}) {
+            var range = RequestOp.newBuilder().setRequestRange(rangeOf("k", "").setRevision(unreadable));
+            var txn = TxnRequest.newBuilder().addSuccess(putOp("written", "v")).addSuccess(range);
             for (Host host : script.hosts) {
-                TxnRequest txn = TxnRequest.newBuilder()
-                        .addSuccess(RequestOp.newBuilder().setRequestPut(put))
-                        .addSuccess(RequestOp.newBuilder().setRequestRange(range))
-                        .build();
-                assertThat(script.ask(host, "KV/Txn", txn, TxnResponse.parser()))
-                        .isInstanceOf(Rpc.Failed.class);
+                assertThat(script.api.tryTxn(host, txn)).isInstanceOf(Rpc.Failed.class);
             }
         }
         restart(script, script.follower());
@@ -244,10 +219,9 @@ class KnownInconsistenciesTest {
             script.api.grant(script.leader(), seed, 60);
             leader.kill(true);
             script.start(leader);
-            LeaseTimeToLiveRequest request =
-                    LeaseTimeToLiveRequest.newBuilder().setID(seed).build();
+
             for (int time = 0; time < 20; time++) {
-                if (script.ask(follower, "Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser())
+                if (script.api.tryTimeToLive(follower, seed)
                         instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var times)) {
                     assertThat(times.getTTL()).as("seed %d", seed).isPositive();
                 }
@@ -279,29 +253,6 @@ class KnownInconsistenciesTest {
         }
     }
 
-    /**
-     * Known etcd bugs: a stalled leader still considered itself the leader and revoked leases that were kept alive
-     * under its successor.
-     */
-    @Test
-    void aLeaderThatWasStuckEndsNoLeaseThatIsKeptAliveUnderTheNext() throws Exception {
-        for (int seed = 1; seed <= 6; seed++) {
-            Script script = new Script(seed, 3, 10_000);
-            script.api.grant(script.leader(), 7, 4);
-            script.put(script.leader(), "leased", "v", 7);
-            Host stuck = script.leader();
-            stuck.pause(9 * SECOND);
-            Host next = script.leaderOtherThan(stuck);
-            for (int times = 0; times < 12; times++) {
-                assertThat(script.api.keepAlive(next, 7)).isPositive();
-                script.run(SECOND);
-                assertThat(script.get(next, "leased").getCount())
-                        .as("seed %d, after %d s", seed, times)
-                        .isOne();
-            }
-        }
-    }
-
     /** Known etcd bug: a leader that had been paused confirmed reads using responses to an earlier request. */
     @Test
     void aLeaderThatWasPausedAnswersNoReadFromItsPast() throws Exception {
@@ -309,17 +260,14 @@ class KnownInconsistenciesTest {
             Script script = new Script(seed, 3, 10_000);
             script.put(script.leader(), "k", "old");
             Host paused = script.leader();
-            RangeRequest read =
-                    RangeRequest.newBuilder().setKey(Script.utf8("k")).build();
+
             paused.pause(5 * SECOND + seed * SECOND / 10);
             Host next = script.leaderOtherThan(paused);
             script.put(next, "k", "new");
-            Script.Pending<RangeResponse> late =
-                    script.send(paused, "KV/Range", read, RangeResponse.parser(), 9 * SECOND);
 
-            script.until("the one that was paused answers", () -> late.answer != null);
+            var late = script.api.await(script.api.sendGet(paused, "k", 9 * SECOND));
 
-            if (late.get() instanceof Rpc.Answered<RangeResponse>(RangeResponse response)) {
+            if (late instanceof Rpc.Answered<RangeResponse>(RangeResponse response)) {
                 assertThat(response.getKvs(0).getValue().toStringUtf8())
                         .as("seed %d", seed)
                         .isEqualTo("new");
@@ -345,7 +293,7 @@ class KnownInconsistenciesTest {
         script.hosts.add(removed);
         script.start(removed);
         script.hosts.remove(removed);
-        script.until("it has ended", () -> script.deaths.containsKey(removed));
+        script.end(removed);
 
         assertThat(script.member(script.leader()).raft().leadership().term()).isEqualTo(term);
         script.converged();
@@ -373,10 +321,7 @@ class KnownInconsistenciesTest {
         Script script = new Script(10, 3, 10_000);
         script.puts(script.leader(), "k", 10);
         Host victim = script.follower();
-        victim.disk()
-                .faults(operation -> ofDatabase(operation) && operation.kind() == DiskOperation.Kind.SYNC
-                        ? new DiskFault.IoError()
-                        : null);
+        DiskFaults.failSyncs(victim, DiskFaults.DATABASE, new DiskFault.IoError());
 
         for (int put = 0; put < 400 && !script.deaths.containsKey(victim); put++) {
             script.put(script.leader(), "k", "v" + put);
@@ -386,5 +331,45 @@ class KnownInconsistenciesTest {
         assertThat(victim.life()).isNull();
         restart(script, victim);
         script.converged();
+    }
+
+    private static RequestOp get(boolean serializable) {
+        return RequestOp.newBuilder()
+                .setRequestRange(rangeOf("k", "").setSerializable(serializable))
+                .build();
+    }
+
+    /**
+     * Clients use such a transaction to check that they still hold a lock. etcd treats it as one that can be served
+     * from local state.
+     */
+    @Test
+    void aMemberThatIsCutOffConfirmsNoComparisonOfWhatOthersHaveChanged() throws Exception {
+        Script script = new Script(31, 3, 10_000);
+        long revision = script.put(script.leader(), "k", "old");
+        script.converged();
+        Host away = script.follower();
+        script.isolate(away, true);
+        script.put(script.leaderOtherThan(away), "k", "new");
+        Compare unchanged = Compare.newBuilder()
+                .setKey(Script.utf8("k"))
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(revision)
+                .build();
+        TxnRequest alone = TxnRequest.newBuilder().addCompare(unchanged).build();
+
+        var partlyLinearizable = alone.toBuilder().addSuccess(get(true)).addFailure(get(false));
+        var nested = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestTxn(alone))
+                .addSuccess(get(true));
+        for (var txn : List.of(alone.toBuilder(), partlyLinearizable, nested)) {
+            assertThat(script.api.tryTxn(away, txn)).as("%s", txn).isInstanceOf(Rpc.Failed.class);
+        }
+        assertThat(script.api.tryTxn(away, alone.toBuilder().addSuccess(get(true))))
+                .as("what it knows is asked for")
+                .isInstanceOf(Rpc.Answered.class);
+        script.isolate(away, false);
+        assertThat(script.must(away, "KV/Txn", alone, TxnResponse.parser()).getSucceeded())
+                .isFalse();
     }
 }

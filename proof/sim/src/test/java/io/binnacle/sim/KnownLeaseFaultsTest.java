@@ -1,10 +1,9 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.putOf;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.LeaseCheckpoint;
 import io.binnacle.api.etcdserverpb.LeaseCheckpointRequest;
@@ -14,19 +13,17 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.Bytes;
-import io.binnacle.member.apply.Identity;
+import io.binnacle.base.Check;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Regression tests for leases that ended too early, too late or not on every member, as reported in etcd's issue
@@ -35,11 +32,8 @@ import org.junit.jupiter.api.Test;
 class KnownLeaseFaultsTest {
 
     private static long timeToLive(Script script, Host host, long id) {
-        return script.must(
-                        host,
-                        "Lease/LeaseTimeToLive",
-                        LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
-                        LeaseTimeToLiveResponse.parser())
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+        return script.must(host, "Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser())
                 .getTTL();
     }
 
@@ -86,10 +80,7 @@ class KnownLeaseFaultsTest {
         Host next = script.leaderOtherThan(stuck);
         script.api.revoke(next, 7);
 
-        LeaseTimeToLiveRequest look =
-                LeaseTimeToLiveRequest.newBuilder().setID(7).build();
-        Rpc.Answer<LeaseTimeToLiveResponse> left =
-                script.ask(stuck, "Lease/LeaseTimeToLive", look, LeaseTimeToLiveResponse.parser());
+        var left = script.api.tryTimeToLive(stuck, 7);
 
         assertThat(stuck.life()).isSameAs(life);
         if (left instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var response)) {
@@ -104,10 +95,8 @@ class KnownLeaseFaultsTest {
         script.api.grant(script.leader(), 7, 3600);
         Host leader = script.leader();
         script.isolate(leader, true);
-        LeaseTimeToLiveRequest look =
-                LeaseTimeToLiveRequest.newBuilder().setID(7).build();
-        assertThat(script.ask(leader, "Lease/LeaseTimeToLive", look, LeaseTimeToLiveResponse.parser()))
-                .isInstanceOf(Rpc.Failed.class);
+
+        assertThat(script.api.tryTimeToLive(leader, 7)).isInstanceOf(Rpc.Failed.class);
     }
 
     /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */
@@ -137,19 +126,25 @@ class KnownLeaseFaultsTest {
         Script script = new Script(57, 1, 10_000);
         Host leader = script.leader();
         long before = script.member(leader).published().kv().revision();
-        ByteString key = ByteString.copyFromUtf8("k");
-        List<Outcome> outcomes = new ArrayList<>();
-        BiConsumer<Kind, MessageLite.Builder> propose = (kind, request) -> script.member(leader)
-                .proposals()
-                .propose(kind, Bytes.of(request.build().toByteArray()), Identity.NONE, outcomes::add);
-        propose.accept(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(60));
-        propose.accept(Kind.PUT, PutRequest.newBuilder().setKey(key).setLease(7));
-        propose.accept(Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(7));
-        propose.accept(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r"));
-        propose.accept(Kind.PUT, PutRequest.newBuilder().setKey(key));
-        script.until("all are done", () -> outcomes.size() == 5);
-        assertThat(outcomes)
-                .extracting(outcome -> ((Outcome.Done) outcome).revision() - before)
+        List<CoreCalls.Write> writes = List.of(
+                script.core.propose(
+                        leader,
+                        Kind.LEASE_GRANT,
+                        LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build()),
+                script.core.propose(
+                        leader, Kind.PUT, putOf("k", "").toBuilder().setLease(7).build()),
+                script.core.propose(
+                        leader,
+                        Kind.LEASE_REVOKE,
+                        LeaseRevokeRequest.newBuilder().setID(7).build()),
+                script.core.propose(
+                        leader,
+                        Kind.AUTH_ROLE_ADD,
+                        AuthRoleAddRequest.newBuilder().setName("r").build()),
+                script.core.put(leader, "k", ""));
+        script.until("all are done", writes.getLast()::done);
+        assertThat(writes)
+                .map(write -> ((Outcome.Done) Check.present(write.outcome)).revision() - before)
                 .containsExactly(0L, 1L, 2L, 2L, 3L);
     }
 
@@ -187,8 +182,7 @@ class KnownLeaseFaultsTest {
         Script script = new Script(53, 3, 10_000);
         script.api.grant(script.leader(), 7, 3);
         script.core.enableAuth();
-        script.core.commit(
-                Kind.PUT, PutRequest.newBuilder().setKey(Script.utf8("leased")).setLease(7));
+        script.core.commit(Kind.PUT, putOf("leased", "").toBuilder().setLease(7));
         long written = script.member(script.leader()).published().kv().revision();
         for (int change = 0; change < 20; change++) { // some fall between a revocation and its entry
             script.core.commit(
@@ -199,5 +193,31 @@ class KnownLeaseFaultsTest {
         script.untilAll(
                 "the lease has ended", member -> member.published().leases().find(7) == null);
         script.untilAll("its key is gone", member -> member.published().kv().revision() == written + 1);
+    }
+
+    /** Known etcd bugs: a leader stalled before an expiry or between it and its entry, and revoked the lease later. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaseThatTheNextLeaderRenewsOutlivesAStalledOne(boolean decided) throws Exception {
+        for (int seed = 1; seed <= 6; seed++) {
+            Script script = new Script(seed, 3, 10_000);
+            Host old = script.leader();
+            script.api.grant(old, 7, 2);
+            script.put(old, "leased", "v", 7);
+            script.run(3 * SECOND / 2);
+            while (decided && script.member(old).counts().leasesExpired.sum() == 0) script.run(1000);
+            old.pause(5 * SECOND);
+
+            Host next = script.leaderOtherThan(old);
+            for (int times = 0; times < 12; times++) {
+                assertThat(script.api.keepAlive(next, 7))
+                        .as("seed %d, renewed for the %dth time", seed, times)
+                        .isPositive();
+                assertThat(script.get(next, "leased").getCount())
+                        .as("seed %d", seed)
+                        .isOne();
+                script.run(SECOND / 2);
+            }
+        }
     }
 }

@@ -1,10 +1,9 @@
 package io.binnacle.sim;
 
-import static io.binnacle.sim.ApiCalls.putOf;
+import static io.binnacle.sim.ApiCalls.putOp;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
@@ -12,6 +11,7 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -23,11 +23,7 @@ import org.junit.jupiter.api.Test;
 class KnownWatchFaultsTest {
 
     private static WatchCreateRequest on(String key, long from) {
-        return WatchCreateRequest.newBuilder()
-                .setKey(Script.utf8(key))
-                .setStartRevision(from)
-                .setProgressNotify(true)
-                .build();
+        return Watching.from(key, from).toBuilder().setProgressNotify(true).build();
     }
 
     private static WatchCreateRequest onAll(long from) {
@@ -36,6 +32,12 @@ class KnownWatchFaultsTest {
 
     private static List<Long> from(long first, long last) {
         return LongStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    private static void reconnectBySnapshot(Script script, Host host) {
+        int before = script.net.snapshots();
+        script.isolate(host, false);
+        script.until("a snapshot has come", () -> script.net.snapshots() > before);
     }
 
     /** Asserts that no event arrives after a progress notification that covers it. */
@@ -111,22 +113,17 @@ class KnownWatchFaultsTest {
             script.puts(leader, "k", 150);
             script.run(40 * SECOND); // outlasts log retention after a snapshot
             script.put(leader, "k", "so that it is looked at");
-            int before = script.net.snapshots();
-            script.isolate(away, false);
-            script.until("a snapshot has come", () -> script.net.snapshots() > before);
+            reconnectBySnapshot(script, away);
             script.puts(script.leader(), "k", 5);
         }
         long last = script.get(script.leader(), "k").getHeader().getRevision();
         script.until("all is heard", () -> watching.events().size() >= 3 * (last - first + 1));
 
         for (long id : new long[] {0, 1, 2}) {
-            List<Long> revisions = new ArrayList<>();
-            for (WatchResponse response : watching.heard) {
-                if (response.getWatchId() == id) {
-                    response.getEventsList()
-                            .forEach(event -> revisions.add(event.getKv().getModRevision()));
-                }
-            }
+            var revisions = watching.heard.stream()
+                    .filter(response -> response.getWatchId() == id)
+                    .flatMap(response -> response.getEventsList().stream())
+                    .map(event -> event.getKv().getModRevision());
             assertThat(revisions).as("watcher %d", id).isEqualTo(from(first, last));
         }
         progressIsHonest(watching);
@@ -139,7 +136,7 @@ class KnownWatchFaultsTest {
         Host host = script.hosts.getFirst();
         long first = script.put(host, "k0", "v") + 1;
         WatchCreateRequest[] many = new WatchCreateRequest[12];
-        java.util.Arrays.fill(many, onAll(first));
+        Arrays.fill(many, onAll(first));
         Watching slow = script.watch(host, 2, many);
         slow.busyNanos = 400_000_000L;
         for (int put = 0; put < 300; put++) script.put(host, "k" + put % 5, "x".repeat(2000));
@@ -213,9 +210,7 @@ class KnownWatchFaultsTest {
         Watching early = script.watch(behind, 2, on("k", start));
         early.askProgress();
         script.run(5 * SECOND);
-        int before = script.net.snapshots();
-        script.isolate(behind, false);
-        script.until("a snapshot has come", () -> script.net.snapshots() > before);
+        reconnectBySnapshot(script, behind);
         early.askProgress();
         script.run(6 * SECOND);
         script.puts(script.leader(), "k", 20);
@@ -235,7 +230,7 @@ class KnownWatchFaultsTest {
         for (Host host : script.hosts) all.add(script.watch(host, 2, onAll(first)));
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (String key : new String[] {"c", "a", "b"}) {
-            txn.addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key, "v")));
+            txn.addSuccess(putOp(key, "v"));
         }
         for (int times = 0; times < 20; times++) {
             script.must(script.leader(), "KV/Txn", txn.build(), TxnResponse.parser());

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.member.setup.MemberLimits;
@@ -61,8 +59,7 @@ final class LargeEntryTest {
         for (int key = 0; key < KEYS; ) {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             for (int end = key + 100; key < end; key++) {
-                txn.addSuccess(RequestOp.newBuilder()
-                        .setRequestPut(PutRequest.newBuilder().setKey(Script.utf8("k" + key))));
+                txn.addSuccess(ApiCalls.putOp("k" + key, ""));
             }
             script.must(leader, "KV/Txn", txn.build(), TxnResponse.parser());
         }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteResponse;
-import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
-import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
@@ -24,27 +22,24 @@ class LatePromotionTest {
 
     LatePromotionTest() throws IOException {}
 
+    private Script.Pending<MemberPromoteResponse> promote(Host through) {
+        var request = MemberPromoteRequest.newBuilder().setID(id).build();
+        return script.send(through, "Cluster/MemberPromote", request, MemberPromoteResponse.parser(), PATIENCE_NANOS);
+    }
+
     private Rpc.Answer<MemberPromoteResponse> promoteAcrossAnElection(Runnable meanwhile) {
         script.run(Script.SECOND);
         Host old = script.leader();
         script.isolate(old, true);
         // A change that cannot commit keeps the next one out of the log.
-        MemberUpdateRequest update = MemberUpdateRequest.newBuilder()
-                .setID(id)
-                .addPeerURLs(Setups.peerUrl(learner.number()))
-                .build();
-        script.send(old, "Cluster/MemberUpdate", update, MemberUpdateResponse.parser(), PATIENCE_NANOS);
+        script.api.sendUpdate(old, id, Setups.peerUrl(learner.number()));
         script.run(Script.SECOND / 10);
-        MemberPromoteRequest promote =
-                MemberPromoteRequest.newBuilder().setID(id).build();
-        var promotion =
-                script.send(old, "Cluster/MemberPromote", promote, MemberPromoteResponse.parser(), PATIENCE_NANOS);
+        var promotion = promote(old);
 
         script.leaderOtherThan(old);
         meanwhile.run();
         script.isolate(old, false);
-        script.until("the promotion is answered", () -> promotion.answer != null);
-        return promotion.get();
+        return script.api.await(promotion);
     }
 
     @Test
@@ -65,15 +60,12 @@ class LatePromotionTest {
         script.net.overrides.latencyNanos = Script.SECOND / 10;
         script.puts(leader, "k", 20); // so that one more entry leaves the learner within a tenth of the log
         script.core.update(leader, PATIENCE_NANOS, _ -> {});
-        var promote = MemberPromoteRequest.newBuilder().setID(id).build();
-        var promotion =
-                script.send(leader, "Cluster/MemberPromote", promote, MemberPromoteResponse.parser(), PATIENCE_NANOS);
+        var promotion = promote(leader);
         script.run(Script.SECOND / 20);
         learner.kill(false);
         script.core.putAll(leader, 20, "v");
-        script.until("the promotion is answered", () -> promotion.answer != null);
 
-        assertThat(promotion.get()).asString().contains("in sync with leader");
+        assertThat(script.api.await(promotion)).asString().contains("in sync with leader");
         assertThat(script.member(leader).membership().voters()).isEqualTo(3);
     }
 

@@ -7,22 +7,22 @@ import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
+import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A learner becomes a voter only through promotion, and then stays one. */
+/** A learner becomes a voter only through promotion, and then stays one. Until then it counts for no quorum. */
 class LearnersTest {
 
     private static final long ID = 0x4444;
 
-    private final long seed = Seed.value();
-    private final Script script = Script.strict(seed);
+    private final Script script = Script.strict(Seed.value());
 
     private Host join() throws Exception {
         script.found(3);
@@ -48,8 +48,7 @@ class LearnersTest {
         for (Host host : script.running()) {
             Member known = script.member(host).membership().member(ID);
             assertThat(known).isEqualTo(script.core.listing(joined));
-            assertThat(ConsensusProbe.raft(script.member(host)).confState().learners())
-                    .containsExactly(ID);
+            assertThat(script.core.raft(host).confState().learners()).containsExactly(ID);
         }
         assertThat(script.core.listing(joined).learner()).isTrue();
         assertThat(script.core.listing(joined).peerUrls()).containsExactly("http://127.0.0.1:9999");
@@ -64,7 +63,7 @@ class LearnersTest {
         script.core.settle();
         Host leader = script.leader();
         Host slow = script.follower();
-        RaftNode raft = ConsensusProbe.raft(script.member(slow));
+        RaftNode raft = script.core.raft(slow);
         script.core.stall(slow, "apply", 600 * SECOND);
         script.core.change(leader, ConfChangeType.ADD_LEARNER_NODE, ID, CoreCalls.learner(ID, 4));
         long added = script.core.applied(leader);
@@ -98,11 +97,8 @@ class LearnersTest {
                 .extracting(Member::name)
                 .containsExactly("m1");
         assertThat(script.member(alone).membership().removed()).hasSize(3).contains(ID);
-        assertThat(ConsensusProbe.raft(script.member(alone)).confState().learners())
-                .isEmpty();
-        CoreCalls.Write put = script.core.put(alone, "k", "v");
-        script.until("it writes alone", put::done);
-        assertThat(put.succeeded()).isTrue();
+        assertThat(script.core.raft(alone).confState().learners()).isEmpty();
+        script.core.putAll(alone, 1, "v");
     }
 
     /** etcd 3.5 releases did not always persist a promotion in the database. */
@@ -118,8 +114,7 @@ class LearnersTest {
         script.awaitReady();
         script.core.awaitMatch(ID);
         script.core.change(host, ConfChangeType.ADD_NODE, ID, CoreCalls.promotion(ID));
-        CoreCalls.Write put = script.core.put(host, "k", "v");
-        script.until("it is written", put::done);
+        script.core.putAll(host, 1, "v");
         script.run(SECOND); // snapshots are taken
         script.member(host).applying().onApply(() -> {
             script.member(host).database().backend().put(Bucket.MEMBERS, Bytes.utf8(Member.hex(ID)), record);
@@ -130,10 +125,23 @@ class LearnersTest {
 
         script.start(host);
 
-        assertThat(ConsensusProbe.raft(script.member(host)).confState().voters())
+        assertThat(script.core.raft(host).confState().voters())
                 .as("snapshots after %d", snapshotCount)
                 .containsExactlyInAnyOrder(script.member(host).id(), ID);
         assertThat(script.member(host).membership().voters()).isEqualTo(2);
         script.awaitReady();
+    }
+
+    @Test
+    void aLeaderThatReachesOnlyALearnerCommitsNothing() throws IOException {
+        script.found(2);
+        script.grow(true);
+        Host leader = script.leader();
+        Host voter = script.follower();
+
+        script.isolate(voter, true);
+        assertThat(script.api.tryPut(leader, "k", ""))
+                .as("a put without a quorum")
+                .isInstanceOf(Rpc.Failed.class);
     }
 }

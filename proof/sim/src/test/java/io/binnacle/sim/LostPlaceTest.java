@@ -52,6 +52,11 @@ class LostPlaceTest {
         return call("/v3electionpb.Election/Campaign", request, CampaignResponse.parser());
     }
 
+    private void resign(CampaignResponse won) {
+        var request = ResignRequest.newBuilder().setLeader(won.getLeader());
+        call("/v3electionpb.Election/Resign", request.build(), ResignResponse.parser());
+    }
+
     private Script.Pending<LockResponse> lock(long lease) {
         LockRequest request = LockRequest.newBuilder()
                 .setName(Script.utf8("l"))
@@ -80,10 +85,7 @@ class LostPlaceTest {
         script.until("the second lease has ended", () -> script.get(host, "e/2").getCount() == 0);
 
         assertThat(next.answer).isNull();
-        call(
-                "/v3electionpb.Election/Resign",
-                ResignRequest.newBuilder().setLeader(first.getLeader()).build(),
-                ResignResponse.parser());
+        resign(first);
 
         assertThat(answered(next).getLeader().getKey()).isEqualTo(Script.utf8("e/3"));
         refused(lost, "election: not leader");
@@ -98,10 +100,7 @@ class LostPlaceTest {
         Script.Pending<CampaignResponse> next = campaign(4);
         Script.Pending<CampaignResponse> again = campaign(3);
 
-        call(
-                "/v3electionpb.Election/Resign",
-                ResignRequest.newBuilder().setLeader(first.getLeader()).build(),
-                ResignResponse.parser());
+        resign(first);
 
         assertThat(answered(next).getLeader().getKey()).isEqualTo(Script.utf8("e/4"));
         refused(lost, "election: not leader");

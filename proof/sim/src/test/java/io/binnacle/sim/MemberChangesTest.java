@@ -10,6 +10,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
@@ -51,8 +52,7 @@ class MemberChangesTest {
         script.until("it is answered", () -> !outcomes.isEmpty());
 
         assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome).isInstanceOf(Outcome.Refused.class));
-        assertThat(script.world.now() - beganNanos)
-                .isBetween(REQUEST_NANOS, REQUEST_NANOS + TimeUnit.SECONDS.toNanos(1));
+        assertThat(script.world.now() - beganNanos).isBetween(REQUEST_NANOS, REQUEST_NANOS + SECOND);
     }
 
     @Test
@@ -66,7 +66,7 @@ class MemberChangesTest {
         script.until("the write is refused", put::done);
 
         assertThat(put.succeeded()).isFalse();
-        assertThat(script.world.now() - beganNanos).isLessThan(REQUEST_NANOS + TimeUnit.SECONDS.toNanos(1));
+        assertThat(script.world.now() - beganNanos).isLessThan(REQUEST_NANOS + SECOND);
     }
 
     @Test
@@ -108,15 +108,10 @@ class MemberChangesTest {
             }
         };
 
-        script.member(survivor)
-                .raft()
-                .proposeConfChange(
-                        ConfChangeType.REMOVE_NODE,
-                        other.id(),
-                        null,
-                        Leadership.ANY_TERM,
-                        script.member(survivor).clock().nanoTime() + HOUR_NANOS,
-                        caller);
+        LocalMember member = script.member(survivor);
+        long deadline = member.clock().nanoTime() + HOUR_NANOS;
+        member.raft()
+                .proposeConfChange(ConfChangeType.REMOVE_NODE, other.id(), null, Leadership.ANY_TERM, deadline, caller);
         script.run(SECOND);
         assertThat(outcomes).isEmpty();
         left[0] = true;

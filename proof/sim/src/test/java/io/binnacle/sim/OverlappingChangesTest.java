@@ -4,19 +4,11 @@ import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
-import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
-import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
-import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.consensus.ConsensusProbe;
-import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
@@ -54,7 +46,7 @@ class OverlappingChangesTest {
         List<Host> others = script.others(leader);
         others.getLast().kill(false);
         script.run(6 * SECOND);
-        for (Host each : others.subList(0, 3)) remove(leader, each);
+        for (Host each : others.subList(0, 3)) calls.add(script.api.sendRemove(leader, each));
 
         assertThat(failuresWithin(SECOND)).containsExactly(Refusal.UNHEALTHY.text());
         script.run(5 * SECOND);
@@ -67,8 +59,8 @@ class OverlappingChangesTest {
         found(2);
         Host leader = script.leader();
         Host other = script.follower();
-        remove(eachRemovesItself ? other : leader, other);
-        remove(leader, leader);
+        calls.add(script.api.sendRemove(eachRemovesItself ? other : leader, other));
+        calls.add(script.api.sendRemove(leader, leader));
 
         assertThat(failuresWithin(8 * SECOND)).isNotEmpty();
         script.run(5 * SECOND);
@@ -82,9 +74,7 @@ class OverlappingChangesTest {
         Host sole = script.leader();
         script.core.stall(sole, "apply", 100 * MILLI);
         script.core.proposeChange(sole, ConfChangeType.ADD_LEARNER_NODE, 2, CoreCalls.learner(2, 2));
-        var update =
-                MemberUpdateRequest.newBuilder().setID(script.member(sole).id()).addPeerURLs("nowhere");
-        send(sole, "MemberUpdate", update.build(), MemberUpdateResponse.parser());
+        calls.add(script.api.sendUpdate(sole, script.member(sole).id(), "nowhere"));
 
         assertThat(failuresWithin(SECOND)).containsExactly(Refusal.MEMBER_BAD_URLS.text());
     }
@@ -93,11 +83,8 @@ class OverlappingChangesTest {
     void theLastVoterStaysEvenIfItsRemovalIsInTheLog() throws Exception {
         found(1);
         Host sole = script.leader();
-        long id = script.member(sole).id();
 
-        ConsensusProbe.raft(script.member(sole))
-                .proposeConfChange(new ConfChange(77, true, ConfChangeType.REMOVE_NODE, id, null));
-        script.member(sole).agents().wakeCore();
+        script.core.appendOwnRemoval(sole);
         script.run(5 * SECOND);
 
         script.put(sole, "k", "v");
@@ -142,17 +129,7 @@ class OverlappingChangesTest {
 
     private void add(Host through, int number) {
         var request = MemberAddRequest.newBuilder().addPeerURLs(Setups.peerUrl(number));
-        send(through, "MemberAdd", request.build(), MemberAddResponse.parser());
-    }
-
-    private void remove(Host through, Host removed) {
-        var request =
-                MemberRemoveRequest.newBuilder().setID(script.member(removed).id());
-        send(through, "MemberRemove", request.build(), MemberRemoveResponse.parser());
-    }
-
-    private <T extends Message> void send(Host through, String method, Message request, Parser<T> parser) {
-        calls.add(script.send(through, "Cluster/" + method, request, parser, 30 * SECOND));
+        calls.add(script.send(through, "Cluster/MemberAdd", request.build(), MemberAddResponse.parser(), 30 * SECOND));
     }
 
     /** The messages of the calls that have failed. All must be answered in this time. */

@@ -9,9 +9,6 @@ import io.binnacle.base.Seed;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
-import io.binnacle.io.sim.DiskFault;
-import io.binnacle.io.sim.DiskOperation;
-import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.member.snapshots.StartState;
 import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.raft.Message;
@@ -50,9 +47,7 @@ class PendingSnapshotTest {
         assertThat(script.world.now() - began).isLessThan(5 * SECOND);
         assertThat(script.api.value(other, "k")).isEqualTo("last");
         assertThat(raft(installing).snapshotStage()).isEqualTo(SnapshotStage.STORED);
-        installing.resume();
-        script.startAll();
-        script.converged();
+        finishInstall(installing);
     }
 
     @Test
@@ -85,9 +80,7 @@ class PendingSnapshotTest {
 
         assertThat(script.world.now() - began).isLessThan(5 * SECOND);
         assertThat(raft(installing).snapshotStage()).isEqualTo(SnapshotStage.STORED);
-        installing.resume();
-        script.startAll();
-        script.converged();
+        finishInstall(installing);
     }
 
     @Test
@@ -107,9 +100,7 @@ class PendingSnapshotTest {
 
         assertThat(script.world.now() - began).as("hand-overs rest").isLessThan(5200 * MILLI);
         assertThat(script.leading()).isSameAs(installing);
-        installing.resume();
-        script.startAll();
-        script.converged();
+        finishInstall(installing);
     }
 
     @Test
@@ -167,10 +158,10 @@ class PendingSnapshotTest {
         script.found(3);
         Host leader = script.leader();
         Host slow = script.follower();
-        delayLog(slow, 20 * MILLI);
+        DiskFaults.delay(slow, DiskFaults.LOG, 20 * MILLI);
         while (!script.member(slow).agents().logIsAside()) script.put(slow, "k", "v");
         script.run(SECOND);
-        delayLog(slow, 10 * SECOND);
+        DiskFaults.delay(slow, DiskFaults.LOG, 10 * SECOND);
         script.put(leader, "k", "keeps the disk busy, so that the next entries need another write");
         script.run(100 * MILLI);
         script.core.stall(slow, "apply", INSTALL_NANOS);
@@ -220,8 +211,7 @@ class PendingSnapshotTest {
 
     /** Reconnects a host, and stores the database that the leader would send under another index. */
     private void receiveDatabase(Host host, long index) throws IOException {
-        List<SnapshotSource> pinned = new ArrayList<>();
-        script.net.overrides.beforeSnapshot = (database, _) -> pinned.add(database);
+        List<SnapshotSource> pinned = script.net.overrides.holdSnapshots();
         script.isolate(host, false);
         script.until("a database is pinned", () -> !pinned.isEmpty());
         ByteBuffer bytes = ByteBuffer.allocate((int) pinned.getFirst().length());
@@ -260,6 +250,12 @@ class PendingSnapshotTest {
         return host;
     }
 
+    private void finishInstall(Host host) {
+        host.resume();
+        script.startAll();
+        script.converged();
+    }
+
     /** Makes a member win an election although the leader lives. */
     private void elect(Host host) {
         RaftNode old = raft(script.leader());
@@ -269,14 +265,6 @@ class PendingSnapshotTest {
     }
 
     private RaftNode raft(Host host) {
-        return ConsensusProbe.raft(script.member(host));
-    }
-
-    private static void delayLog(Host host, long nanos) {
-        host.disk().faults(op -> syncsLog(op) ? new DiskFault.Delay(nanos) : null);
-    }
-
-    static boolean syncsLog(DiskOperation op) {
-        return op.kind() == DiskOperation.Kind.SYNC && op.path().toString().contains("/wal/");
+        return script.core.raft(host);
     }
 }

@@ -3,7 +3,6 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
@@ -127,12 +126,7 @@ class RejoinTest {
             script.run(10 * SECOND); // the leader rests between two removals
             long old = damage(c);
             int kept = keptSegments(c);
-            int[] left = {-1};
-            int wanted = operation;
-            c.disk().faults(each -> {
-                if (left[0] == -1 && each.path().toString().contains("rejoin.json.tmp")) left[0] = wanted;
-                return left[0] >= 0 && each.kind().mutates() && left[0]-- == 0 ? new DiskFault.PowerLoss() : null;
-            });
+            DiskFaults.failPower(c, each -> each.path().endsWith("rejoin.json.tmp"), operation);
             start(c, "alone");
             script.until("it dies or runs", () -> script.deaths.containsKey(c) || c.life() != null);
             c.disk().faults(each -> null);

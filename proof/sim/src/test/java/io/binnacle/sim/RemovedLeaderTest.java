@@ -4,39 +4,23 @@ import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
-import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Seed;
-import io.binnacle.member.consensus.ConsensusProbe;
+import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.Role;
-import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Life;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * When an operator removes the leader, the others continue immediately regardless of which of its messages reach them,
  * and it serves no stale responses.
  */
 class RemovedLeaderTest {
-
-    private static Script.Pending<MemberRemoveResponse> remove(Script script, Host through, Host removed) {
-        MemberRemoveRequest request = MemberRemoveRequest.newBuilder()
-                .setID(script.member(removed).id())
-                .build();
-        return script.send(through, "Cluster/MemberRemove", request, MemberRemoveResponse.parser(), 8 * SECOND);
-    }
-
-    private static Script.Pending<RangeResponse> read(Script script, Host host) {
-        RangeRequest request =
-                RangeRequest.newBuilder().setKey(Script.utf8("k")).build();
-        return script.send(host, "KV/Range", request, RangeResponse.parser(), 3 * SECOND);
-    }
 
     @Test
     void whoeverIsAskedTheAnswerIsThatItIsDone() throws Exception {
@@ -46,17 +30,15 @@ class RemovedLeaderTest {
                 script.run(6 * SECOND); // connections count only after 5 s
                 Host leader = script.leader();
 
-                Script.Pending<MemberRemoveResponse> removal = remove(script, script.hosts.get(asked), leader);
-                script.until("it is answered", () -> removal.answer != null);
+                var removal = script.api.sendRemove(script.hosts.get(asked), leader);
 
-                assertThat(removal.get())
+                assertThat(script.api.await(removal))
                         .as("%d members, host %d asked", members, asked + 1)
                         .isInstanceOfSatisfying(
                                 Rpc.Answered.class,
                                 answer -> assertThat(((MemberRemoveResponse) answer.response()).getMembersCount())
                                         .isPositive());
-                script.until("it has ended", () -> script.deaths.containsKey(leader));
-                assertThat(script.deaths.get(leader)).isInstanceOf(Life.Removed.class);
+                assertThat(script.end(leader)).contains("Removed");
                 script.hosts.remove(leader);
                 script.put(script.leader(), "k", "after");
                 script.converged();
@@ -76,7 +58,7 @@ class RemovedLeaderTest {
             script.net.slow(20 * MILLI);
             Host leaves = script.leader();
             Host stays = script.follower();
-            remove(script, leaves, leaves);
+            script.api.sendRemove(leaves, leaves);
             script.run(after * 6L * MILLI);
             script.net.cut(leaves, stays, true);
             script.run(3 * SECOND);
@@ -99,17 +81,14 @@ class RemovedLeaderTest {
         Host leaves = script.leader();
         Host stays = script.follower();
         script.put(leaves, "k", "acknowledged");
-        long id = script.member(leaves).id();
-        RaftNode old = ConsensusProbe.raft(script.member(leaves));
-        RaftNode other = ConsensusProbe.raft(script.member(stays));
+        RaftNode old = script.core.raft(leaves);
+        RaftNode other = script.core.raft(stays);
         long removal = old.lastIndex() + 1;
-        old.proposeConfChange(new ConfChange(77, true, ConfChangeType.REMOVE_NODE, id, null));
-        script.member(leaves).agents().wakeCore();
+        script.core.appendOwnRemoval(leaves);
         script.until("the other has the removal", () -> other.lastIndex() == removal);
         script.net.cut(leaves, stays, true);
         script.core.put(leaves, "k", "never committed");
-        script.until("it has ended", () -> script.deaths.containsKey(leaves));
-        assertThat(script.deaths.get(leaves)).isInstanceOf(Life.Removed.class);
+        assertThat(script.end(leaves)).contains("Removed");
         script.net.cut(leaves, stays, false);
         script.run(10 * SECOND);
         assertThat(old.lastIndex()).isGreaterThan(other.lastIndex());
@@ -118,7 +97,7 @@ class RemovedLeaderTest {
         script.start(leaves);
         script.until("the other leads", () -> script.core.leadership(stays).local());
 
-        assertThat(script.get(stays, "k").getKvs(0).getValue()).isEqualTo(Script.utf8("acknowledged"));
+        assertThat(script.api.value(stays, "k")).isEqualTo("acknowledged");
         assertThat(script.put(stays, "k", "after")).isPositive();
     }
 
@@ -130,17 +109,43 @@ class RemovedLeaderTest {
             Host leaves = script.leader();
             Host stays = script.follower();
             script.put(leaves, "k", "old");
-            Script.Pending<MemberRemoveResponse> removal = remove(script, leaves, leaves);
+            var removal = script.api.sendRemove(leaves, leaves);
             while (removal.answer == null) script.run(100_000);
             script.isolate(leaves, true);
             var written = script.api.sendPut(stays, "k", "new", 3 * SECOND);
             while (written.answer == null) script.run(100_000);
             assertThat(written.get()).isInstanceOf(Rpc.Answered.class);
 
-            Script.Pending<RangeResponse> read = read(script, leaves);
-            script.until("the read is over", () -> read.answer != null);
+            assertThat(script.api.await(script.api.sendGet(leaves, "k", 3 * SECOND)))
+                    .as("seed %d", seed)
+                    .isInstanceOf(Rpc.Failed.class);
+        }
+    }
 
-            assertThat(read.get()).as("seed %d", seed).isInstanceOf(Rpc.Failed.class);
+    /** One of two members is removed and leaves for good, while the other loses power. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRemainingMemberLeadsAloneOnceEitherHasAppliedTheRemoval(boolean seenByTheRemoved) throws Exception {
+        for (long seed = 1; seed <= 10; seed++) {
+            Script script = Script.strict(seed);
+            script.found(2);
+            Host stays = script.leader();
+            Host leaves = script.follower();
+            long id = script.member(leaves).id();
+            LocalMember witness = script.member(seenByTheRemoved ? leaves : stays);
+            script.net.overrides.latencyNanos = 5 * MILLI;
+            script.core.settle();
+
+            script.core.proposeChange(stays, ConfChangeType.REMOVE_NODE, id, null);
+            script.until("the removal", () -> witness.membership().member(id) == null);
+            stays.kill(true);
+            leaves.kill(false);
+            script.start(stays);
+            script.run(5 * SECOND);
+
+            assertThat(script.core.leadership(stays).leadsAlone())
+                    .as("seed %d", seed)
+                    .isTrue();
         }
     }
 }

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A repair opens a member again without the steps of its first start, and builds no index that does not fit. */
 class ReopeningTest {
@@ -67,22 +69,14 @@ class ReopeningTest {
         assertThat(script.deaths).as("the members that have ended").containsOnlyKeys(forced);
     }
 
-    @Test
-    void aMemberWithRoomForTwoIndexesIsRepairedWithoutAStandIn() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"2.5," + BESIDE_ITS_OWN, "1.5," + ON_A_STAND_IN})
+    void aMemberDownloadsOnAStandInOnlyIfItHasNoRoomForTwoIndexes(double indexes, String how) throws Exception {
         DamagedCluster cluster = new DamagedCluster(Seed.value(), 3, 10_000);
-        Host victim = withRoom(cluster.script, 2.5);
+        Host victim = withRoom(cluster.script, indexes);
         cluster.flipValues(victim, 0);
 
-        assertThat(repair(cluster, victim)).as("the downloads").containsExactly(BESIDE_ITS_OWN);
-    }
-
-    @Test
-    void aMemberWithoutRoomForTwoIndexesDownloadsOnlyOnAStandIn() throws Exception {
-        DamagedCluster cluster = new DamagedCluster(Seed.value(), 3, 10_000);
-        Host victim = withRoom(cluster.script, 1.5);
-        cluster.flipValues(victim, 0);
-
-        assertThat(repair(cluster, victim)).as("the downloads").containsExactly(ON_A_STAND_IN);
+        assertThat(repair(cluster, victim)).as("the downloads").containsExactly(how);
     }
 
     @Test

@@ -1,13 +1,13 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.DiskFaults.DATABASE;
+import static io.binnacle.sim.DiskFaults.LOG;
+import static io.binnacle.sim.DiskFaults.delay;
 import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.base.Seed;
-import io.binnacle.io.sim.DiskFault;
-import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.LocalMember;
@@ -28,8 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowDiskTest {
 
     private static final long SLOW = 200 * MILLI;
-    private static final String LOG = "/wal/";
-    private static final String DATABASE = "/snap/db";
 
     private final Script script =
             new Script(Seed.value(), 3, 10_000, Bounds.WIDE, host -> host.autopilot(AutopilotCluster.FULL));
@@ -111,8 +109,7 @@ class SlowDiskTest {
         script.keepLog(50, 20, 40_000);
         restartAll(Mode.FULL);
         script.puts(leader, "k", 150);
-        List<Runnable> held = new ArrayList<>();
-        script.net.overrides.beforeSnapshot = (_, transfer) -> held.add(transfer);
+        var held = script.net.overrides.holdSnapshots();
         script.run(6 * SECOND); // members must have been connected for five seconds
         script.api.addMember(leader, 4, true);
         script.join();
@@ -122,8 +119,7 @@ class SlowDiskTest {
         write(follower, 6 * SECOND);
         assertThat(script.core.actions(leader)).isEmpty();
 
-        script.net.overrides.beforeSnapshot = (_, transfer) -> transfer.run(); // the writes may call for a second
-        held.forEach(Runnable::run);
+        script.net.overrides.releaseSnapshots();
         write(follower, 6 * SECOND);
         assertThat(script.core.actions(leader)).contains("hand-over-slow");
     }
@@ -290,27 +286,21 @@ class SlowDiskTest {
     }
 
     private Watching watchWithLeader(Host host) {
-        WatchCreateRequest create =
-                WatchCreateRequest.newBuilder().setKey(Script.utf8("k")).build();
-        return new Watching(script, host, 1, Metadata.of("hasleader", "true"), create);
+        return new Watching(script, host, 1, Metadata.of("hasleader", "true"), Watching.from("k", 0));
     }
 
-    @Test
-    void aLeaseKeepsItsTimeThroughAHandOverFromASlowDisk() {
-        leaseKeepsItsTime(() -> slow(leader, SLOW));
-    }
-
-    @Test
-    void aLeaseKeepsItsTimeThroughAHandOverInAStall() {
-        leaseKeepsItsTime(() -> delay(leader, DATABASE, 10 * SECOND));
-    }
-
-    private void leaseKeepsItsTime(Runnable trouble) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaseKeepsItsTimeThroughAHandOverFromASlowOrStalledDisk(boolean stalls) {
         script.api.grant(leader, 7, 60);
         script.put(leader, "leased", "v", 7);
         script.run(40 * SECOND);
 
-        trouble.run();
+        if (stalls) {
+            delay(leader, DATABASE, 10 * SECOND);
+        } else {
+            slow(leader, SLOW);
+        }
         write(follower, 6 * SECOND);
 
         assertThat(script.leader()).isNotEqualTo(leader);
@@ -432,14 +422,6 @@ class SlowDiskTest {
             assertThat(put).as("writes until the log leaves the core").isLessThan(20);
             script.put(host, "k", "v");
         }
-    }
-
-    private static void delay(Host host, String file, long nanos) {
-        host.disk()
-                .faults(operation -> operation.kind() == DiskOperation.Kind.SYNC
-                                && operation.path().toString().contains(file)
-                        ? new DiskFault.Delay(nanos)
-                        : null);
     }
 
     /** Twenty puts a second, whatever becomes of them. */

@@ -1,6 +1,5 @@
 package io.binnacle.sim;
 
-import static io.binnacle.sim.ApiCalls.putOf;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +10,6 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.status.Space;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
@@ -58,8 +56,7 @@ final class SpaceTest {
                 .isEqualTo(NO_SPACE + ": the prefix /registry/events/ is full");
 
         assertThat(member().published().alarms().raised()).isEmpty();
-        assertThat(script.ask(host, "KV/Txn", nested(EVENTS + "new"), TxnResponse.parser()))
-                .isInstanceOf(Rpc.Failed.class);
+        assertThat(script.api.tryTxn(host, nested(EVENTS + "new"))).isInstanceOf(Rpc.Failed.class);
         assertThat(put(EVENTS + "ns0/0", LARGE + 100)).as("marked for deletion").isEmpty();
         assertThat(put("/registry/pods/a/new", 2_000)).isEmpty();
         assertThat(put("compact_rev_key", 10)).isEmpty();
@@ -394,12 +391,9 @@ final class SpaceTest {
         return script.api.sendPut(host, key, "x".repeat(bytes), 8 * SECOND);
     }
 
-    private static TxnRequest nested(String key) {
-        TxnRequest.Builder inner =
-                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key, "x")));
-        return TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestTxn(inner))
-                .build();
+    private static TxnRequest.Builder nested(String key) {
+        var inner = TxnRequest.newBuilder().addSuccess(ApiCalls.putOp(key, "x"));
+        return TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestTxn(inner));
     }
 
     private long delete(String prefix) {

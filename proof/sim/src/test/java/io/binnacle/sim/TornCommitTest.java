@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.world.Host;
@@ -67,7 +66,7 @@ class TornCommitTest {
     /** Cuts the power as a host catches up, and restarts it, cut off, with entries up to an index but no new commit. */
     private void tearCatchingUp(Host host, long index) {
         Host leader = script.leader();
-        host.disk().faults(op -> PendingSnapshotTest.syncsLog(op) ? new DiskFault.PowerLoss() : null);
+        DiskFaults.failSyncs(host, DiskFaults.LOG, new DiskFault.PowerLoss());
         script.net.cut(leader, host, false);
         script.net.cut(host, leader, false);
         script.end(host);
@@ -85,6 +84,6 @@ class TornCommitTest {
     }
 
     private RaftNode raft(Host host) {
-        return ConsensusProbe.raft(script.member(host));
+        return script.core.raft(host);
     }
 }

@@ -4,18 +4,15 @@ import static io.binnacle.sim.AutopilotCluster.PATIENCE_NANOS;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
-import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.io.sim.DiskFault;
-import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.membership.MembershipRoute;
 import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -153,7 +150,7 @@ class TurnoverTest {
     @Test
     void aLearnerThatHasNineTenthsOfTheLogButTrailsIsNotPromoted() throws IOException {
         Host learner = startLearner();
-        learner.disk().faults(each -> each.kind() == DiskOperation.Kind.SYNC ? new DiskFault.Delay(SECOND / 2) : null);
+        DiskFaults.delay(learner, "/", SECOND / 2);
 
         for (long end = script.world.now() + 2 * PATIENCE_NANOS; script.world.now() < end; script.run(SECOND / 10)) {
             script.put(a, "other", "v");
@@ -201,11 +198,7 @@ class TurnoverTest {
 
     @Test
     void anOperatorsUpdateBeforeARestartIsNotUndone() {
-        MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
-                .setID(old)
-                .addPeerURLs(ELSEWHERE)
-                .build();
-        script.must(a, "Cluster/MemberUpdate", request, MemberUpdateResponse.parser());
+        assertThat(script.api.await(script.api.sendUpdate(a, old, ELSEWHERE))).isInstanceOf(Rpc.Answered.class);
 
         cluster.assertNothingChanges();
     }

@@ -1,31 +1,32 @@
 package io.binnacle.sim;
 
 import static io.binnacle.sim.ApiCalls.putOf;
+import static io.binnacle.sim.Script.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleDeleteRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.binnacle.api.etcdserverpb.AuthUserDeleteRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** An accepted watcher receives events only as long as its user has permission for the keys. */
 class WatchRightsTest {
 
-    private static final String HASH = "aGFzaA==";
     private static final String DENIED = "rpc error: code = PermissionDenied desc = etcdserver: permission denied";
 
     private final Script script = new Script(21, 1, 10_000);
@@ -34,22 +35,15 @@ class WatchRightsTest {
     /** Users ann and bob may read keys with the prefix "a", each through a separate role. */
     WatchRightsTest() throws IOException {
         for (String name : new String[] {"root", "ann", "bob"}) {
-            script.core.commit(
-                    Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(name));
-            script.core.commit(
-                    Kind.AUTH_USER_ADD,
-                    AuthUserAddRequest.newBuilder().setName(name).setHashedPassword(HASH));
-            script.core.commit(
-                    Kind.AUTH_USER_GRANT_ROLE,
-                    AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
+            script.core.addUser(name);
             script.core.commit(
                     Kind.AUTH_ROLE_GRANT_PERMISSION,
                     AuthRoleGrantPermissionRequest.newBuilder()
                             .setName(name)
                             .setPerm(Permission.newBuilder()
                                     .setPermType(Permission.Type.READ)
-                                    .setKey(Script.utf8("a"))
-                                    .setRangeEnd(Script.utf8("b"))));
+                                    .setKey(utf8("a"))
+                                    .setRangeEnd(utf8("b"))));
         }
     }
 
@@ -66,20 +60,39 @@ class WatchRightsTest {
     }
 
     private Watching watch(int client, Metadata headers) {
-        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder().setKey(Script.utf8("a"));
+        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder().setKey(utf8("a"));
         Watching watching = new Watching(
                 script,
                 host,
                 client,
                 headers,
-                create.setRangeEnd(Script.utf8("b")).build(),
+                create.setRangeEnd(utf8("b")).build(),
                 create.clearRangeEnd().build());
         assertThat(watching.cancelled()).isEmpty();
         return watching;
     }
 
-    /** Ann receives an event, but no more after the change; bob keeps receiving them. */
-    private void endsWith(Kind kind, MessageLite.Builder change) throws Exception {
+    static Stream<Arguments> changes() {
+        var permission =
+                AuthRoleRevokePermissionRequest.newBuilder().setKey(utf8("a")).setRangeEnd(utf8("b"));
+        var role = AuthUserRevokeRoleRequest.newBuilder().setRole("ann");
+        var password = AuthUserChangePasswordRequest.newBuilder().setHashedPassword("YW5vdGhlcg==");
+        return Stream.of(
+                Arguments.of(Kind.AUTH_ROLE_REVOKE_PERMISSION, permission.setRole("ann")),
+                Arguments.of(Kind.AUTH_USER_REVOKE_ROLE, role.setName("ann")),
+                Arguments.of(
+                        Kind.AUTH_ROLE_DELETE,
+                        AuthRoleDeleteRequest.newBuilder().setRole("ann")),
+                Arguments.of(
+                        Kind.AUTH_USER_DELETE,
+                        AuthUserDeleteRequest.newBuilder().setName("ann")),
+                Arguments.of(Kind.AUTH_USER_CHANGE_PASSWORD, password.setName("ann")));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("changes")
+    void aChangeThatEndsAUsersRightOrTokenEndsOnlyThatUsersWatch(Kind kind, MessageLite.Builder change)
+            throws Exception {
         enable();
         Watching ann = watch(1, "ann");
         Watching bob = watch(2, "bob");
@@ -95,40 +108,6 @@ class WatchRightsTest {
                 .allMatch(response -> response.getCancelReason().equals(DENIED) && !response.getCreated());
         assertThat(ann.events()).hasSize(2);
         assertThat(bob.cancelled()).isEmpty();
-    }
-
-    @Test
-    void aPermissionThatIsRevokedEndsIt() throws Exception {
-        endsWith(
-                Kind.AUTH_ROLE_REVOKE_PERMISSION,
-                AuthRoleRevokePermissionRequest.newBuilder()
-                        .setRole("ann")
-                        .setKey(Script.utf8("a"))
-                        .setRangeEnd(Script.utf8("b")));
-    }
-
-    @Test
-    void aRoleThatIsRevokedEndsIt() throws Exception {
-        endsWith(
-                Kind.AUTH_USER_REVOKE_ROLE,
-                AuthUserRevokeRoleRequest.newBuilder().setName("ann").setRole("ann"));
-    }
-
-    @Test
-    void aRoleThatIsDeletedEndsIt() throws Exception {
-        endsWith(Kind.AUTH_ROLE_DELETE, AuthRoleDeleteRequest.newBuilder().setRole("ann"));
-    }
-
-    @Test
-    void aUserThatIsDeletedEndsIt() throws Exception {
-        endsWith(Kind.AUTH_USER_DELETE, AuthUserDeleteRequest.newBuilder().setName("ann"));
-    }
-
-    @Test
-    void aNewPasswordEndsAWatchAsItEndsTheToken() throws Exception {
-        endsWith(
-                Kind.AUTH_USER_CHANGE_PASSWORD,
-                AuthUserChangePasswordRequest.newBuilder().setName("ann").setHashedPassword("YW5vdGhlcg=="));
     }
 
     @Test

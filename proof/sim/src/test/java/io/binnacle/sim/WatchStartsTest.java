@@ -1,8 +1,8 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.Watching.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
 import org.junit.jupiter.api.Test;
@@ -10,20 +10,13 @@ import org.junit.jupiter.api.Test;
 /** Tests watchers that start at a nonexistent revision, or before their member can identify the caller. */
 class WatchStartsTest {
 
-    private static WatchCreateRequest from(long revision) {
-        return WatchCreateRequest.newBuilder()
-                .setKey(Script.utf8("k"))
-                .setStartRevision(revision)
-                .build();
-    }
-
     /** Known etcd bug: catching such a watcher up from that revision crashed the member. */
     @Test
     void aWatcherFromBelowZeroIsRefusedAndOthersOfItsStreamGoOn() throws Exception {
         Script script = new Script(61, 1, 10_000);
         Host host = script.hosts.getFirst();
 
-        Watching watching = script.watch(host, 1, from(-1), from(0), from(Long.MIN_VALUE));
+        Watching watching = script.watch(host, 1, from("k", -1), from("k", 0), from("k", Long.MIN_VALUE));
         long written = script.put(host, "k", "v");
 
         script.until("the event comes", () -> !watching.events().isEmpty());
@@ -39,7 +32,7 @@ class WatchStartsTest {
         Host host = script.hosts.getFirst();
         script.puts(host, "k", 10);
         script.compact(host, 8);
-        Watching watching = script.watch(host, 1, from(2), from(0));
+        Watching watching = script.watch(host, 1, from("k", 2), from("k", 0));
         script.until(
                 "the first is told of the compaction",
                 () -> watching.cancelled().size() == 1);
@@ -49,7 +42,7 @@ class WatchStartsTest {
         script.until("progress is reported", () -> !watching.progress().isEmpty());
         assertThat(watching.progress().getFirst().getHeader().getRevision())
                 .isEqualTo(script.get(host, "k").getHeader().getRevision());
-        Watching ended = script.watch(host, 2, from(2));
+        Watching ended = script.watch(host, 2, from("k", 2));
         script.until("it is told of the compaction", () -> ended.cancelled().size() == 1);
         ended.askProgress();
         script.run(Script.SECOND);
@@ -70,14 +63,15 @@ class WatchStartsTest {
         String token = script.core.logIn("root");
         long behind = script.member(script.leader()).published().appliedIndex()
                 - script.member(follower).published().appliedIndex();
-        Watching watching = new Watching(script, follower, 1, Metadata.of("token", token), from(0));
+        Watching watching = new Watching(script, follower, 1, Metadata.of("token", token), from("k", 0));
 
         assertThat(behind).as("entries that the member has still to apply").isPositive();
         assertThat(watching.end).isNull();
         assertThat(watching.cancelled()).isEmpty();
 
         long began = script.world.now();
-        Watching stale = new Watching(script, follower, 2, Metadata.of("token", "before-a-restore.1000000"), from(0));
+        Watching stale =
+                new Watching(script, follower, 2, Metadata.of("token", "before-a-restore.1000000"), from("k", 0));
         assertThat(stale.cancelled())
                 .singleElement()
                 .matches(refused -> refused.getCancelReason().contains("invalid auth token"));

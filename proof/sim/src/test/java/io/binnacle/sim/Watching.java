@@ -86,4 +86,11 @@ final class Watching implements Replies {
     List<WatchResponse> cancelled() {
         return heard.stream().filter(WatchResponse::getCanceled).toList();
     }
+
+    static WatchCreateRequest from(String key, long revision) {
+        return WatchCreateRequest.newBuilder()
+                .setKey(Script.utf8(key))
+                .setStartRevision(revision)
+                .build();
+    }
 }

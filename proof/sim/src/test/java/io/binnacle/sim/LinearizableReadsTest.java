@@ -5,16 +5,19 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
-import io.binnacle.member.consensus.ConsensusProbe;
-import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.world.Host;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** A sole voter serves reads locally, but another current or former member may already have acknowledged a write. */
-class SoleVoterTest {
+/**
+ * Linearizable reads see every acknowledged write. A sole voter serves them locally, but another current or former
+ * member may already have acknowledged one.
+ */
+class LinearizableReadsTest {
+
+    private static final long FAR_NANOS = 200 * MILLI;
 
     private final long seed = Seed.value();
     private final Script script = Script.strict(seed);
@@ -28,12 +31,9 @@ class SoleVoterTest {
         Host stays = script.others(leaves).getFirst();
         long id = script.member(leaves).id();
 
-        RaftNode old = ConsensusProbe.raft(script.member(leaves));
+        RaftNode old = script.core.raft(leaves);
         long last = old.lastIndex();
-        // The member appends its own removal while still leader, as happens when the other member cannot take over in
-        // time.
-        old.proposeConfChange(new ConfChange(77, true, ConfChangeType.REMOVE_NODE, id, null));
-        script.member(leaves).agents().wakeCore();
+        script.core.appendOwnRemoval(leaves);
         script.until("its removal is in the log", () -> old.lastIndex() > last);
         CoreCalls.Write put = script.core.put(leaves, "k", "new");
         script.until(
@@ -91,5 +91,38 @@ class SoleVoterTest {
     private void withoutApply(Host host, String what, BooleanSupplier done) {
         script.core.stall(host, "apply", 600 * SECOND);
         script.until(what, done);
+    }
+
+    /** A follower on a network where a read index takes longer than the retry interval. */
+    private Host farFollower() throws Exception {
+        script.found(3);
+        script.put(script.leader(), "k", "v");
+        script.net.overrides.latencyNanos = FAR_NANOS;
+        return script.follower();
+    }
+
+    @Test
+    void aResponseToAnEarlierAttemptCompletesTheRound() throws Exception {
+        CoreCalls.Read read = script.core.read(farFollower(), "k");
+        script.until("the read", () -> read.done);
+
+        assertThat(read.refusal).isNull();
+        assertThat(read.value).isEqualTo("v");
+    }
+
+    @Test
+    void aResponseToAnEarlierRoundDoesNot() throws Exception {
+        Host follower = farFollower();
+        CoreCalls.Read first = script.core.read(follower, "k");
+        script.until("the first read", () -> first.done); // its retry is still in flight
+        long began = script.world.now();
+
+        CoreCalls.Read second = script.core.read(follower, "k");
+        script.until("the second read", () -> second.done);
+
+        assertThat(second.refusal).isNull();
+        assertThat(script.world.now() - began)
+                .as("request, heartbeat, its response and the read index")
+                .isGreaterThanOrEqualTo(4 * FAR_NANOS);
     }
 }

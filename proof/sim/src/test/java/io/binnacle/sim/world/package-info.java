@@ -1,4 +1,0 @@
-@NullMarked
-package io.binnacle.sim.world;
-
-import org.jspecify.annotations.NullMarked;
