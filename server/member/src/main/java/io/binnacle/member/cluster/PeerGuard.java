@@ -26,6 +26,28 @@ public final class PeerGuard {
         return Metadata.of(CLUSTER, Member.hex(clusterId));
     }
 
+    /** Adds those headers to each request. */
+    public static PeerCalls naming(long clusterId, PeerCalls calls) {
+        Metadata cluster = headers(clusterId);
+        return (urls, method, path, headers, body, timeoutNanos, then) ->
+                calls.call(urls, method, path, headers.and(cluster), body, timeoutNanos, then);
+    }
+
+    /**
+     * Refuses a request that names another cluster, whose member had this address before. Its answer would be taken for
+     * that member's: a lease that is unknown here would count as expired. etcd names no cluster on these routes.
+     */
+    static HttpHandler unlessForeign(LocalMember member, HttpHandler route) {
+        return exchange -> {
+            String cluster = exchange.headers().get(CLUSTER);
+            if (cluster == null || cluster.equals(Member.hex(member.clusterId()))) {
+                route.handle(exchange);
+            } else {
+                PeerHttp.error(exchange, 412, "cluster ID mismatch");
+            }
+        };
+    }
+
     /** Passes on the requests of this cluster's peers, and refuses all others with a line that says why. */
     public HttpHandler guard(String method, HttpHandler route) {
         return PeerHttp.allow(method, exchange -> {

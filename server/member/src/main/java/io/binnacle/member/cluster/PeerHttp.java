@@ -48,18 +48,15 @@ public final class PeerHttp {
 
     /** Routes these endpoints and passes all other requests to {@code otherwise}. */
     public HttpHandler routes(HttpHandler otherwise) {
+        HttpHandler version = exchange ->
+                exchange.respond(200, Metadata.of("Content-Type", "application/json"), versions(member));
         return HttpRoutes.builder(otherwise)
-                .exact(
-                        "/version",
-                        allow(
-                                "GET",
-                                exchange -> exchange.respond(
-                                        200, Metadata.of("Content-Type", "application/json"), versions(member))))
+                .exact("/version", PeerGuard.unlessForeign(member, allow("GET", version)))
                 .exact("/members", allow("GET", this::members))
-                .prefix(PROMOTE, allow("POST", this::promote))
+                .prefix(PROMOTE, PeerGuard.unlessForeign(member, allow("POST", this::promote)))
                 .exact("/downgrade/enabled", allow("GET", this::downgradeEnabled))
-                .exact("/leases", leases::renew)
-                .exact("/leases/internal", leases::times)
+                .exact("/leases", PeerGuard.unlessForeign(member, leases::renew))
+                .exact("/leases/internal", PeerGuard.unlessForeign(member, leases::times))
                 .build();
     }
 

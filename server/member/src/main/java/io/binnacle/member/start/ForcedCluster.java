@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The log as rewritten by {@code --force-new-cluster}: uncommitted entries are dropped, and committed entries that
- * make this member a voter and remove all others are appended.
+ * make this member a voter and remove all others are appended. A sole voter keeps its whole log, so a flag that was
+ * left in place loses nothing.
  *
  * @param entries the number of entries in the new log, after its snapshot
  * @param added the appended entries, which are not on disk yet
@@ -47,10 +48,10 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
         WalSnapshot at = log.at();
         WalContents contents = log.wal().contents();
         long commit = Math.max(ChangeCommits.commitOf(contents), consistentIndex);
-        List<Entry> kept = new ArrayList<>();
-        for (Entry entry : contents.entries()) {
-            if (entry.index() <= commit) kept.add(entry);
-        }
+        List<Entry> kept = new ArrayList<>(contents.entries());
+        kept.removeIf(entry -> entry.index() > commit);
+        // A sole voter acknowledges what it has stored, and stores the commit index later.
+        if (isSoleVoter(self, members(at.confState(), kept))) kept = contents.entries();
         checkNotRemoved(self, stored, kept);
         int dropped = contents.entries().size() - kept.size();
         if (dropped > 0) {
@@ -72,6 +73,11 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
                 .addKeyValue("commit-index", commit)
                 .log("forcing restart member");
         return new ForcedCluster(kept.size() + added.size(), added, Math.max(commit, last));
+    }
+
+    private static boolean isSoleVoter(long self, TreeMap<Long, Boolean> members) {
+        return members.containsKey(self)
+                && members.entrySet().stream().allMatch(member -> member.getValue() == (member.getKey() != self));
     }
 
     /** Whether each member is a learner after all these entries are applied, by id. */

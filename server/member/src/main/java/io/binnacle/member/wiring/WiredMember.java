@@ -137,7 +137,7 @@ public final class WiredMember {
         boolean done = false;
         try {
             checkClusterVersion();
-            this.others = new OtherMembers(host.peerCalls());
+            this.others = new OtherMembers(PeerGuard.naming(member.clusterId(), host.peerCalls()));
             this.leader = new LeaderCalls(member, others);
             this.changes = new Reconfiguration(member, leader, settings.duties().strictReconfiguration());
 

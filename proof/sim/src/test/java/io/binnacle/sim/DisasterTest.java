@@ -1,0 +1,57 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.base.Seed;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.sim.fault.Setups;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What seeds have found in and after disasters. */
+class DisasterTest {
+
+    @Test
+    void aForcingFlagThatWasLeftInPlaceLosesNoAcknowledgedWrite() throws IOException {
+        Script script = new Script(Seed.value(), 1, 10_000);
+        Host host = script.host(1);
+        for (int round = 0; round < 5; round++) {
+            script.put(host, "k", "v" + round);
+            host.kill(true);
+            script.force(host);
+            assertThat(script.api.value(host, "k")).isEqualTo("v" + round);
+        }
+    }
+
+    @Test
+    void aStrangerAtTheLeadersAddressEndsNoLease() throws IOException {
+        Script script = new Script(Seed.value(), 3, 10_000);
+        Host leader = script.leader();
+        Host follower = script.follower();
+        long lease = script.api.grant(leader, 0, 60);
+        script.isolate(leader, true);
+        script.others(leader).forEach(host -> host.pause(10 * SECOND));
+        leader.kill(false);
+
+        Host stranger = new Host(script.world, 4, script.net, script);
+        List<String> address = List.of(Setups.peerUrl(leader.number()));
+        script.forkHistory();
+        script.damaged.add(stranger);
+        script.start(stranger, new MemberSetup.Cluster(address, Map.of("m4", address), "other", false, 1, false));
+        script.until("the stranger serves", stranger::votes);
+        follower.resume();
+        var renewal = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
+        var pending = script.send(follower, "Lease/LeaseKeepAlive", renewal, LeaseKeepAliveResponse.parser(), 20 * SECOND);
+        script.run(SECOND / 2);
+
+        assertThat(pending.answer).as("an answer before the next leader is elected").isNull();
+        script.hosts.forEach(Host::resume);
+        assertThat(script.api.keepAlive(follower, lease)).isEqualTo(60);
+    }
+}
