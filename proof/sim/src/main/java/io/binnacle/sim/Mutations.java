@@ -1,6 +1,7 @@
 package io.binnacle.sim;
 
 import io.binnacle.base.Check;
+import io.binnacle.sim.core.Search;
 import io.binnacle.sim.world.Violation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,15 +16,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command behind {@code proof/sim/mutations/run}: has each mutation found by the check that it names, or by any
- * check from fresh seeds.
+ * The command behind {@code proof/sim/mutations/run}: has each mutation found by the check that it names, or first by
+ * any check of a search that knows nothing of it.
  */
 public final class Mutations {
 
-    /** The first seed of a search that ignores the headers; null to follow them. */
+    /** The first seed of the search that ignores the headers; null to do without it. */
     private static final @Nullable Long FRESH = Long.getLong("mutations.fresh");
-    /** The CPU time after which the search for one mutation begins no further seed. */
-    private static final long SEARCH_SECONDS_MAX = Long.getLong("mutations.seconds", FRESH == null ? 1_200 : 30);
+    /** The CPU time that the search of the core gets for one mutation, and so do the fresh seeds. */
+    private static final long FRESH_SECONDS_MAX = Long.getLong("mutations.seconds", 30);
+    /** The CPU time after which the search for the checker of a header begins no further seed. */
+    private static final long HEADER_SECONDS_MAX = 1_200;
 
     private static final long COMMAND_MINUTES_MAX = 20;
     /** Real clusters do not repeat themselves, so one run may miss a fault. */
@@ -51,32 +54,48 @@ public final class Mutations {
         Mutations run = new Mutations(Path.of(args[0]));
         List<String> patches = List.of(args).subList(1, args.length);
         List<String> missed = new ArrayList<>();
+        List<String> hidden = new ArrayList<>();
         for (String patch : patches) {
             Mutation mutation = Mutation.read(Path.of(patch));
-            if (!run.finds(mutation)) missed.add(mutation.name());
+            Path classes = mutation.compile(run.scratch);
+            if (FRESH != null && run.searchFinds(mutation, classes, FRESH)) continue;
+            hidden.add(mutation.name());
+            if (!run.headerFinds(mutation, classes)) missed.add(mutation.name());
+        }
+        if (FRESH != null) {
+            int found = patches.size() - hidden.size();
+            System.out.println("the search alone has found " + found + ", and not: " + String.join(" ", hidden));
         }
         System.out.printf("%d of %d mutations found%n", patches.size() - missed.size() - run.skipped, patches.size());
         if (!missed.isEmpty()) System.out.println("missed: " + String.join(" ", missed));
         System.exit(missed.isEmpty() ? 0 : 1);
     }
 
-    private boolean finds(Mutation mutation) throws IOException, InterruptedException {
-        Path classes = mutation.compile(scratch);
-        if (FRESH != null) return seedsFind(mutation, classes, FRESH);
+    private boolean searchFinds(Mutation mutation, Path classes, long first) throws IOException {
+        if (!mutation.isOnClassPath()) return false;
+        if (mutation.sources().stream().anyMatch(Search::drives)) {
+            MutationAgent.swap(classes, true);
+            beganSeconds = cpuSeconds();
+            Violation found = Search.first(() -> cpuSeconds() - beganSeconds < FRESH_SECONDS_MAX);
+            String outcome = found == null ? "not found by the core search" : "found by the core search";
+            say(mutation, outcome + took() + (found == null ? "" : ": " + found.getMessage()));
+            MutationAgent.swap(classes, false);
+            if (found != null) return true;
+        }
+        return seedsFind(mutation, classes, first, true);
+    }
+
+    private boolean headerFinds(Mutation mutation, Path classes) throws IOException, InterruptedException {
         String command = mutation.command();
         if (command != null) return commandFinds(mutation, command, classes);
         TestMethod test = mutation.test();
-        return test != null ? testFinds(mutation, test, classes) : seedsFind(mutation, classes, mutation.seed());
+        return test != null ? testFinds(mutation, test, classes) : seedsFind(mutation, classes, mutation.seed(), false);
     }
 
-    private boolean seedsFind(Mutation mutation, Path classes, long first) throws IOException {
-        if (!mutation.isOnClassPath()) {
-            say(mutation, "NOT FOUND, since the simulator does not run this code");
-            return false;
-        }
+    private boolean seedsFind(Mutation mutation, Path classes, long first, boolean fresh) throws IOException {
         MutationAgent.swap(classes, true);
         beganSeconds = cpuSeconds();
-        Report found = search(mutation, first);
+        Report found = search(mutation, first, fresh);
         String took = took();
         MutationAgent.swap(classes, false);
         if (found == null) return false;
@@ -84,10 +103,10 @@ public final class Mutations {
             say(mutation, "SEED " + found.seed() + " FAILS WITHOUT IT TOO");
             return false;
         }
-        if (FRESH == null && Boolean.getBoolean("mutations.remember")) mutation.remember(found.seed());
+        if (!fresh && Boolean.getBoolean("mutations.remember")) mutation.remember(found.seed());
         say(
                 mutation,
-                "found by " + (Seeds.isLean(found.seed()) ? "lean" : "full") + " seed " + found.seed() + took + ": "
+                "found by " + (fresh ? "fresh " : "") + (Seeds.isLean(found.seed()) ? "lean" : "full") + " seed " + found.seed() + took + ": "
                         + Check.present(found.violation()).getMessage());
         return true;
     }
@@ -96,25 +115,25 @@ public final class Mutations {
      * Tries the first seed, and then the next ones, or those from 1 on after a header's. A header also says which
      * checker's violation counts. Full seeds are skipped while they have had more than a third of the time.
      */
-    private @Nullable Report search(Mutation mutation, long first) {
+    private @Nullable Report search(Mutation mutation, long first, boolean fresh) {
         Map<String, Long> others = new TreeMap<>();
         int tried = 0;
         long fullCreditNanos = -TimeUnit.SECONDS.toNanos(2); // what the first will cost
         long seed = first;
         do {
-            Report report = simulate(seed, FRESH == null && mutation.endToEnd());
+            Report report = simulate(seed, !fresh && mutation.endToEnd());
             fullCreditNanos += Seeds.isLean(seed) ? report.cpuNanos() / 2 : -report.cpuNanos();
-            seed = FRESH == null && tried == 0 ? 1 : seed + 1;
+            seed = !fresh && tried == 0 ? 1 : seed + 1;
             if (!Seeds.isLean(seed) && fullCreditNanos < 0) seed++;
             tried++;
             Violation violation = report.violation();
             if (violation == null) continue;
-            if (FRESH != null || violation.checker().equals(mutation.foundBy())) return report;
+            if (fresh || violation.checker().equals(mutation.foundBy())) return report;
             others.putIfAbsent(violation.checker(), report.seed());
-        } while (cpuSeconds() - beganSeconds < SEARCH_SECONDS_MAX);
+        } while (cpuSeconds() - beganSeconds < (fresh ? FRESH_SECONDS_MAX : HEADER_SECONDS_MAX));
         say(
                 mutation,
-                "NOT FOUND by " + tried + " seeds" + took()
+                (fresh ? "not found by " + tried + " fresh" : "NOT FOUND by " + tried) + " seeds" + took()
                         + (others.isEmpty() ? "" : "; other checkers and their first seeds: " + others));
         return null;
     }

@@ -2,6 +2,7 @@ package io.binnacle.sim.core;
 
 import io.binnacle.sim.core.Healing.Ending;
 import io.binnacle.sim.world.Violation;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -10,6 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries every schedule up to a length, the shortest first. In each new state every member reads, and the group is
@@ -29,6 +32,8 @@ public final class Search {
           GROUP: founders and spare machines: 1+2, 2+1, 3+0-no-pre-vote or 3+1
           ACTION: KIND:MEMBER, as a failure prints it
         """;
+
+    private static final int DEPTH_MAX = 8;
 
     private final PrintStream out;
     private final Set<Long> seen = new HashSet<>();
@@ -59,6 +64,21 @@ public final class Search {
         }
     }
 
+    /** Whether the search runs the code in this source file of the product. */
+    public static boolean drives(String source) {
+        return source.startsWith("engine/raft/") || source.matches(".*/(ChangeCommits|KeptLog|Outbound)[.]java");
+    }
+
+    /** Searches ever deeper while it may go on, and returns the first violation; null if there is none. */
+    public static @Nullable Violation first(BooleanSupplier goesOn) {
+        try {
+            new Search(new PrintStream(OutputStream.nullOutputStream())).explore(beginnings(List.of()), DEPTH_MAX, goesOn);
+            return null;
+        } catch (Violation broken) {
+            return broken;
+        }
+    }
+
     static List<Schedule> beginnings(List<String> words) {
         List<Schedule> all =
                 SHAPES.stream().map(shape -> new Schedule(shape, List.of())).toList();
@@ -79,11 +99,16 @@ public final class Search {
 
     /** Throws a {@link Violation} that tells the first schedule to break a law. Returns the number of states. */
     int explore(List<Schedule> beginnings, int depth) {
+        return explore(beginnings, depth, () -> true);
+    }
+
+    private int explore(List<Schedule> beginnings, int depth, BooleanSupplier goesOn) {
         List<Schedule> level = beginnings;
         level.forEach(this::visit);
         for (int done = 0; done < depth; done++) {
             List<Schedule> next = new ArrayList<>();
             for (Schedule schedule : level) {
+                if (!goesOn.getAsBoolean()) return seen.size();
                 for (Action action : schedule.next()) {
                     Schedule longer = schedule.then(action);
                     if (visit(longer) && done + 1 < depth) next.add(longer);
