@@ -7,6 +7,9 @@ import io.binnacle.raft.Message;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.wal.WalContents;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the commit indexes that must be durable before anyone acts on them. A lost commit index is normally
@@ -44,8 +47,22 @@ public final class ChangeCommits {
     }
 
     private static boolean isProposed(Entry entry) {
-        return MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change
-                && change.id() != 0;
+        ConfChange change = changeIn(entry);
+        return change != null && change.id() != 0;
+    }
+
+    /** The membership changes among these entries, committed or not. */
+    public static List<ConfChange> changesIn(List<Entry> entries) {
+        return entries.stream()
+                .map(ChangeCommits::changeIn)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** The membership change that an entry holds, or null if it holds none. */
+    public static @Nullable ConfChange changeIn(Entry entry) {
+        if (entry.type() != EntryType.CONF_CHANGE.number()) return null;
+        return MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change ? change : null;
     }
 
     /** Takes the next batch for the log, and returns whether it may commit a change. */

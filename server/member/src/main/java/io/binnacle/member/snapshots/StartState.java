@@ -5,12 +5,11 @@ import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.log.ChangeCommits;
 import io.binnacle.raft.ConfState;
-import io.binnacle.raft.EntryType;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.confchange.MalformedChange;
-import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.wal.MembershipDocument;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ public final class StartState {
     public static List<Member> named(List<Entry> entries) {
         List<Member> named = new ArrayList<>();
         for (Entry entry : entries) {
-            Member member = entry.type() == EntryType.CONF_CHANGE.number() ? addedBy(entry) : null;
+            Member member = addedBy(entry);
             if (member != null && !member.peerUrls().isEmpty()) named.add(member); // a promotion has no URLs
         }
         return named;
@@ -65,7 +64,8 @@ public final class StartState {
     /** Returns null if the entry describes no member. Corruption is detected only if and when the entry is applied. */
     private static @Nullable Member addedBy(Entry entry) {
         try {
-            if (!(MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change)) return null;
+            ConfChange change = ChangeCommits.changeIn(entry);
+            if (change == null) return null;
             boolean adds = change.type() == ConfChangeType.ADD_NODE || change.type() == ConfChangeType.ADD_LEARNER_NODE;
             return adds && change.context() != null ? Member.fromJson(change.context()) : null;
         } catch (IOException | MalformedChange invalid) {

@@ -12,7 +12,6 @@ import io.binnacle.member.log.OpenLog;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
-import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.wal.WalContents;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +86,7 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
             at.voters().forEach(id -> members.put(id, false));
             at.learners().forEach(id -> members.put(id, true));
         }
-        for (ConfChange change : changesIn(entries)) {
+        for (ConfChange change : ChangeCommits.changesIn(entries)) {
             switch (change.type()) {
                 case ADD_NODE -> members.put(change.nodeId(), false);
                 case ADD_LEARNER_NODE -> members.put(change.nodeId(), true);
@@ -98,21 +97,10 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
         return members;
     }
 
-    static List<ConfChange> changesIn(List<Entry> entries) {
-        List<ConfChange> changes = new ArrayList<>();
-        for (Entry entry : entries) {
-            if (entry.type() == CONF_CHANGE
-                    && MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change) {
-                changes.add(change);
-            }
-        }
-        return changes;
-    }
-
     /** A removed id cannot be added again, so removing the others would leave no voter. */
     private static void checkNotRemoved(long self, Membership.State stored, List<Entry> entries) throws StartError {
         boolean removed = stored.removed().contains(self)
-                || changesIn(entries).stream()
+                || ChangeCommits.changesIn(entries).stream()
                         .anyMatch(change -> change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == self);
         if (!removed) return;
         throw new StartError("--force-new-cluster: member " + Member.hex(self) + " was removed from its cluster and"

@@ -7,6 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
+import io.binnacle.member.log.ChangeCommits;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.wal.MembershipDocument;
@@ -34,7 +35,7 @@ final class LoggedMembers {
             members.put(
                     each.id(), new Member(each.id(), each.peerUrls(), each.learner(), each.name(), each.clientUrls()));
         }
-        for (ConfChange change : ForcedCluster.changesIn(entries(disk, directory, at))) apply(change, members);
+        for (ConfChange change : ChangeCommits.changesIn(entries(disk, directory, at))) apply(change, members);
         return List.copyOf(members.values());
     }
 
@@ -58,10 +59,9 @@ final class LoggedMembers {
         for (Member each : Membership.restore(backend).state().members()) members.put(each.id(), each);
         long applied = backend.consistentIndex();
         for (Entry entry : log) {
-            if (entry.index() <= applied) continue;
-            for (ConfChange change : ForcedCluster.changesIn(List.of(entry))) {
-                if (entry.index() <= committed || change.type() != ConfChangeType.REMOVE_NODE) apply(change, members);
-            }
+            ConfChange change = entry.index() > applied ? ChangeCommits.changeIn(entry) : null;
+            if (change == null) continue;
+            if (entry.index() <= committed || change.type() != ConfChangeType.REMOVE_NODE) apply(change, members);
         }
         return List.copyOf(members.values());
     }

@@ -6,10 +6,9 @@ import io.binnacle.backend.Backend;
 import io.binnacle.member.apply.ConfChanges;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
-import io.binnacle.raft.EntryType;
+import io.binnacle.member.log.ChangeCommits;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
-import io.binnacle.raft.confchange.MembershipChange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,8 +38,8 @@ final class LostPromotions {
                 at.confState() == null ? List.of() : at.confState().voters());
         for (Entry entry : entries) {
             if (entry.index() > backend.consistentIndex()) break;
-            if (entry.type() == EntryType.CONF_CHANGE.number()
-                    && MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change
+            ConfChange change = ChangeCommits.changeIn(entry);
+            if (change != null
                     && change.type() == ConfChangeType.ADD_NODE
                     && ConfChanges.isPromotion(entry.index(), change)) {
                 voters.add(change.nodeId());
