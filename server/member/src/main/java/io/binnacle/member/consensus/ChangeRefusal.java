@@ -24,9 +24,9 @@ record ChangeRefusal(long requestId, Refusal why) {
         Bytes context = message.context();
         if (message.type() != MessageType.HEARTBEAT_RESP || !message.reject()) return null;
         if (context == null || context.length() < Long.BYTES) return null;
+        String name = context.slice(Long.BYTES, context.length()).toUtf8();
         for (Refusal why : Refusal.values()) {
-            ChangeRefusal refusal = new ChangeRefusal(context.longAt(0), why);
-            if (refusal.context().equals(context)) return refusal;
+            if (why.name().equals(name)) return new ChangeRefusal(context.longAt(0), why);
         }
         return null;
     }
