@@ -358,14 +358,14 @@ final class Consensus implements Agent {
             Snapshot snapshot = batch.batch().snapshot();
             if (snapshot != null) raft.snapshotInstalled(snapshot.index());
             for (ConfChange change : batch.changes()) putInForce(change);
-            if (snapshot == null) {
-                respond(batch.batch());
-            } else {
-                peers.replace(apply.published().membership());
-            }
+            if (snapshot == null) respond(batch.batch());
             batch.then().run();
             if (snapshot != null || !batch.changes().isEmpty()) {
-                peers.follow(apply.published().membership());
+                if (snapshot == null) {
+                    peers.follow(apply.published().membership());
+                } else {
+                    peers.replace(apply.published().membership());
+                }
                 admission.campaignIfAlone();
                 publishLeadership();
             }
