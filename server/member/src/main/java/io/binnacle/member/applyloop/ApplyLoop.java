@@ -230,6 +230,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             dirty = true;
         }
         work += owner.expireLeases(machine.appliedTerm());
+        published.auth().tokens().expire(clock.nanoTime());
         // otherwise an idle member would pin an old state's pages
         if (backend.fileStates() != fileStates) dirty = true;
         if (dirty) publish(maintained > 0);

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Expires leases while this member is the leader. Promoted on the first entry of its own term and demoted when it loses
- * leadership. On every member, it also frees expired login tokens. Part of the apply agent.
+ * leadership. Part of the apply agent.
  */
 final class LeaseKeeper {
 
@@ -47,7 +47,6 @@ final class LeaseKeeper {
         long nanos = clock.nanoTime();
         if (nanos - nextNanos < 0) return 0;
         nextNanos = nanos + PERIOD_NANOS;
-        member.published().auth().tokens().expire(nanos);
         // another leader may have renewed leases that expired here
         if (!leases.primary() || !member.raft().leadsSurely()) return 0;
         List<Long> expired = leases.takeExpired(EXPIRED_MAX, nanos);
