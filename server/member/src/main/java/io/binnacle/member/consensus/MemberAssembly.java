@@ -155,7 +155,7 @@ public final class MemberAssembly {
         RaftNode raft = raftNode(memory, from.index());
         PeerInbox fromPeers = new PeerInbox(
                 log.memberId(),
-                world.limits().inboxBytes(),
+                world.limits(),
                 id -> apply.published().membership().removed().contains(id),
                 world.coreWaker(),
                 selfRemoval::refused,

@@ -2,6 +2,7 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.base.Check;
 import io.binnacle.io.Waker;
+import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.snapshots.SnapshotInstall;
 import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.member.transport.TransportInbox;
@@ -30,13 +31,21 @@ final class PeerInbox implements TransportInbox {
     /** The outcome of sending a snapshot. */
     record SnapshotReport(long to, boolean delivered) {}
 
+    /** The entry data in one queue. A single message may exceed the limit. */
+    private record Budget(long bytesMax, AtomicLong queued) {
+        /** Counts the bytes even if they do not fit, and returns whether they do. */
+        boolean take(long bytes) {
+            long now = queued.addAndGet(bytes);
+            return now <= bytesMax || now == bytes;
+        }
+    }
+
     private static final int MESSAGES_MAX = 4096;
     private static final int PROPOSALS_MAX = 4096;
     /** Callers dial again and again, so those beyond this number are dropped. */
     private static final int CALLERS_MAX = 64;
 
     private final long self;
-    private final long bytesMax;
     private final LongPredicate removed;
     private final Waker waker;
     private final LongConsumer selfRemoved;
@@ -48,13 +57,12 @@ final class PeerInbox implements TransportInbox {
     private final Queue<SnapshotReport> snapshots = new ConcurrentLinkedQueue<>();
 
     private final Set<Long> unreachable = ConcurrentHashMap.newKeySet(); // at most one for each member
-    private final AtomicLong appendBytes = new AtomicLong();
-    private final AtomicLong proposalBytes = new AtomicLong();
+    private final Budget appendBytes;
+    private final Budget proposalBytes;
 
     /**
      * Creates a member's inbox.
      *
-     * @param bytesMax the entry data that each budget allows. A single message may be larger
      * @param removed tests whether an id was removed from the cluster
      * @param waker wakes the consensus agent
      * @param selfRemoved called when a peer reports that this member was removed
@@ -62,13 +70,14 @@ final class PeerInbox implements TransportInbox {
      */
     PeerInbox(
             long self,
-            long bytesMax,
+            MemberLimits limits,
             LongPredicate removed,
             Waker waker,
             LongConsumer selfRemoved,
             SnapshotInstall install) {
         this.self = self;
-        this.bytesMax = bytesMax;
+        this.appendBytes = new Budget(limits.inboxBytes(), new AtomicLong());
+        this.proposalBytes = new Budget(limits.forwardedBytes(), new AtomicLong());
         this.removed = removed;
         this.waker = waker;
         this.selfRemoved = selfRemoved;
@@ -79,15 +88,14 @@ final class PeerInbox implements TransportInbox {
     public boolean received(Message message) {
         if (message.to() != self || removed.test(message.from())) return false;
         long size = sizeOf(message);
-        long queued = budgetOf(message).addAndGet(size);
-        boolean fits = size == 0 || queued <= bytesMax || queued == size;
+        boolean fits = size == 0 || budgetOf(message).take(size);
         boolean taken = fits && (message.type() == MessageType.PROP ? proposals : messages).offer(message);
-        if (!taken) budgetOf(message).addAndGet(-size);
+        if (!taken) release(message);
         waker.wake();
         return taken;
     }
 
-    private AtomicLong budgetOf(Message message) {
+    private Budget budgetOf(Message message) {
         return message.type() == MessageType.PROP ? proposalBytes : appendBytes;
     }
 
@@ -165,8 +173,13 @@ final class PeerInbox implements TransportInbox {
     }
 
     private @Nullable Message taken(@Nullable Message message) {
-        if (message == null) return null;
-        Check.that(budgetOf(message).addAndGet(-sizeOf(message)) >= 0, "a message left a budget that it never entered");
+        if (message != null) release(message);
         return message;
+    }
+
+    private void release(Message message) {
+        long size = sizeOf(message);
+        if (size == 0) return;
+        Check.that(budgetOf(message).queued().addAndGet(-size) >= 0, "a message left a budget that it never entered");
     }
 }

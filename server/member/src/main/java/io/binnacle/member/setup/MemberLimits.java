@@ -10,8 +10,8 @@ import io.binnacle.mvcc.StoreLimits;
  * @param store the store's limits
  * @param logBatches maximum batches queued for the log writer
  * @param logBytes maximum bytes in those batches, which the last one may exceed
- * @param inboxBytes maximum bytes of the appends that peers have sent and the core has not taken, and likewise of their
- *     proposals
+ * @param inboxBytes maximum bytes of the appends that peers have sent and the core has not taken
+ * @param forwardedBytes the same for their proposals
  * @param applyLag maximum entries by which apply may trail commit before new requests are rejected, as in etcd
  * @param catchupBytes the log retained for a member receiving a snapshot is limited to this plus twice the database
  *     size; beyond that, another snapshot is faster and the transfer is aborted
@@ -22,6 +22,7 @@ public record MemberLimits(
         int logBatches,
         long logBytes,
         long inboxBytes,
+        long forwardedBytes,
         long applyLag,
         long catchupBytes,
         long indexBytes) {
@@ -33,6 +34,7 @@ public record MemberLimits(
             StoreLimits.DEFAULT,
             4096,
             HeapShares.PROCESS.appendBytes(),
+            HeapShares.PROCESS.peerInboxBytes(),
             HeapShares.PROCESS.peerBurstBytes(),
             5000,
             CATCHUP_BYTES,
@@ -41,6 +43,18 @@ public record MemberLimits(
     /** Checks that the limits allow progress. */
     public MemberLimits {
         Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
+    }
+
+    /** Allows as many bytes of proposals in the inbox as of appends. */
+    public MemberLimits(
+            StoreLimits store,
+            int logBatches,
+            long logBytes,
+            long inboxBytes,
+            long applyLag,
+            long catchupBytes,
+            long indexBytes) {
+        this(store, logBatches, logBytes, inboxBytes, inboxBytes, applyLag, catchupBytes, indexBytes);
     }
 
     /** Allows 4 KiB a batch on average, and as much in the inbox. Uses the production limits for snapshots. */
