@@ -119,7 +119,8 @@ final class Consensus implements Agent {
         this.slowLeader = new SlowLeader(raft, clock, setup.timing(), ends.counts(), autopilot, apply::published);
         this.apply = apply;
         this.pending = pending;
-        this.proposals = new ProposalQueue(raft, pending, transport, clock, setup.timing(), ends);
+        var window = new ForwardWindow(pending, peers, clock, limits, setup.timing());
+        this.proposals = new ProposalQueue(raft, pending, transport, window, clock, setup.timing(), ends);
         this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.timing().requestTimeoutNanos());
         this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
         this.fromPeers = fromPeers;

@@ -40,8 +40,8 @@ final class PeerInbox implements TransportInbox {
         }
     }
 
+    static final int PROPOSALS_MAX = 4096;
     private static final int MESSAGES_MAX = 4096;
-    private static final int PROPOSALS_MAX = 4096;
     /** Callers dial again and again, so those beyond this number are dropped. */
     private static final int CALLERS_MAX = 64;
 

@@ -36,6 +36,7 @@ final class ProposalQueue {
     private final RaftNode raft;
     private final PendingCalls pending;
     private final Transport transport;
+    private final ForwardWindow window;
     private final Clock clock;
     private final RequestEnds ends;
     private final long timeoutNanos;
@@ -55,12 +56,14 @@ final class ProposalQueue {
             RaftNode raft,
             PendingCalls pending,
             Transport transport,
+            ForwardWindow window,
             Clock clock,
             MemberSetup.Timing timing,
             RequestEnds ends) {
         this.raft = raft;
         this.pending = pending;
         this.transport = transport;
+        this.window = window;
         this.clock = clock;
         this.ends = ends;
         this.timeoutNanos = timing.requestTimeoutNanos();
@@ -113,7 +116,10 @@ final class ProposalQueue {
     }
 
     private void submit(long bytesMax) {
-        while (!waiting.isEmpty() && turnBytes < bytesMax) {
+        boolean forwards = raft.leader() != raft.id();
+        long room = forwards ? window.roomBytes(raft.term(), nextBytes()) : Long.MAX_VALUE;
+        long before = turnBytes;
+        while (!waiting.isEmpty() && turnBytes < bytesMax && turnBytes - before + nextBytes() <= room) {
             Proposal proposal = waiting.remove();
             if (!Leadership.stands(proposal.term(), raft)) {
                 refuse(proposal, Refusal.PROPOSAL_DROPPED);
@@ -123,11 +129,18 @@ final class ProposalQueue {
                 turnBytes += proposal.entry().length();
             }
         }
+        if (submitted.isEmpty()) return;
         if (raft.propose(commands) != StepResult.OK) {
             for (Proposal proposal : submitted) refuse(proposal, Refusal.PROPOSAL_DROPPED);
+        } else if (forwards) {
+            window.add(submitted.getLast().id(), turnBytes - before);
         }
         submitted.clear();
         commands.clear();
+    }
+
+    private int nextBytes() {
+        return waiting.element().entry().length();
     }
 
     /** Fails timed-out proposals. Those the core never accepted get a distinct error. */
