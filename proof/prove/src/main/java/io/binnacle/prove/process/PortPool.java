@@ -14,6 +14,9 @@ import java.util.Deque;
 /**
  * Hands out loopback ports below the ephemeral range, where no outgoing connection takes them. Thread-safe.
  *
+ * <p>A socket that holds a port of the system's choice would not do. Some members listen on other addresses, or in
+ * network namespaces of their own, where it reserves nothing.
+ *
  * <p>A pool claims a block of 50 ports by binding the block's first port for UDP. No other pool in this network
  * namespace hands out a port of a claimed block, even while no server listens on it. Other programs may take it.
  *
