@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  * Three changes of members at once, one through each member. Each is safe alone.
  *
  * <ol>
- *   <li>The leader's disk stalls while the calls arrive, so that none is applied before the last is checked. etcd then
- *       makes the first change and drops the others.
+ *   <li>The leader's disk stalls while the calls arrive, so that none is applied before the last is checked. etcd
+ *       drops a change that reaches its log before the previous one is applied. On a busy machine one may come later,
+ *       and etcd makes it without checking again. So it sometimes adds all three voters, and loses its quorum.
  *   <li>A server may make any of them, as long as it makes one. The members that remain must serve, and lose nothing.
  *   <li>The operator puts the cluster right. The steps depend on what was made, so they are not timed.
  * </ol>
