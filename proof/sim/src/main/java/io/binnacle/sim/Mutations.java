@@ -28,6 +28,9 @@ public final class Mutations {
     /** The CPU time after which the search for the checker of a header begins no further seed. */
     private static final long HEADER_SECONDS_MAX = 1_200;
 
+    /** Without these, the first mutations would be charged for most of the compilers' work. */
+    private static final int WARM_UP_SEEDS = 60;
+
     private static final long COMMAND_MINUTES_MAX = 20;
     /** Real clusters do not repeat themselves, so one run may miss a fault. */
     private static final int COMMAND_RUNS_MAX = 3;
@@ -55,6 +58,7 @@ public final class Mutations {
         List<String> patches = List.of(args).subList(1, args.length);
         List<String> missed = new ArrayList<>();
         List<String> hidden = new ArrayList<>();
+        for (long seed = 1; FRESH != null && seed <= WARM_UP_SEEDS; seed++) simulate(seed, false);
         for (String patch : patches) {
             Mutation mutation = Mutation.read(Path.of(patch));
             Path classes = mutation.compile(run.scratch);
@@ -76,7 +80,7 @@ public final class Mutations {
         if (mutation.sources().stream().anyMatch(Search::drives)) {
             MutationAgent.swap(classes, true);
             beganSeconds = cpuSeconds();
-            Violation found = Search.first(() -> cpuSeconds() - beganSeconds < FRESH_SECONDS_MAX);
+            Violation found = Search.first(FRESH_SECONDS_MAX);
             String outcome = found == null ? "not found by the core search" : "found by the core search";
             say(mutation, outcome + took() + (found == null ? "" : ": " + found.getMessage()));
             MutationAgent.swap(classes, false);

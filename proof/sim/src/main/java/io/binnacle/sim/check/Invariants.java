@@ -59,7 +59,8 @@ public final class Invariants {
                         || here.term() < before.term())) {
             throw new Violation(NAME, "host " + life.host().number() + " went back from " + before + " to " + here);
         }
-        if (here.index() >= floor && (before == null || here.index() != before.index())) {
+        // The founders' entries are the same in a restored cluster and on an empty member that is yet to be stopped.
+        if (here.index() >= floor && now.appliedTerm() > 1 && (before == null || here.index() != before.index())) {
             Applied state = new Applied(now.appliedTerm(), here.revision());
             Applied other = applied.putIfAbsent(here.index(), state);
             if (other != null && !other.equals(state)) {

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,10 +69,16 @@ public final class Search {
         return source.startsWith("engine/raft/") || source.matches(".*/(ChangeCommits|KeptLog|Outbound)[.]java");
     }
 
-    /** Searches ever deeper while it may go on, and returns the first violation; null if there is none. */
-    public static @Nullable Violation first(BooleanSupplier goesOn) {
+    /**
+     * Searches all groups ever deeper for so many CPU seconds. Then it gives each group as long by itself, since a small
+     * one gets further. Returns the first violation; null if there is none.
+     */
+    public static @Nullable Violation first(long seconds) {
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+        List<Schedule> all = beginnings(List.of());
         try {
-            new Search(new PrintStream(OutputStream.nullOutputStream())).explore(beginnings(List.of()), DEPTH_MAX, goesOn);
+            new Search(nowhere).explore(all, DEPTH_MAX, seconds);
+            for (Schedule one : all) new Search(nowhere).explore(List.of(one), DEPTH_MAX, seconds);
             return null;
         } catch (Violation broken) {
             return broken;
@@ -99,16 +105,16 @@ public final class Search {
 
     /** Throws a {@link Violation} that tells the first schedule to break a law. Returns the number of states. */
     int explore(List<Schedule> beginnings, int depth) {
-        return explore(beginnings, depth, () -> true);
+        return explore(beginnings, depth, Long.MAX_VALUE);
     }
 
-    private int explore(List<Schedule> beginnings, int depth, BooleanSupplier goesOn) {
+    private int explore(List<Schedule> beginnings, int depth, long secondsMax) {
         List<Schedule> level = beginnings;
         level.forEach(this::visit);
         for (int done = 0; done < depth; done++) {
             List<Schedule> next = new ArrayList<>();
             for (Schedule schedule : level) {
-                if (!goesOn.getAsBoolean()) return seen.size();
+                if (TimeUnit.NANOSECONDS.toSeconds(cpuNanos() - beganCpuNanos) >= secondsMax) return seen.size();
                 for (Action action : schedule.next()) {
                     Schedule longer = schedule.then(action);
                     if (visit(longer) && done + 1 < depth) next.add(longer);

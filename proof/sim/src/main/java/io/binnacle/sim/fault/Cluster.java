@@ -142,6 +142,15 @@ public final class Cluster {
         return hosts.get(chance.nextInt(hosts.size()));
     }
 
+    /** How many snapshots members have sent each other. */
+    int snapshots() {
+        return net.snapshots();
+    }
+
+    boolean hasStrays() {
+        return hosts.stream().anyMatch(strays::contains);
+    }
+
     boolean allVote() {
         return hosts.stream().allMatch(Host::votes);
     }

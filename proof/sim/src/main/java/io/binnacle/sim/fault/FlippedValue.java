@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * may be fenced or named.
  *
  * <p>A member that gets a snapshot meanwhile may share the damage, so it has no say. Then there may be no majority, and
- * nothing is repaired on a guess. Wherever the damage or an alarm stays, an operator restores a backup.
+ * nothing is repaired on a guess. An alarm that names nobody is left to a person too. Wherever the damage or an alarm stays, an operator restores a backup.
  */
 final class FlippedValue {
 
@@ -44,6 +44,7 @@ final class FlippedValue {
 
     private PutRequest canary = PutRequest.getDefaultInstance();
     private long faultsEndedNanos;
+    private int snapshotsBefore;
     private boolean over;
 
     FlippedValue(Disaster disaster, Host victim, Backup backup) {
@@ -69,6 +70,7 @@ final class FlippedValue {
         world.note("a value flips on host " + victim.number());
         world.corrupt();
         suspects.add(victim);
+        snapshotsBefore = cluster.snapshots();
         DatabaseDamage.value(victim, DatabaseDamage.DATABASE, canary.getValue().toStringUtf8(), 0);
         watch();
         inspect(0);
@@ -81,7 +83,8 @@ final class FlippedValue {
         for (Host host : cluster.hosts()) {
             Life life = host.life();
             if (life == null) continue;
-            if (life.member().database().origin().isSecondHand()) suspects.add(host);
+            boolean unrecorded = !host.repairs() && cluster.snapshots() > snapshotsBefore;
+            if (unrecorded || life.member().database().origin().isSecondHand()) suspects.add(host);
             boolean blamed = life.member().health().state().isDamaged() || isNamed(life);
             if (blamed && !suspects.contains(host) && suspects.size() == 1) {
                 throw new Violation(NAME, "host " + host.number() + " is blamed for host " + victim.number());
@@ -123,7 +126,8 @@ final class FlippedValue {
         Json guard = AmnesiaFault.guardFile(victim.image());
         boolean owesRepair = victim.repairs() && guard != null && guard.get("agreed").isTrue();
         boolean owesAlarm = !victim.repairs() && victim.raisesAlarms() && !isNamed(Check.present(victim.life()));
-        if (suspects.size() == 1 && (owesRepair || owesAlarm)) {
+        boolean undecided = Check.present(victim.life()).member().published().alarms().blames(0);
+        if (suspects.size() == 1 && !undecided && (owesRepair || owesAlarm)) {
             throw new Violation(NAME, "host " + victim.number() + " is not " + (owesRepair ? "repaired" : "named"));
         }
         disaster.restore(backup);
