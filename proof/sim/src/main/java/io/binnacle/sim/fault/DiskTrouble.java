@@ -2,7 +2,10 @@ package io.binnacle.sim.fault;
 
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
+import io.binnacle.io.sim.DiskOperation.Kind;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,17 @@ final class DiskTrouble implements DiskFault.Plan {
     private static final int OPERATIONS_ON_CACHE_MAX = 80;
 
     private static final int META_BYTES = 2 * 4096;
+    private static final Set<Kind> TAKE_SPACE = EnumSet.of(Kind.WRITE, Kind.ALLOCATE, Kind.CREATE);
+
+    /** What a disk is set to do. Of two that are armed, the later constant prevails. */
+    private enum Failure {
+        NONE,
+        FULL,
+        SYNC,
+        READ,
+        PROCESS,
+        POWER
+    }
 
     private final SplittableRandom random;
     private final long usualSyncNanos;
@@ -25,20 +39,20 @@ final class DiskTrouble implements DiskFault.Plan {
     /** How long every sync takes while the disk is slow; 0 if it is erratic instead. */
     private long slowSyncNanos;
 
-    private boolean full;
-    private boolean syncFails;
-    private boolean powerFails;
-    private boolean processDies;
-    private boolean unreadable;
+    private Failure armed = Failure.NONE;
     private boolean syncHangs;
     /** The number of mutating operations that will succeed before the next failure. */
     private int remaining;
+    /** The operations that count, and that may fail. */
+    private Predicate<DiskOperation> counted = _ -> true;
     /** Only the operations after one that matches are counted; null once there was one. */
     private @Nullable Predicate<DiskOperation> cue;
     /** The fault triggered since the last heal, or null. */
     private @Nullable DiskFault struck;
 
-    private boolean struckDatabaseSync;
+    /** The operation that the first such fault struck. */
+    private @Nullable DiskOperation first;
+
     /** A received database that turns out not to fit when it is synced, which is no reason for its member to stop. */
     private @Nullable Path tooLarge;
 
@@ -80,24 +94,26 @@ final class DiskTrouble implements DiskFault.Plan {
         slowSyncNanos = random.nextBoolean() ? 0 : random.nextLong(SLOW_NANOS_MAX);
     }
 
-    void full(int after) {
-        full = true;
+    private void arm(Failure failure, int after) {
+        if (failure.compareTo(armed) > 0) armed = failure;
         remaining = after;
+        counted = _ -> true;
+    }
+
+    void full(int after) {
+        arm(Failure.FULL, after);
     }
 
     void failSync(int after) {
-        syncFails = true;
-        remaining = after;
+        arm(Failure.SYNC, after);
     }
 
     void failPower(int after) {
-        powerFails = true;
-        remaining = after;
+        arm(Failure.POWER, after);
     }
 
     void killProcess(int after) {
-        processDies = true;
-        remaining = after;
+        arm(Failure.PROCESS, after);
     }
 
     /**
@@ -109,22 +125,32 @@ final class DiskTrouble implements DiskFault.Plan {
             cue = DiskTrouble::writesMetaPage;
             killProcess(0);
         } else {
-            cue = operation -> operation.kind() == DiskOperation.Kind.RENAME;
+            cue = operation -> operation.kind() == Kind.RENAME;
             killProcess(random.nextBoolean() ? 0 : random.nextInt(AFTER_RENAME_MAX));
         }
     }
 
     /**
      * Fails the power under a process that builds on what its predecessor left in the cache. If that was a commit, the
-     * power fails while the next one is half written.
+     * power fails while the next one is half written. For another file, it often fails just before that file
+     * is synced at last.
      */
     void failPowerOnCache() {
-        if (struckDatabaseSync) cue = operation -> writesDatabase(operation) && !writesMetaPage(operation);
-        failPower(random.nextInt(struckDatabaseSync ? 3 : OPERATIONS_ON_CACHE_MAX));
+        Path unsynced = first != null && first.kind() == Kind.SYNC ? first.path() : null;
+        if (unsynced != null && unsynced.endsWith("db")) {
+            cue = operation -> writesDatabase(operation) && !writesMetaPage(operation);
+            failPower(random.nextInt(3));
+        } else if (unsynced != null && random.nextBoolean()) {
+            failPower(0);
+            counted = operation ->
+                    operation.kind() == Kind.SYNC && operation.path().equals(unsynced);
+        } else {
+            failPower(random.nextInt(OPERATIONS_ON_CACHE_MAX));
+        }
     }
 
     private static boolean writesDatabase(DiskOperation operation) {
-        return operation.kind() == DiskOperation.Kind.WRITE && operation.path().endsWith("db");
+        return operation.kind() == Kind.WRITE && operation.path().endsWith("db");
     }
 
     private static boolean writesMetaPage(DiskOperation operation) {
@@ -133,9 +159,11 @@ final class DiskTrouble implements DiskFault.Plan {
 
     /** Kills the process while it stores or installs the next snapshot that it receives. */
     void killProcessAtSnapshot() {
-        DiskOperation.Kind first = random.nextInt(4) == 0 ? DiskOperation.Kind.CREATE : DiskOperation.Kind.RENAME;
-        cue = operation -> operation.kind() == first && receives(operation);
-        killProcess(random.nextInt(2 * AFTER_RENAME_MAX));
+        Kind start = random.nextInt(4) == 0 ? Kind.CREATE : Kind.RENAME;
+        cue = operation -> operation.kind() == start && receives(operation);
+        boolean atSync = random.nextBoolean(); // which leaves a write in the cache alone
+        killProcess(random.nextInt(atSync ? 4 : 2 * AFTER_RENAME_MAX));
+        if (atSync) counted = operation -> operation.kind() == Kind.SYNC;
     }
 
     private static boolean receives(DiskOperation operation) {
@@ -143,8 +171,7 @@ final class DiskTrouble implements DiskFault.Plan {
     }
 
     void refuseReads(int after) {
-        unreadable = true;
-        remaining = after;
+        arm(Failure.READ, after);
     }
 
     /** Makes the next sync take very long, unless this is cleared first. */
@@ -155,12 +182,9 @@ final class DiskTrouble implements DiskFault.Plan {
     /** Clears all faults except slowness. */
     void heal() {
         cue = null;
-        processDies = false;
-        unreadable = false;
+
+        armed = Failure.NONE;
         syncHangs = false;
-        full = false;
-        syncFails = false;
-        powerFails = false;
         struck = null;
     }
 
@@ -191,27 +215,24 @@ final class DiskTrouble implements DiskFault.Plan {
      * reached the disk.
      */
     boolean losesCache() {
-        return powerFails;
+        return armed == Failure.POWER;
     }
 
     @Override
     public @Nullable DiskFault of(DiskOperation operation) {
-        DiskFault failure = cue == null ? failure(operation.kind()) : null;
+
+        DiskFault failure = cue == null && counted.test(operation) ? failure(operation.kind()) : null;
         if (cue != null && cue.test(operation)) cue = null;
         if (failure != null) {
-            if (struck == null) {
-                struckDatabaseSync = operation.kind() == DiskOperation.Kind.SYNC
-                        && operation.path().endsWith("db");
-            }
+            if (struck == null) first = operation;
             struck = failure;
             return failure;
         }
-        if (operation.kind() == DiskOperation.Kind.CREATE && receives(operation)) {
+        if (operation.kind() == Kind.CREATE && receives(operation)) {
             tooLarge = random.nextInt(8) == 0 ? operation.path() : null;
         }
-        if (operation.kind() == DiskOperation.Kind.SYNC && operation.path().equals(tooLarge))
-            return new DiskFault.NoSpace();
-        if (syncHangs && operation.kind() == DiskOperation.Kind.SYNC) {
+        if (operation.kind() == Kind.SYNC && operation.path().equals(tooLarge)) return new DiskFault.NoSpace();
+        if (syncHangs && operation.kind() == Kind.SYNC) {
             syncHangs = false;
             return new DiskFault.Delay(LONG_SYNC_NANOS);
         }
@@ -219,28 +240,23 @@ final class DiskTrouble implements DiskFault.Plan {
         return nanos > 0 ? new DiskFault.Delay(nanos) : null;
     }
 
-    private long delayNanos(DiskOperation.Kind kind) {
+    private long delayNanos(Kind kind) {
         if (slow && slowSyncNanos == 0) {
             return kind.mutates() && random.nextInt(4) == 0 ? random.nextLong(SLOW_NANOS_MAX) : 0;
         }
-        if (kind != DiskOperation.Kind.SYNC) return 0;
+        if (kind != Kind.SYNC) return 0;
         return slow ? slowSyncNanos : usualSyncNanos;
     }
 
-    private @Nullable DiskFault failure(DiskOperation.Kind kind) {
-        boolean concerned = (powerFails || processDies)
-                ? kind.mutates()
-                : unreadable
-                        ? kind == DiskOperation.Kind.READ || kind == DiskOperation.Kind.PAGE_READ
-                        : syncFails
-                                ? kind == DiskOperation.Kind.SYNC
-                                : full
-                                        && (kind == DiskOperation.Kind.WRITE
-                                                || kind == DiskOperation.Kind.ALLOCATE
-                                                || kind == DiskOperation.Kind.CREATE);
-        if (!concerned || remaining-- > 0) return null;
-        // halts everything; data loss is determined later
-        if (powerFails || processDies) return new DiskFault.PowerLoss();
-        return syncFails || unreadable ? new DiskFault.IoError() : new DiskFault.NoSpace();
+    private @Nullable DiskFault failure(Kind kind) {
+        DiskFault fault = switch (armed) {
+            case NONE -> null;
+            case FULL -> TAKE_SPACE.contains(kind) ? new DiskFault.NoSpace() : null;
+            case SYNC -> kind == Kind.SYNC ? new DiskFault.IoError() : null;
+            case READ -> kind == Kind.READ || kind == Kind.PAGE_READ ? new DiskFault.IoError() : null;
+            // halts everything; data loss is determined later
+            case PROCESS, POWER -> kind.mutates() ? new DiskFault.PowerLoss() : null;
+        };
+        return fault == null || remaining-- > 0 ? null : fault;
     }
 }
