@@ -35,12 +35,13 @@ public final class Host {
     private SimDisk disk;
     private @Nullable Life life;
     private @Nullable RejoiningProcess rejoining;
-    private @Nullable Bounds bounds;
-    private CompactionPolicy compaction = new CompactionPolicy.Off();
+
     private AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
     private long pausedUntilNanos;
     private int lives;
-    private Scale.Source scale = Scale.Source.NONE;
+
+    Scale.Source scale = Scale.Source.NONE;
+    CompactionPolicy compaction = new CompactionPolicy.Off();
     String rootPassword = "";
     boolean checksKeys = true;
     boolean checksCompactions = true;
@@ -48,6 +49,10 @@ public final class Host {
     /** Null if each process draws its own. */
     @Nullable
     WalConfig logConfig;
+
+    /** Likewise. */
+    @Nullable
+    Bounds bounds;
 
     boolean hasItsAddress = true;
     private boolean joined;
@@ -107,19 +112,9 @@ public final class Host {
         bounds = ofAll;
     }
 
-    /** Null if each process picks its own limits. */
-    @Nullable
-    Bounds bounds() {
-        return bounds;
-    }
-
     /** Sets the auto-compaction of all processes subsequently started on this host. */
     public void compaction(CompactionPolicy ofAll) {
         compaction = ofAll;
-    }
-
-    CompactionPolicy compaction() {
-        return compaction;
     }
 
     /** Sets the autopilot of all processes subsequently started on this host. */
@@ -130,10 +125,6 @@ public final class Host {
     /** Sets how all processes subsequently started on this host read their StatefulSet. */
     public void scale(Scale.Source ofAll) {
         scale = ofAll;
-    }
-
-    Scale.Source scale() {
-        return scale;
     }
 
     /** Sets the first password of all processes subsequently started on this host. */
@@ -211,7 +202,7 @@ public final class Host {
         open(setup.reopened(), null);
     }
 
-    private void open(MemberSetup setup, @Nullable NewIdentity granted) {
+    void open(MemberSetup setup, @Nullable NewIdentity granted) {
         endRejoin();
         joined |= setup.cluster().joinsExisting() || granted != null;
         try {
@@ -236,15 +227,14 @@ public final class Host {
     private void rejoin(MemberSetup setup, Loss loss) {
         world.note("host " + number + " asks to rejoin: " + loss.evidence());
         try {
-            rejoining =
-                    new RejoiningProcess(world, this, net, setup, loss, place -> open(setup, place), this::notRejoined);
+            rejoining = new RejoiningProcess(world, this, net, setup, loss);
             rejoining.ask();
         } catch (IOException failed) {
             notRejoined(failed);
         }
     }
 
-    private void notRejoined(Exception why) {
+    void notRejoined(Exception why) {
         endRejoin();
         watcher.notStarted(this, why);
     }

@@ -1,7 +1,6 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.backend.BackendConfig;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.ReadAhead;
@@ -76,7 +75,7 @@ public final class Life implements PeerPort {
     private final Host host;
     private final LifeWatcher watcher;
     private final SplittableRandom random;
-    private final Bounds bounds;
+    final Bounds bounds;
     private final WatchedDisk watched;
     private final WiredMember wired;
     private final LocalMember member;
@@ -113,8 +112,7 @@ public final class Life implements PeerPort {
         this.random = random;
 
         this.watched = new WatchedDisk(host.disk());
-        Bounds given = host.bounds();
-        this.bounds = given == null ? Bounds.draw(random) : given;
+        this.bounds = host.bounds == null ? Bounds.draw(random) : host.bounds;
         BackendConfig backend = BackendConfig.defaults(
                         waker(MemberThread.COMMITTER), waker(MemberThread.CORE), this::failed)
                 .withBytes(bounds.uncommittedBytes(), 64 << 10, 128 << 10)
@@ -141,7 +139,7 @@ public final class Life implements PeerPort {
                 watched,
                 loops,
                 net.calls(host, this::ended),
-                host.scale(),
+                host.scale,
                 listening,
                 random.split(),
                 new SecureRandom(),
@@ -170,7 +168,7 @@ public final class Life implements PeerPort {
                         bounds.loopKeys(),
                         false),
                 new MemberSettings.Auth(tokens, PASSWORD_COST, true, 1, false, host.rootPassword),
-                new MemberSettings.Duties(CHECK_NANOS, true, keysNanos, host.compaction(), compactionsNanos));
+                new MemberSettings.Duties(CHECK_NANOS, true, keysNanos, host.compaction, compactionsNanos));
     }
 
     private final class Listener implements MemberListener {
@@ -248,11 +246,8 @@ public final class Life implements PeerPort {
 
     /** Delivers a small request to the peer port. The caller times out if no response is sent. */
     @Override
-    public void peerRequest(
-            User from, String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
-        if (ended) return;
-        SimLoop loop = loops.getFirst();
-        loop.execute(() -> peerRoutes.handle(new SimExchange(loop, from, method, path, headers, body, answer)));
+    public void serve(SimExchange request) {
+        request.handOver(loops.getFirst(), peerRoutes);
     }
 
     private Seat seat(List<? extends Agent> withAgents) {
@@ -314,10 +309,6 @@ public final class Life implements PeerPort {
     /** The member. */
     public LocalMember member() {
         return member;
-    }
-
-    Bounds bounds() {
-        return bounds;
     }
 
     List<Loop> loops() {

@@ -1,6 +1,5 @@
 package io.binnacle.sim.world;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.base.url.Lookups.Found;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Offload;
@@ -40,6 +39,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +59,6 @@ public final class PeerNet {
     private static final long STALL_NANOS_MAX = 600_000_000;
 
     private static final long WRITE_NANOS_MAX = 50_000_000; // for each write or sync of a received database
-
-    /** A reachable process. */
-    private record Port(Life life, TransportInbox inbox, OneTransport transport) {}
 
     /** A one-way link between two hosts. */
     private static final class Way {
@@ -133,7 +130,7 @@ public final class PeerNet {
 
     /** Cuts or restores the link from one host to another. */
     public void cut(Host from, Host to, boolean now) {
-        Way way = way(from.number(), to.number());
+        Way way = way(from, to);
         way.cut = now;
         way.sinceNanos = world.now();
     }
@@ -155,29 +152,23 @@ public final class PeerNet {
         return snapshots;
     }
 
-    private Way way(int from, int to) {
-        return ways.computeIfAbsent(new Ends(from, to), _ -> new Way());
-    }
-
-    private void up(long member, Life life, TransportInbox inbox, OneTransport transport) {
-        ports.put(member, new Port(life, inbox, transport));
-        for (Way way : ways.values()) way.sinceNanos = world.now();
-        world.after(0, () -> dial(member, life));
+    private Way way(Host from, Host to) {
+        return ways.computeIfAbsent(new Ends(from.number(), to.number()), _ -> new Way());
     }
 
     /** Reports who dials a process's address, again and again. That matters most until it serves. */
     private void dial(long member, Life life) {
         Port called = port(member);
-        if (called == null || called.life() != life) return;
+        if (called == null || called.life != life) return;
         List<String> address = life.member().setup().cluster().advertisePeerUrls();
         for (Port port : ports.values()) {
-            if (port.life().ended() || !reaches(port.life().host(), life.host())) continue;
-            LocalMember from = port.life().member();
-            port.transport().dialled.forEach((to, urls) -> {
+            if (port.life.ended() || !reaches(port.life.host(), life.host())) continue;
+            LocalMember from = port.life.member();
+            port.dialled.forEach((to, urls) -> {
                 if (Collections.disjoint(urls, address)) return;
                 var caller = new DiallingPeer(
                         from.id(), from.clusterId(), to, from.setup().cluster().advertisePeerUrls());
-                world.after(random.nextLong(REDIAL_NANOS), () -> called.inbox().called(caller));
+                world.after(random.nextLong(REDIAL_NANOS), () -> called.inbox.called(caller));
             });
         }
         world.after(life.member().health().isReady() ? 20 * REDIAL_NANOS : REDIAL_NANOS, () -> dial(member, life));
@@ -185,12 +176,12 @@ public final class PeerNet {
 
     /** Whether a host could open a connection to another now. */
     public boolean reaches(Host from, Host to) {
-        return from.pausedUntilNanos() <= world.now() && !way(from.number(), to.number()).cut;
+        return from.pausedUntilNanos() <= world.now() && !way(from, to).cut;
     }
 
     /** Unregisters this host's process, which turned out not to be running. */
     void down(Host host) {
-        ports.values().removeIf(port -> port.life().host() == host);
+        ports.values().removeIf(port -> port.life.host() == host);
     }
 
     /** The interface through which a joining member queries the others. */
@@ -225,64 +216,37 @@ public final class PeerNet {
 
     /** Sends a process's small requests to other members' peer ports. */
     public PeerCalls calls(Host from, BooleanSupplier ended) {
-        return (urls, method, path, headers, body, timeoutNanos, then) ->
-                new SmallRequest(from, ended, timeoutNanos, then).send(urls, method, path, headers, body);
+        return (urls, method, path, headers, body, timeoutNanos, then) -> {
+            AtomicBoolean over = new AtomicBoolean();
+            Consumer<PeerAnswer> finish = answer -> {
+                if (!over.getAndSet(true) && !ended.getAsBoolean()) then.accept(answer);
+            };
+            world.after(timeoutNanos, () -> finish.accept(new PeerAnswer.Failed("context deadline exceeded")));
+            PeerAnswer madeUp = overrides.response.apply(urls, path);
+            PeerPort to = portAt(urls);
+            if (madeUp != null || to == null) {
+                PeerAnswer answer = madeUp == null ? new PeerAnswer.Failed("connection refused") : madeUp;
+                world.after(delayNanos(), () -> finish.accept(answer));
+                return;
+            }
+            Consumer<PeerAnswer.Answered> back = answer -> cross(to.host(), from, () -> finish.accept(answer));
+            User user = certified ? User.GUEST : User.NOBODY;
+            cross(from, to.host(), () -> to.serve(new SimExchange(user, method, path, headers, body, back)));
+        };
     }
 
-    /** One request's round trip. Completes exactly once, at the latest on timeout. */
-    private final class SmallRequest {
-        private final Host from;
-        private final BooleanSupplier ended;
-        private final Consumer<PeerAnswer> then;
-        private boolean over;
+    /** Lets something arrive at another host, unless the link is cut. */
+    private void cross(Host from, Host to, Runnable arrival) {
+        if (!way(from, to).cut) world.after(delayNanos(), arrival);
+    }
 
-        SmallRequest(Host from, BooleanSupplier ended, long timeoutNanos, Consumer<PeerAnswer> then) {
-            this.from = from;
-            this.ended = ended;
-            this.then = then;
-            world.after(timeoutNanos, () -> finish(new PeerAnswer.Failed("context deadline exceeded")));
-        }
-
-        void send(List<String> urls, String method, String path, Metadata headers, Bytes body) {
-            long delay = random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
-            PeerAnswer madeUp = overrides.response.apply(urls, path);
-            if (madeUp != null) {
-                world.after(delay, () -> finish(madeUp));
-                return;
-            }
-            PeerPort to = portAt(urls);
-            if (to == null) {
-                world.after(delay, () -> finish(new PeerAnswer.Failed("connection refused")));
-                return;
-            }
-            if (way(from.number(), to.host().number()).cut) return; // no response
-            world.after(
-                    delay,
-                    () -> to.peerRequest(
-                            certified ? User.GUEST : User.NOBODY,
-                            method,
-                            path,
-                            headers,
-                            body,
-                            (status, fields, answer) -> {
-                                boolean arrives = !way(to.host().number(), from.number()).cut;
-                                if (!arrives) return;
-                                world.after(
-                                        random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX),
-                                        () -> finish(new PeerAnswer.Answered(status, fields, answer)));
-                            }));
-        }
-
-        private void finish(PeerAnswer answer) {
-            if (over) return;
-            over = true;
-            if (!ended.getAsBoolean()) then.accept(answer);
-        }
+    private long delayNanos() {
+        return random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
     }
 
     private @Nullable PeerPort portAt(List<String> urls) {
         for (Port port : ports.values()) {
-            Life life = port.life();
+            Life life = port.life;
             if (!life.ended()
                     && !Collections.disjoint(life.member().setup().cluster().advertisePeerUrls(), urls)) {
                 return life;
@@ -298,8 +262,8 @@ public final class PeerNet {
     private @Nullable LocalMember member(List<String> peerUrls) {
         LocalMember best = null;
         for (Port port : ports.values()) { // a sorted map, so the choice is deterministic
-            if (port.life().ended()) continue;
-            LocalMember member = port.life().member();
+            if (port.life.ended()) continue;
+            LocalMember member = port.life.member();
             Member self = member.membership().member(member.id());
             if (self == null || Collections.disjoint(self.peerUrls(), peerUrls)) continue;
             if (best == null
@@ -312,18 +276,20 @@ public final class PeerNet {
 
     private @Nullable Port port(long member) {
         Port port = ports.get(member);
-        return port == null || port.life().ended() ? null : port;
+        return port == null || port.life.ended() ? null : port;
     }
 
     /** The transport of a process. */
     Transport transport(Life life, LocalPeer self, TransportInbox inbox) {
-        OneTransport made = new OneTransport(life, self, inbox);
-        up(self.id(), life, inbox, made);
+        Port made = new Port(life, self, inbox);
+        ports.put(self.id(), made);
+        for (Way way : ways.values()) way.sinceNanos = world.now();
+        world.after(0, () -> dial(self.id(), life));
         return made;
     }
 
-    /** Carries each message as an event of its own, and leaves snapshots to the product's transport. */
-    private final class OneTransport implements Transport {
+    /** The transport of one process. Each message is an event, and snapshots are left to the product's transport. */
+    private final class Port implements Transport {
         private final Life life;
         private final long self;
         private final TreeSet<Long> known = new TreeSet<>();
@@ -334,14 +300,13 @@ public final class PeerNet {
         private final RaftTransport posts;
         private final HttpHandler routes;
 
-        OneTransport(Life life, LocalPeer self, TransportInbox inbox) {
+        Port(Life life, LocalPeer self, TransportInbox inbox) {
             this.inbox = inbox;
             this.life = life;
             this.self = self.id();
             this.incoming = new Incoming(self, inbox);
             this.streams = new Streams(self.id(), random.split());
-            PeerLimits limits =
-                    PeerLimits.of(ELECTION_NANOS, SILENCE_NANOS, life.bounds().pieceBytes());
+            PeerLimits limits = PeerLimits.of(ELECTION_NANOS, SILENCE_NANOS, life.bounds.pieceBytes());
             this.posts = new RaftTransport(
                     self, inbox, life.loops(), this::open, life.host().clock(), life::offload, PeerEvents.NONE, limits);
             Offload writer = work -> life.offload(work, WRITE_NANOS_MAX >> random.nextInt(8));
@@ -366,11 +331,9 @@ public final class PeerNet {
 
         private void send(Message message) {
             Port receiver = port(message.to());
-            Way way = receiver == null
-                    ? null
-                    : way(life.host().number(), receiver.life().host().number());
+            Way way = receiver == null ? null : way(life.host(), receiver.life.host());
             if (way == null || way.cut) {
-                if (random.nextInt(3) == 0) later(() -> inbox.unreachable(message.to()));
+                if (random.nextInt(3) == 0) life.offload(() -> inbox.unreachable(message.to()), DELAY_NANOS_MAX);
                 return;
             }
             if (random.nextDouble() < loss) return;
@@ -383,7 +346,7 @@ public final class PeerNet {
         }
 
         private void deliver(Way way, long to, Message arrived) {
-            long due = world.now() + overrides.latencyNanos + random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
+            long due = world.now() + overrides.latencyNanos + delayNanos();
             if (slowNanosMax > 0) due += random.nextLong(slowNanosMax);
             if (random.nextDouble() >= reordering) {
                 due = Math.max(due, way.lastNanos);
@@ -398,26 +361,20 @@ public final class PeerNet {
                     return; // no connection outlives both its ends
                 if (receiver == null
                         || way.cut
-                        || receiver.life().member().clusterId() != life.member().clusterId()) return;
-                if (receiver.inbox().removed(self)) {
+                        || receiver.life.member().clusterId() != life.member().clusterId()) return;
+                if (receiver.inbox.removed(self)) {
                     if (!life.ended()) inbox.refusedAsRemoved(to);
                     return;
                 }
                 world.trace()
                         .event(world.now(), 100 + arrived.type().number(), arrived.term() << 32 ^ arrived.index(), to);
-                receiver.transport().known.add(self); // a sender advertises its reply address
-                watcher.received(receiver.life(), arrived);
-                Incoming.Verdict verdict = receiver.transport().incoming.take(arrived);
-                if (verdict == Incoming.Verdict.FULL) watcher.overflowed(receiver.life());
-                if (verdict == Incoming.Verdict.REFUSED && !receiver.inbox().removed(arrived.from())) {
+                receiver.known.add(self); // a sender advertises its reply address
+                watcher.received(receiver.life, arrived);
+                Incoming.Verdict verdict = receiver.incoming.take(arrived);
+                if (verdict == Incoming.Verdict.FULL) watcher.overflowed(receiver.life);
+                if (verdict == Incoming.Verdict.REFUSED && !receiver.inbox.removed(arrived.from())) {
                     throw new Violation("wire", "a member refuses as malformed: " + arrived);
                 }
-            });
-        }
-
-        private void later(Runnable task) {
-            world.after(random.nextLong(DELAY_NANOS_MAX), () -> {
-                if (!life.ended()) task.run();
             });
         }
 
@@ -441,8 +398,8 @@ public final class PeerNet {
                 HttpClientReceiver response) {
             Port to = port(Long.parseUnsignedLong(target.host().substring(1)));
             SimPost post = new SimPost(world, PeerNet.this, life, loop, response, random.split());
-            if (to == null || !reaches(life.host(), to.life().host())) return post.fail("connection refused");
-            return post.connect(to.life(), to.transport().routes, method, path, headers, random.nextDouble() < loss);
+            if (to == null || !reaches(life.host(), to.life.host())) return post.fail("connection refused");
+            return post.connect(to.life, to.routes, method, path, headers, random.nextDouble() < loss);
         }
 
         @Override
@@ -475,10 +432,8 @@ public final class PeerNet {
         public long activeSince(long id) {
             Port peer = port(id);
             if (peer == null || !known.contains(id)) return INACTIVE;
-            int here = life.host().number();
-            int there = peer.life().host().number();
-            Way to = way(here, there);
-            Way from = way(there, here);
+            Way to = way(life.host(), peer.life.host());
+            Way from = way(peer.life.host(), life.host());
             if (to.cut || from.cut) return INACTIVE;
             // True time means nothing to a member, so convert the age to its own clock.
             long age = world.now() - Math.max(to.sinceNanos, from.sinceNanos);

@@ -1,19 +1,14 @@
 package io.binnacle.sim.world;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.autopilot.membership.AddressProof;
 import io.binnacle.member.autopilot.membership.Placement;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Loss;
-import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.StartError;
-import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** A process that has no member yet, because it is asking its cluster for a new id. */
 final class RejoiningProcess implements PeerPort {
@@ -21,31 +16,21 @@ final class RejoiningProcess implements PeerPort {
     private final World world;
     private final Host host;
     private final PeerNet net;
+    private final MemberSetup setup;
     private final List<String> peerUrls;
     private final Placement placement;
-    private final Consumer<@Nullable NewIdentity> granted;
-    private final Consumer<Exception> failed;
     private boolean ended;
 
-    RejoiningProcess(
-            World world,
-            Host host,
-            PeerNet net,
-            MemberSetup setup,
-            Loss loss,
-            Consumer<@Nullable NewIdentity> granted,
-            Consumer<Exception> failed)
-            throws IOException {
+    RejoiningProcess(World world, Host host, PeerNet net, MemberSetup setup, Loss loss) throws IOException {
         this.world = world;
         this.host = host;
         this.net = net;
+        this.setup = setup;
         this.peerUrls = host.hasItsAddress ? setup.cluster().advertisePeerUrls() : List.of();
         AddressProof proof = new AddressProof("host " + host.number() + " at " + world.now());
         this.placement =
-                Placement.of(setup, loss, host.disk(), host.clock(), net.calls(host, () -> ended), host.scale(), proof);
+                Placement.of(setup, loss, host.disk(), host.clock(), net.calls(host, () -> ended), host.scale, proof);
         net.rejoinings.add(this);
-        this.granted = granted;
-        this.failed = failed;
     }
 
     boolean listensAt(List<String> urls) {
@@ -58,9 +43,8 @@ final class RejoiningProcess implements PeerPort {
     }
 
     @Override
-    public void peerRequest(
-            User from, String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
-        if (!ended) placement.peerPort().handle(new SimExchange(null, from, method, path, headers, body, answer));
+    public void serve(SimExchange request) {
+        if (!ended) placement.peerPort().handle(request);
     }
 
     void ask() {
@@ -78,13 +62,13 @@ final class RejoiningProcess implements PeerPort {
             pauseNanos = step.run().toNanos();
             if (host.disk().isOff()) throw new PowerLost("a machine");
         } catch (StartError | IOException why) {
-            failed.accept(why);
+            host.notRejoined(why);
             return;
         }
         if (!placement.isDone()) {
             world.at(Math.max(world.now() + pauseNanos, host.pausedUntilNanos()), this::ask);
         } else {
-            granted.accept(placement.identity());
+            host.open(setup, placement.identity());
         }
     }
 

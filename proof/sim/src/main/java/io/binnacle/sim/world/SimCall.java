@@ -176,16 +176,16 @@ final class SimCall implements Call {
     }
 
     private void tell(Status status) {
-        toClientNanos = Math.max(toClientNanos, world.now() + link.delayNanos());
-        world.at(toClientNanos, () -> {
-            if (!lost()) finishAtClient(status);
-        });
+        toClient(() -> finishAtClient(status));
     }
 
-    /** Whether arriving data is dropped. Once a connection loses data to a cut link, it delivers nothing further. */
-    private boolean lost() {
-        broken |= link.isCut();
-        return broken;
+    /** Once a connection loses data to a cut link, it delivers nothing further. */
+    private void toClient(Runnable task) {
+        toClientNanos = Math.max(toClientNanos, world.now() + link.delayNanos());
+        world.at(toClientNanos, () -> {
+            broken |= link.isCut();
+            if (!broken && !clientEnded) task.run();
+        });
     }
 
     ClientLink link() {
@@ -244,12 +244,13 @@ final class SimCall implements Call {
     @Override
     public void send(Bytes message) {
         onLoop();
-        if (ended) return;
+        if (!ended) transmit(message);
+    }
+
+    private void transmit(Bytes message) {
         waitingBytes += message.length();
         if (!writable()) wasFull = true;
-        toClientNanos = Math.max(toClientNanos, world.now() + link.delayNanos());
-        world.at(toClientNanos, () -> {
-            if (clientEnded || lost()) return;
+        toClient(() -> {
             long takesNanos = replies.message(message);
             toClientNanos = Math.max(toClientNanos, world.now() + takesNanos);
             world.after(takesNanos, () -> loop.execute(() -> taken(message.length())));
@@ -302,15 +303,8 @@ final class SimCall implements Call {
         }
         body.close();
         pulling = false;
-        if (finishing != null) {
-            Status status = finishing;
-            ended = false;
-            send(Bytes.of(message));
-            ended = true;
-            tell(status);
-        } else {
-            send(Bytes.of(message));
-        }
+        transmit(Bytes.of(message));
+        if (finishing != null) tell(finishing);
     }
 
     @Override

@@ -2,8 +2,10 @@ package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import java.security.cert.X509Certificate;
@@ -14,20 +16,15 @@ import org.jspecify.annotations.Nullable;
 /** One request to a member's peer port. Its body is whole, or comes from a {@link SimPost}. The response is whole. */
 final class SimExchange implements HttpExchange {
 
-    /** Callback for the response. */
-    interface Answer {
-        void answered(int status, Metadata headers, Bytes body);
-    }
-
     /** Null for a process that has no member yet, and answers at once. */
-    private final @Nullable Loop loop;
+    private @Nullable Loop loop;
 
     private final User from;
     private final String method;
     private final String target;
     private final Metadata headers;
     private final Bytes body;
-    private final Answer answer;
+    private final Consumer<PeerAnswer.Answered> answer;
     private Metadata always = Metadata.EMPTY;
     private boolean ended;
     private Runnable gone = () -> {};
@@ -39,14 +36,24 @@ final class SimExchange implements HttpExchange {
     boolean paused;
 
     SimExchange(
-            @Nullable Loop loop, User from, String method, String target, Metadata headers, Bytes body, Answer answer) {
-        this.loop = loop;
+            User from,
+            String method,
+            String target,
+            Metadata headers,
+            Bytes body,
+            Consumer<PeerAnswer.Answered> answer) {
+
         this.from = from;
         this.method = method;
         this.target = target;
         this.headers = headers;
         this.body = body;
         this.answer = answer;
+    }
+
+    void handOver(Loop owner, HttpHandler handler) {
+        loop = owner;
+        owner.execute(() -> handler.handle(this));
     }
 
     @Override
@@ -86,13 +93,7 @@ final class SimExchange implements HttpExchange {
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
-        loop().execute(() -> {
-            if (body.length() > bytesMax) {
-                tooLong.run();
-            } else {
-                whole.accept(body);
-            }
-        });
+        loop().execute(body.length() > bytesMax ? tooLong : () -> whole.accept(body));
     }
 
     @Override
@@ -104,7 +105,7 @@ final class SimExchange implements HttpExchange {
     public void respond(int status, Metadata responseHeaders, Bytes responseBody) {
         if (ended) return;
         ended = true;
-        answer.answered(status, always.and(responseHeaders), responseBody);
+        answer.accept(new PeerAnswer.Answered(status, always.and(responseHeaders), responseBody));
     }
 
     @Override

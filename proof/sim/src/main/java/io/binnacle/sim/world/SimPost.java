@@ -2,6 +2,7 @@ package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.rpc.HttpClientCall;
 import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpHandler;
@@ -43,21 +44,20 @@ final class SimPost implements HttpClientCall {
 
     /** Sends the request's head. A connection that {@code breaks} does so at any moment before the response. */
     SimPost connect(Life to, HttpHandler routes, String method, String path, Metadata headers, boolean breaks) {
-        Loop there = to.loops().getLast();
-        var exchange =
-                new SimExchange(there, User.NOBODY, method, path, headers, Bytes.EMPTY, (status, fields, body) -> {
-                    world.note("host " + to.host().number() + " answers a snapshot: " + status + " "
-                            + body.toUtf8().strip());
-                    if (status == 204) net.snapshots++;
-                    answer = () -> {
-                        response.head(status, fields);
-                        if (!body.isEmpty()) response.chunk(body);
-                        response.end();
-                    };
-                });
-        there.execute(() -> routes.handle(exchange));
+        var exchange = new SimExchange(User.NOBODY, method, path, headers, Bytes.EMPTY, this::answered);
+        exchange.handOver(to.loops().getLast(), routes);
         step(to, exchange, breaks);
         return this;
+    }
+
+    private void answered(PeerAnswer.Answered said) {
+        world.note("a snapshot of host " + from.host().number() + " is answered with " + said.status());
+        if (said.status() == 204) net.snapshots++;
+        answer = () -> {
+            response.head(said.status(), said.headers());
+            if (!said.body().isEmpty()) response.chunk(said.body());
+            response.end();
+        };
     }
 
     private void step(Life to, SimExchange exchange, boolean breaks) {
