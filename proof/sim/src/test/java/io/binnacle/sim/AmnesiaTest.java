@@ -96,18 +96,6 @@ class AmnesiaTest {
     }
 
     @Test
-    void aLoneMemberThatInheritedAnAddressServesOnWhenStrangersCallIt() throws IOException {
-        script.isolate(b, true);
-        wipeAndFoundAs("stranger");
-        script.put(b, "k", "own");
-
-        script.isolate(b, false);
-        script.run(10 * SECOND);
-
-        assertThat(value(b)).isEqualTo("own");
-    }
-
-    @Test
     void aLoneMemberDoesNotWaitForEverForStrangersThatItCannotAsk() throws IOException {
         script.net.cut(b, a, true);
         script.net.cut(b, c, true);
@@ -285,14 +273,16 @@ class AmnesiaTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"m2, another", "stranger, sim"})
-    void aNewClusterWithItsOwnNameOrTokenServesAtAnAddressThatOthersStillDial(String name, String token)
-            throws IOException {
+    @CsvSource({"m2, another, false", "stranger, sim, false", "stranger, sim, true"})
+    void aNewClusterWithItsOwnNameOrTokenServesAtAnAddressThatOthersStillDial(
+            String name, String token, boolean dialledLate) throws IOException {
         script.token = token;
+        script.isolate(b, dialledLate);
 
         wipeAndFoundAs(name);
 
         script.put(b, "k", "own");
+        script.isolate(b, false);
         script.run(10 * SECOND);
         assertThat(value(b)).isEqualTo("own");
     }

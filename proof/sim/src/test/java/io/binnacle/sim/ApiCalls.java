@@ -3,6 +3,8 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static io.binnacle.sim.Script.utf8;
 
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
@@ -29,6 +31,7 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shorthands for the gRPC requests that several tests of a {@link Script} make. Those that wait retry until they
@@ -103,6 +106,12 @@ record ApiCalls(Script script) {
         script.must(through, "Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser());
     }
 
+    /** The response of a call that must have succeeded. */
+    static <T> T response(Rpc.@Nullable Answer<T> answer) {
+        if (answer instanceof Rpc.Answered<T>(T response)) return response;
+        throw new AssertionError("answered with " + answer);
+    }
+
     /** Waits for the outcome of a call. */
     <T> Rpc.Answer<T> await(Script.Pending<T> call) {
         script.until("the call is answered", () -> call.answer != null);
@@ -137,5 +146,12 @@ record ApiCalls(Script script) {
         var request = MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(peerUrl);
         return script.send(
                 through, "Cluster/MemberUpdate", request.build(), MemberUpdateResponse.parser(), 30 * SECOND);
+    }
+
+    static AlarmRequest.Builder raising(AlarmType alarm, long member) {
+        return AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setAlarm(alarm)
+                .setMemberID(member);
     }
 }

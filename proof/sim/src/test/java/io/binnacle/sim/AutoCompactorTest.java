@@ -4,7 +4,6 @@ import static io.binnacle.sim.Script.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Seed;
@@ -20,10 +19,9 @@ import org.junit.jupiter.api.Test;
 /** Members auto-compact on etcd's schedule. Runs on virtual time. */
 class AutoCompactorTest {
 
-    private static final long SEED = Seed.value();
     private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(6);
 
-    private final Script script = Script.strict(SEED);
+    private final Script script = Script.strict(Seed.value());
     private final CapturedLog lines = new CapturedLog(AutoCompactor.class.getName(), Level.INFO);
 
     @AfterEach
@@ -54,18 +52,14 @@ class AutoCompactorTest {
     }
 
     private List<String> said() {
-        return lines.list.stream()
-                .map(line -> {
-                    StringBuilder text = new StringBuilder(line.getLevel() + " " + line.getFormattedMessage());
-                    if (line.getKeyValuePairs() == null) return text.toString();
-                    line.getKeyValuePairs()
-                            .forEach(pair -> text.append(' ')
-                                    .append(pair.key)
-                                    .append('=')
-                                    .append(pair.key.equals("took") ? "…" : pair.value));
-                    return text.toString();
-                })
-                .toList();
+        List<String> said = new ArrayList<>();
+        for (var line : lines.list) {
+            StringBuilder text = new StringBuilder(line.getLevel() + " " + line.getFormattedMessage());
+            for (var pair : line.getKeyValuePairs())
+                text.append(" " + pair.key + "=" + (pair.key.equals("took") ? "…" : pair.value));
+            said.add(text.toString());
+        }
+        return said;
     }
 
     @Test
@@ -164,21 +158,12 @@ class AutoCompactorTest {
         found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), 1);
         put();
         pass(8_000);
-        script.core.commit(
-                Kind.ALARM,
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                        .setMemberID(1)
-                        .setAlarm(AlarmType.CORRUPT));
+        script.core.commit(Kind.ALARM, ApiCalls.raising(AlarmType.CORRUPT, 1));
         pass(4_500);
 
-        assertThat(said())
-                .startsWith(
-                        "INFO starting auto periodic compaction revision=1 compact-period=10s",
-                        "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s"
-                                + " error=etcdserver: corrupt cluster",
-                        "INFO starting auto periodic compaction revision=1 compact-period=10s",
-                        "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s"
-                                + " error=etcdserver: corrupt cluster");
+        String starting = "INFO starting auto periodic compaction revision=1 compact-period=10s";
+        String failed = "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s"
+                + " error=etcdserver: corrupt cluster";
+        assertThat(said()).startsWith(starting, failed, starting, failed);
     }
 }

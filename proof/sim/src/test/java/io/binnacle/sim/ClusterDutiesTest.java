@@ -25,6 +25,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three members agree on a version and detect which of them has corrupted keys. */
 class ClusterDutiesTest {
@@ -75,20 +77,9 @@ class ClusterDutiesTest {
         script.run(SECOND); // until the database files have them
     }
 
-    private Host damageFollower() {
-        Host follower = script.follower();
-        script.damaged.add(follower);
-        DatabaseDamage.value(follower, DatabaseDamage.DATABASE, VALUE, 0);
-        return follower;
-    }
-
     private boolean corrupt() {
         return script.running().stream()
                 .allMatch(host -> script.member(host).published().alarms().corrupt());
-    }
-
-    private long accused() {
-        return script.core.alarms(script.running().getFirst()).getFirst().getMemberID();
     }
 
     @Test
@@ -207,30 +198,23 @@ class ClusterDutiesTest {
         assertThat(corrupt()).isFalse();
     }
 
-    @Test
-    void theMemberWithOtherKeysIsNamedInAnAlarmThatStopsAllWrites() throws Exception {
-        found(true, false);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theMemberWithOtherKeysIsNamedInAnAlarmThatStopsAllWrites(boolean byCompaction) throws Exception {
+        found(!byCompaction, byCompaction);
         put(20);
-        Host damaged = damageFollower();
+        Host damaged = script.follower();
+        script.damaged.add(damaged);
+        DatabaseDamage.value(damaged, DatabaseDamage.DATABASE, VALUE, 0);
+        if (byCompaction) script.compact(script.leader(), 10);
 
         script.until("the alarm", this::corrupt);
 
-        assertThat(accused()).isEqualTo(script.member(damaged).id());
+        assertThat(script.core.alarms(script.leader()).getFirst().getMemberID())
+                .isEqualTo(script.member(damaged).id());
         CoreCalls.Write put = script.core.put(script.leader(), "k", "v");
         script.until("an answer", put::done);
         assertThat(put.outcome).isEqualTo(new Outcome.Refused(Refusal.CORRUPT));
-    }
-
-    @Test
-    void aCompactionHashedOtherwiseNamesTheMember() throws Exception {
-        found(false, true);
-        put(20);
-        Host damaged = damageFollower();
-        script.compact(script.leader(), 10);
-
-        script.until("the alarm", this::corrupt);
-
-        assertThat(accused()).isEqualTo(script.member(damaged).id());
     }
 
     @Test

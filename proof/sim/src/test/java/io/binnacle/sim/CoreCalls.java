@@ -22,6 +22,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
@@ -74,17 +75,18 @@ final class CoreCalls {
     }
 
     /** Proposes a request in root's name. */
-    Write propose(Host host, Kind kind, MessageLite request) {
+    Write propose(Host host, Kind kind, MessageLite.Builder request) {
         LocalMember member = script.member(host);
         Identity root = new Identity("root", member.published().auth().revision());
         Write write = new Write();
-        member.proposals().propose(kind, Bytes.of(request.toByteArray()), root, outcome -> write.outcome = outcome);
+        member.proposals()
+                .propose(kind, Bytes.of(request.build().toByteArray()), root, outcome -> write.outcome = outcome);
         return write;
     }
 
     /** Proposes a request on the leader, and returns the response as soon as the leader has applied it. */
     Bytes commit(Kind kind, MessageLite.Builder request) {
-        Write write = propose(script.leader(), kind, request.build());
+        Write write = propose(script.leader(), kind, request);
         while (!write.done()) script.world.runNext(Long.MAX_VALUE); // a proposal has a deadline of its own
         if (write.outcome instanceof Outcome.Done(long _, Bytes body)) return body;
         throw new AssertionError(kind + ": " + write.outcome);
@@ -113,7 +115,7 @@ final class CoreCalls {
     }
 
     Write put(Host host, String key, String value) {
-        return propose(host, Kind.PUT, ApiCalls.putOf(key, value));
+        return propose(host, Kind.PUT, ApiCalls.putOf(key, value).toBuilder());
     }
 
     /** Puts the keys k0, k1 and so on at once, each with its number after the value. All must succeed. */
@@ -256,5 +258,24 @@ final class CoreCalls {
                     .orElse(0);
             return script.running().stream().allMatch(host -> applied(host) >= committed);
         });
+    }
+
+    /** Stops a member gracefully, and starts it with another autopilot. Waits until all serve. */
+    void restart(Host host, AutopilotSettings autopilot) throws Exception {
+        host.stop();
+        host.autopilot(autopilot);
+        script.start(host);
+        script.awaitReady();
+    }
+
+    /** Cuts the power of these hosts, and starts them on sound disks. Waits until all serve. */
+    void powerCycle(Host... hosts) {
+        for (Host host : hosts) {
+            host.disk().faults(_ -> null);
+            host.kill(true);
+        }
+        for (Host host : hosts) script.start(host);
+        assertThat(script.deaths).as("failed starts").doesNotContainKeys(hosts);
+        script.awaitReady();
     }
 }

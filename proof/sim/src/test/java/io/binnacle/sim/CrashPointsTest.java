@@ -54,19 +54,14 @@ class CrashPointsTest {
 
     private static void carryOn(Script script, Host host) {
         host.disk().faults(_ -> null);
-        restart(script, host);
+        script.start(host);
+        assertThat(script.deaths).as("failed starts").isEmpty();
+        script.awaitReady();
         script.put(host, "acknowledged", "v");
-        host.kill(true);
-        restart(script, host);
+        script.core.powerCycle(host);
         assertThat(script.get(host, "acknowledged").getKvsList())
                 .as("the acknowledged write")
                 .hasSize(1);
         script.converged();
-    }
-
-    private static void restart(Script script, Host host) {
-        script.start(host);
-        assertThat(script.deaths).as("failed starts").isEmpty();
-        script.awaitReady();
     }
 }

@@ -31,9 +31,11 @@ class GroupTest {
     private final Script script = Script.strict(seed);
 
     @Test
-    void threeFoundersElectALeaderAndReplicate() throws Exception {
+    void threeFoundersReplicateUnderTheLeaderTheyElectAndUnderTheOneItHandsOverTo() throws Exception {
         script.found(3);
 
+        putEach(30);
+        script.lead(script.follower());
         putEach(60);
         assertEqual();
         assertThat(script.core.value(script.host(2), "k7")).isEqualTo("v7");
@@ -84,8 +86,7 @@ class GroupTest {
 
         putEach(10); // and it continues from there
         script.core.settle();
-        away.kill(true);
-        script.start(away);
+        script.core.powerCycle(away);
         assertEqual();
     }
 
@@ -245,8 +246,7 @@ class GroupTest {
         putEach(9);
         assertEqual();
         assertThat(script.member(script.host(4)).membership().removed()).hasSize(1);
-        joined.kill(true);
-        script.start(joined);
+        script.core.powerCycle(joined);
         assertEqual();
     }
 
@@ -270,16 +270,6 @@ class GroupTest {
         assertThat(script.member(next).published().leases().find(77)).isNotNull();
         script.untilAll(
                 "it has ended everywhere", member -> member.published().leases().find(77) == null);
-        assertEqual();
-    }
-
-    @Test
-    void theLeadIsHandedOverOnRequest() throws Exception {
-        script.found(3);
-
-        script.lead(script.follower());
-
-        putEach(9);
         assertEqual();
     }
 

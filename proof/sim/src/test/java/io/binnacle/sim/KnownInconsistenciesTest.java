@@ -39,13 +39,6 @@ class KnownInconsistenciesTest {
                                 : null);
     }
 
-    private static void restart(Script script, Host host) {
-        host.disk().faults(_ -> null);
-        host.kill(true);
-        script.start(host);
-        script.awaitReady();
-    }
-
     /** Known etcd bug: the applied index was stored separately from the data it covers. */
     @Test
     void aCrashInTheMiddleOfACommitAppliesNoEntryTwiceAndLosesNone() throws Exception {
@@ -56,7 +49,7 @@ class KnownInconsistenciesTest {
             for (int put = 0; !script.deaths.containsKey(victim); put++) {
                 script.put(script.leader(), "k" + put % 5, "round " + round);
             }
-            restart(script, victim);
+            script.core.powerCycle(victim);
             script.converged();
         }
     }
@@ -70,10 +63,8 @@ class KnownInconsistenciesTest {
             var pending = script.api.sendPut(host, "k", "v" + seed, 5 * SECOND);
             while (pending.answer == null) script.run(20_000);
 
-            host.kill(true);
-            script.start(host);
+            script.core.powerCycle(host);
 
-            script.awaitReady();
             assertThat(script.api.value(host, "k")).isEqualTo("v" + seed);
         }
     }
@@ -86,9 +77,9 @@ class KnownInconsistenciesTest {
     void membersThatStartAgainOrTakeASnapshotHaveTheUsersAndTheirRevisionOfTheOthers() throws Exception {
         Script script = new Script(2, 3, 40);
         script.core.addUser("root");
-        restart(script, script.follower());
+        script.core.powerCycle(script.follower());
         script.core.commit(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
-        restart(script, script.leader());
+        script.core.powerCycle(script.leader());
         Host away = script.follower();
         script.isolate(away, true);
         script.leaderOtherThan(away);
@@ -98,9 +89,8 @@ class KnownInconsistenciesTest {
         }
         script.isolate(away, false);
         script.until("the snapshot has come", () -> script.net.snapshots() > 0);
-        restart(script, away);
+        script.core.powerCycle(away);
 
-        script.awaitReady();
         script.until(
                 "all have the same",
                 () -> script.hosts.stream()
@@ -130,7 +120,7 @@ class KnownInconsistenciesTest {
                     DefragmentResponse.parser(),
                     5 * SECOND);
             for (int put = 0; put < 30; put++) script.put(script.leader(), "during", "round " + round);
-            restart(script, victim);
+            script.core.powerCycle(victim);
             script.converged();
         }
     }
@@ -146,9 +136,7 @@ class KnownInconsistenciesTest {
         long revision = script.api.delete(script.leader(), "k", "");
         script.compact(script.leader(), revision);
         script.run(2 * SECOND); // lets all members finish removing and commit
-        for (Host host : script.hosts) host.kill(true);
-        script.hosts.forEach(script::start);
-        script.awaitReady();
+        script.core.powerCycle(script.hosts.toArray(Host[]::new));
 
         for (Host host : script.hosts) {
             assertThat(script.member(host).published().kv().revision()).isEqualTo(revision);
@@ -196,7 +184,7 @@ class KnownInconsistenciesTest {
                 assertThat(script.api.tryTxn(host, txn)).isInstanceOf(Rpc.Failed.class);
             }
         }
-        restart(script, script.follower());
+        script.core.powerCycle(script.follower());
 
         for (Host host : script.hosts) {
             RangeResponse found = script.get(host, "written");
@@ -245,7 +233,7 @@ class KnownInconsistenciesTest {
             Host leader = script.leaderOtherThan(away);
             script.puts(leader, "k", 70);
             script.isolate(away, false);
-            if (round % 2 == 1) restart(script, away);
+            if (round % 2 == 1) script.core.powerCycle(away);
             long before = script.get(script.leader(), "k").getHeader().getRevision();
             LeaseRevokeResponse revoked = script.api.revoke(script.leader(), lease);
             assertThat(revoked.getHeader().getRevision()).isEqualTo(before + 1);
@@ -329,7 +317,7 @@ class KnownInconsistenciesTest {
 
         assertThat(script.deaths.get(victim)).isNotNull();
         assertThat(victim.life()).isNull();
-        restart(script, victim);
+        script.core.powerCycle(victim);
         script.converged();
     }
 

@@ -130,17 +130,16 @@ class KnownLeaseFaultsTest {
                 script.core.propose(
                         leader,
                         Kind.LEASE_GRANT,
-                        LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build()),
-                script.core.propose(
-                        leader, Kind.PUT, putOf("k", "").toBuilder().setLease(7).build()),
+                        LeaseGrantRequest.newBuilder().setID(7).setTTL(60)),
+                script.core.propose(leader, Kind.PUT, putOf("k", "").toBuilder().setLease(7)),
                 script.core.propose(
                         leader,
                         Kind.LEASE_REVOKE,
-                        LeaseRevokeRequest.newBuilder().setID(7).build()),
+                        LeaseRevokeRequest.newBuilder().setID(7)),
                 script.core.propose(
                         leader,
                         Kind.AUTH_ROLE_ADD,
-                        AuthRoleAddRequest.newBuilder().setName("r").build()),
+                        AuthRoleAddRequest.newBuilder().setName("r")),
                 script.core.put(leader, "k", ""));
         script.until("all are done", writes.getLast()::done);
         assertThat(writes)
@@ -155,9 +154,7 @@ class KnownLeaseFaultsTest {
         for (long id : new long[] {-1, Long.MIN_VALUE}) {
             script.api.grant(script.leader(), id, 600);
             script.put(script.leader(), "leased", "v", id);
-            Host again = script.follower();
-            again.kill(true);
-            script.start(again);
+            script.core.powerCycle(script.follower());
             script.converged();
             for (Host host : script.hosts) {
                 assertThat(script.member(host).published().leases().find(id))

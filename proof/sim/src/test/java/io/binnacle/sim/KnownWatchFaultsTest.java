@@ -2,6 +2,7 @@ package io.binnacle.sim;
 
 import static io.binnacle.sim.ApiCalls.putOp;
 import static io.binnacle.sim.Script.SECOND;
+import static io.binnacle.sim.Watching.from;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.TxnRequest;
@@ -9,6 +10,7 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,20 +19,20 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Regression tests for watchers that missed events or received them twice or too early, as reported in etcd's issue
- * tracker.
+ * Regression tests for watchers that missed events, received them twice or too early, or could not start, as reported
+ * in etcd's issue tracker.
  */
 class KnownWatchFaultsTest {
 
     private static WatchCreateRequest on(String key, long from) {
-        return Watching.from(key, from).toBuilder().setProgressNotify(true).build();
+        return from(key, from).toBuilder().setProgressNotify(true).build();
     }
 
     private static WatchCreateRequest onAll(long from) {
         return on("a", from).toBuilder().setRangeEnd(Script.utf8("z")).build();
     }
 
-    private static List<Long> from(long first, long last) {
+    private static List<Long> revisions(long first, long last) {
         return LongStream.rangeClosed(first, last).boxed().toList();
     }
 
@@ -80,7 +82,7 @@ class KnownWatchFaultsTest {
                     "progress is told",
                     () -> watching.progress().stream()
                             .anyMatch(one -> one.getHeader().getRevision() == first + 59));
-            assertThat(watching.revisions()).isEqualTo(from(first, first + 59));
+            assertThat(watching.revisions()).isEqualTo(revisions(first, first + 59));
             progressIsHonest(watching);
         }
     }
@@ -124,7 +126,7 @@ class KnownWatchFaultsTest {
                     .filter(response -> response.getWatchId() == id)
                     .flatMap(response -> response.getEventsList().stream())
                     .map(event -> event.getKv().getModRevision());
-            assertThat(revisions).as("watcher %d", id).isEqualTo(from(first, last));
+            assertThat(revisions).as("watcher %d", id).isEqualTo(revisions(first, last));
         }
         progressIsHonest(watching);
     }
@@ -185,9 +187,7 @@ class KnownWatchFaultsTest {
             assertThat(watching.revisions()).containsExactly(deleted, after);
             assertThat(watching.events().getFirst().getType()).isEqualTo(Event.EventType.DELETE);
         }
-        for (Host host : script.hosts) host.kill(true);
-        script.hosts.forEach(script::start);
-        script.awaitReady();
+        script.core.powerCycle(script.hosts.toArray(Host[]::new));
         Watching again = script.watch(script.leader(), 3, onAll(deleted));
         script.until("the put is heard", () -> again.revisions().contains(after));
         assertThat(again.revisions()).containsExactly(deleted, after);
@@ -216,7 +216,7 @@ class KnownWatchFaultsTest {
         script.puts(script.leader(), "k", 20);
         script.until("the end is heard", () -> early.revisions().contains(now + 20));
 
-        assertThat(early.revisions()).isEqualTo(from(start, now + 20));
+        assertThat(early.revisions()).isEqualTo(revisions(start, now + 20));
         assertThat(early.progress()).allMatch(one -> one.getHeader().getRevision() >= start);
         progressIsHonest(early);
     }
@@ -247,5 +247,73 @@ class KnownWatchFaultsTest {
                 assertThat(response.getEventsCount() % 3).isZero();
             }
         }
+    }
+
+    /** Known etcd bug: catching such a watcher up from that revision crashed the member. */
+    @Test
+    void aWatcherFromBelowZeroIsRefusedAndOthersOfItsStreamGoOn() throws Exception {
+        Script script = new Script(61, 1, 10_000);
+        Host host = script.hosts.getFirst();
+
+        Watching watching = script.watch(host, 1, from("k", -1), from("k", 0), from("k", Long.MIN_VALUE));
+        long written = script.put(host, "k", "v");
+
+        script.until("the event comes", () -> !watching.events().isEmpty());
+        assertThat(watching.revisions()).containsExactly(written);
+        assertThat(watching.cancelled())
+                .hasSize(2)
+                .allMatch(refused -> refused.getCreated() && refused.getWatchId() == -1);
+    }
+
+    @Test
+    void aWatcherThatEndedByACompactionHoldsBackNoProgressOfOthers() throws Exception {
+        Script script = new Script(62, 1, 10_000);
+        Host host = script.hosts.getFirst();
+        script.puts(host, "k", 10);
+        script.compact(host, 8);
+        Watching watching = script.watch(host, 1, from("k", 2), from("k", 0));
+        script.until(
+                "the first is told of the compaction",
+                () -> watching.cancelled().size() == 1);
+
+        watching.askProgress();
+
+        script.until("progress is reported", () -> !watching.progress().isEmpty());
+        assertThat(watching.progress().getFirst().getHeader().getRevision())
+                .isEqualTo(script.get(host, "k").getHeader().getRevision());
+        Watching ended = script.watch(host, 2, from("k", 2));
+        script.until("it is told of the compaction", () -> ended.cancelled().size() == 1);
+        ended.askProgress();
+        script.run(SECOND);
+        assertThat(ended.progress()).as("nobody is left to hear it").isEmpty();
+    }
+
+    /**
+     * A client that logs in at one member and immediately calls another must not get an invalid-token error. One whose
+     * entry will never come must get it soon.
+     */
+    @Test
+    void aStreamWhoseTokenItsMemberHasNotHeardOfYetWaitsOnlyUntilItHasCaughtUp() throws Exception {
+        Script script = new Script(63, 3, 10_000);
+        script.core.enableAuth();
+        script.run(SECOND);
+        Host follower = script.follower();
+
+        String token = script.core.logIn("root");
+        long behind = script.member(script.leader()).published().appliedIndex()
+                - script.member(follower).published().appliedIndex();
+        Watching watching = new Watching(script, follower, 1, Metadata.of("token", token), from("k", 0));
+
+        assertThat(behind).as("entries that the member has still to apply").isPositive();
+        assertThat(watching.end).isNull();
+        assertThat(watching.cancelled()).isEmpty();
+
+        long began = script.world.now();
+        Watching stale =
+                new Watching(script, follower, 2, Metadata.of("token", "before-a-restore.1000000"), from("k", 0));
+        assertThat(stale.cancelled())
+                .singleElement()
+                .matches(refused -> refused.getCancelReason().contains("invalid auth token"));
+        assertThat(script.world.now() - began).isLessThan(SECOND);
     }
 }

@@ -8,7 +8,6 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
-import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import org.junit.jupiter.api.Test;
@@ -38,16 +37,12 @@ final class LargeEntryTest {
                 script.send(leader, "KV/DeleteRange", all, DeleteRangeResponse.parser(), 30 * Script.SECOND);
 
         write(script, leader, deletion);
-        script.until("the deletion is answered", () -> deletion.answer != null);
+        long deleted = ApiCalls.response(script.api.await(deletion)).getDeleted();
 
         assertThat(script.world.now() - began)
                 .as("it takes longer than an election timeout")
                 .isGreaterThan(2 * Script.SECOND);
-        assertThat(deletion.get())
-                .isInstanceOfSatisfying(
-                        Rpc.Answered.class,
-                        answered -> assertThat(((DeleteRangeResponse) answered.response()).getDeleted())
-                                .isEqualTo(KEYS));
+        assertThat(deleted).isEqualTo(KEYS);
         assertThat(script.leader()).isSameAs(leader);
         assertThat(script.member(leader).raft().leadership().term())
                 .as("no election")

@@ -3,6 +3,8 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
+import io.binnacle.api.etcdserverpb.MemberPromoteResponse;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
@@ -10,9 +12,11 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -143,5 +147,61 @@ class LearnersTest {
         assertThat(script.api.tryPut(leader, "k", ""))
                 .as("a put without a quorum")
                 .isInstanceOf(Rpc.Failed.class);
+    }
+
+    private Script.Pending<MemberPromoteResponse> promote(Host through) {
+        var request = MemberPromoteRequest.newBuilder().setID(ID).build();
+        return script.send(through, "Cluster/MemberPromote", request, MemberPromoteResponse.parser(), 30 * SECOND);
+    }
+
+    /** A leader finds a learner ready, and the promotion has to wait. Whoever leads when its turn comes judges anew. */
+    private Rpc.Answer<MemberPromoteResponse> promoteAcrossAnElection(Consumer<Host> meanwhile) throws Exception {
+        Host learner = join();
+        script.run(SECOND);
+        Host old = script.leader();
+        script.isolate(old, true);
+        // A change that cannot commit keeps the next one out of the log.
+        script.api.sendUpdate(old, ID, Setups.peerUrl(learner.number()));
+        script.run(SECOND / 10);
+        var promotion = promote(old);
+
+        script.leaderOtherThan(old);
+        meanwhile.accept(learner);
+        script.isolate(old, false);
+        return script.api.await(promotion);
+    }
+
+    @Test
+    void aLearnerThatHasFallenBehindSinceIsNotPromoted() throws Exception {
+        var answer = promoteAcrossAnElection(learner -> {
+            learner.kill(false);
+            script.puts(script.leader(), "k", 20);
+        });
+
+        assertThat(answer).isInstanceOf(Rpc.Failed.class).asString().contains("in sync with leader");
+        assertThat(script.member(script.leader()).membership().voters()).isEqualTo(3);
+    }
+
+    @Test
+    void aLearnerThatFallsBehindWhileItsPromotionIsQueuedIsNotPromoted() throws Exception {
+        Host learner = join();
+        script.run(SECOND);
+        Host leader = script.leader();
+        script.net.overrides.latencyNanos = SECOND / 10;
+        script.puts(leader, "k", 20); // so that one more entry leaves the learner within a tenth of the log
+        script.core.update(leader, 30 * SECOND, _ -> {});
+        var promotion = promote(leader);
+        script.run(SECOND / 20);
+        learner.kill(false);
+        script.core.putAll(leader, 20, "v");
+
+        assertThat(script.api.await(promotion)).asString().contains("in sync with leader");
+        assertThat(script.member(leader).membership().voters()).isEqualTo(3);
+    }
+
+    @Test
+    void aLearnerThatIsStillReadyIsPromoted() throws Exception {
+        assertThat(promoteAcrossAnElection(_ -> {})).isInstanceOf(Rpc.Answered.class);
+        assertThat(script.member(script.leader()).membership().voters()).isEqualTo(4);
     }
 }

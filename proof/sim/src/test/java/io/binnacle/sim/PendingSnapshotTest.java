@@ -59,14 +59,7 @@ class PendingSnapshotTest {
         Host installing = others.get(0);
         Host behind = others.get(1);
         Host current = others.get(2);
-        script.isolate(installing, true);
-        script.isolate(behind, true);
-        script.core.putAll(leader, 100, "v");
-        script.run(SECOND);
-        script.core.stall(installing, "apply", INSTALL_NANOS);
-        script.isolate(installing, false);
-        script.isolate(behind, true);
-        script.core.awaitMatch(raft(installing).id());
+        beginInstall(installing, behind);
         long currentId = raft(current).id();
         script.net.overrides.drops = message -> message.type() == MessageType.PRE_VOTE && message.from() == currentId;
         leader.kill(false);
@@ -227,13 +220,19 @@ class PendingSnapshotTest {
     private Host installing() throws IOException {
         script.keepLog(10, 5, 64 << 10);
         script.found(3);
+        return beginInstall(script.follower());
+    }
+
+    /** Lets a member fall behind and store a snapshot. The others that are given stay behind, cut off. */
+    private Host beginInstall(Host host, Host... behind) {
         Host leader = script.leader();
-        Host host = script.follower();
         script.isolate(host, true);
+        for (Host each : behind) script.isolate(each, true);
         script.core.putAll(leader, 100, "v");
         script.run(SECOND);
         script.core.stall(host, "apply", INSTALL_NANOS);
         script.isolate(host, false);
+        for (Host each : behind) script.isolate(each, true);
         script.core.awaitMatch(raft(host).id());
         return host;
     }

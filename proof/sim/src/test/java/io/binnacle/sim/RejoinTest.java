@@ -254,11 +254,8 @@ class RejoinTest {
     }
 
     @Test
-    void underALeaderInAnotherModeItStopsAndNamesTheCommand() throws IOException {
-        b.kill(false);
-        b.autopilot(AutopilotSettings.DEFAULT);
-        script.start(b);
-        script.awaitReady();
+    void underALeaderInAnotherModeItStopsAndNamesTheCommand() throws Exception {
+        script.core.restart(b, AutopilotSettings.DEFAULT);
         script.lead(b);
         long old = cluster.wipe(c);
 

@@ -4,7 +4,6 @@ import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.Role;
@@ -32,12 +31,9 @@ class RemovedLeaderTest {
 
                 var removal = script.api.sendRemove(script.hosts.get(asked), leader);
 
-                assertThat(script.api.await(removal))
+                assertThat(ApiCalls.response(script.api.await(removal)).getMembersList())
                         .as("%d members, host %d asked", members, asked + 1)
-                        .isInstanceOfSatisfying(
-                                Rpc.Answered.class,
-                                answer -> assertThat(((MemberRemoveResponse) answer.response()).getMembersCount())
-                                        .isPositive());
+                        .isNotEmpty();
                 assertThat(script.end(leader)).contains("Removed");
                 script.hosts.remove(leader);
                 script.put(script.leader(), "k", "after");

@@ -34,11 +34,8 @@ class ReopeningTest {
         script.awaitReady();
         for (int added = 0; added < 2; added++) {
             Host peer = script.grow(false);
-            peer.stop();
-            peer.autopilot(new AutopilotSettings(Mode.SELF, SECOND));
             peer.raisesAlarms(false);
-            script.start(peer);
-            script.awaitReady();
+            script.core.restart(peer, new AutopilotSettings(Mode.SELF, SECOND));
         }
         script.run(20 * SECOND); // all have agreed
         cluster.flipValues(forced, 0);

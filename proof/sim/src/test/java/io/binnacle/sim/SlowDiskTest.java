@@ -313,12 +313,7 @@ class SlowDiskTest {
     }
 
     private void restartAll(Mode mode) throws Exception {
-        for (Host host : script.hosts) {
-            host.stop();
-            host.autopilot(new AutopilotSettings(mode, SECOND));
-            script.start(host);
-            script.awaitReady();
-        }
+        for (Host host : script.hosts) script.core.restart(host, new AutopilotSettings(mode, SECOND));
         script.lead(leader);
     }
 

@@ -232,11 +232,7 @@ final class SpaceTest {
         long other = script.member(learner).id();
         learner.stop();
         for (long id : new long[] {member().id(), other}) {
-            AlarmRequest raise = AlarmRequest.newBuilder()
-                    .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                    .setAlarm(AlarmType.NOSPACE)
-                    .setMemberID(id)
-                    .build();
+            AlarmRequest raise = ApiCalls.raising(AlarmType.NOSPACE, id).build();
             script.must(host, "Maintenance/Alarm", raise, AlarmResponse.parser());
         }
         script.run(20 * SECOND);
@@ -356,11 +352,8 @@ final class SpaceTest {
     }
 
     private void restart(AutopilotSettings autopilot, long quotaBytes) throws Exception {
-        host.stop();
-        host.autopilot(autopilot);
         script.quotaBytes = quotaBytes;
-        script.start(host);
-        script.awaitReady();
+        script.core.restart(host, autopilot);
     }
 
     private LocalMember member() {

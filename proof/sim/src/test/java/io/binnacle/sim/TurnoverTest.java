@@ -8,11 +8,11 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.membership.MembershipRoute;
+import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -198,7 +198,7 @@ class TurnoverTest {
 
     @Test
     void anOperatorsUpdateBeforeARestartIsNotUndone() {
-        assertThat(script.api.await(script.api.sendUpdate(a, old, ELSEWHERE))).isInstanceOf(Rpc.Answered.class);
+        ApiCalls.response(script.api.await(script.api.sendUpdate(a, old, ELSEWHERE)));
 
         cluster.assertNothingChanges();
     }
@@ -258,16 +258,9 @@ class TurnoverTest {
     /** Posts a request to the leader, and returns the status and the body of its response. */
     private String post(Metadata headers, String body) {
         List<PeerAnswer> answers = new ArrayList<>();
-        script.net
-                .calls(c, () -> false)
-                .call(
-                        List.of(Setups.peerUrl(1)),
-                        "POST",
-                        MembershipRoute.PATH,
-                        headers,
-                        Bytes.utf8(body),
-                        9 * SECOND,
-                        answers::add);
+        PeerCalls calls = script.net.calls(c, () -> false);
+        List<String> urls = List.of(Setups.peerUrl(1));
+        calls.call(urls, "POST", MembershipRoute.PATH, headers, Bytes.utf8(body), 9 * SECOND, answers::add);
         script.until("there is an answer", () -> !answers.isEmpty());
         PeerAnswer.Answered answer = (PeerAnswer.Answered) answers.getFirst();
         return answer.status() + " " + answer.body().toUtf8();

@@ -1,5 +1,6 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.response;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,22 +8,33 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.binnacle.api.v3electionpb.CampaignRequest;
 import io.binnacle.api.v3electionpb.CampaignResponse;
+import io.binnacle.api.v3electionpb.LeaderRequest;
+import io.binnacle.api.v3electionpb.LeaderResponse;
 import io.binnacle.api.v3electionpb.ResignRequest;
 import io.binnacle.api.v3electionpb.ResignResponse;
 import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.LockResponse;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Replies;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A client that loses its queue key while waiting for a lock or for leadership acquires neither. */
-class LostPlaceTest {
+/** A client that loses its key in the queue gets no lock and no leadership. An observer outlasts a compaction. */
+class ElectionsAndLocksTest {
 
     private final Script script = new Script(41, 1, 10_000);
     private final Host host = script.host(1);
 
-    LostPlaceTest() throws IOException {
+    ElectionsAndLocksTest() throws IOException {
         script.api.grant(host, 1, 600);
         script.api.grant(host, 2, 2);
         script.api.grant(host, 3, 600);
@@ -65,21 +77,9 @@ class LostPlaceTest {
         return call("/v3lockpb.Lock/Lock", request, LockResponse.parser());
     }
 
-    private static <T> T answered(Script.Pending<T> waiting) {
-        if (waiting.answer instanceof Rpc.Answered<T>(T response)) return response;
-        throw new AssertionError("answered with " + waiting.answer);
-    }
-
-    private static void refused(Script.Pending<?> waiting, String text) {
-        assertThat(waiting.answer)
-                .isInstanceOfSatisfying(
-                        Rpc.Failed.class,
-                        failed -> assertThat(failed.status().message()).isEqualTo(text));
-    }
-
     @Test
     void aCandidateWhoseLeaseHasEndedDoesNotLead() {
-        CampaignResponse first = answered(campaign(1));
+        CampaignResponse first = response(campaign(1).answer);
         Script.Pending<CampaignResponse> lost = campaign(2);
         Script.Pending<CampaignResponse> next = campaign(3);
         script.until("the second lease has ended", () -> script.get(host, "e/2").getCount() == 0);
@@ -87,13 +87,13 @@ class LostPlaceTest {
         assertThat(next.answer).isNull();
         resign(first);
 
-        assertThat(answered(next).getLeader().getKey()).isEqualTo(Script.utf8("e/3"));
-        refused(lost, "election: not leader");
+        assertThat(response(next.answer).getLeader().getKey()).isEqualTo(Script.utf8("e/3"));
+        assertThat(lost.answer).asString().contains("Failed", "election: not leader");
     }
 
     @Test
     void aCandidateWhoseKeyWasMadeAnewWaitsInItsNewPlace() {
-        CampaignResponse first = answered(campaign(1));
+        CampaignResponse first = response(campaign(1).answer);
         Script.Pending<CampaignResponse> lost = campaign(3);
         script.api.delete(host, "e/3", "");
         script.api.grant(host, 4, 600);
@@ -102,14 +102,14 @@ class LostPlaceTest {
 
         resign(first);
 
-        assertThat(answered(next).getLeader().getKey()).isEqualTo(Script.utf8("e/4"));
-        refused(lost, "election: not leader");
+        assertThat(response(next.answer).getLeader().getKey()).isEqualTo(Script.utf8("e/4"));
+        assertThat(lost.answer).asString().contains("Failed", "election: not leader");
         assertThat(again.answer).isNull();
     }
 
     @Test
     void aClientThatWaitsForALockWithAKeyThatWasMadeAnewDoesNotGetItBeforeOthers() {
-        answered(lock(1));
+        response(lock(1).answer);
         Script.Pending<LockResponse> lost = lock(3);
         script.api.delete(host, "l/3", "");
         script.api.grant(host, 4, 600);
@@ -119,8 +119,63 @@ class LostPlaceTest {
         script.api.delete(host, "l/1", "");
         script.run(SECOND);
 
-        assertThat(answered(next).getKey()).isEqualTo(Script.utf8("l/4"));
-        refused(lost, "mutex: session is expired");
+        assertThat(response(next.answer).getKey()).isEqualTo(Script.utf8("l/4"));
+        assertThat(lost.answer).asString().contains("Failed", "mutex: session is expired");
         assertThat(again.answer).isNull();
+    }
+
+    /** Records the leaders and their proclaimed values. */
+    private static final class Observer implements Replies {
+        private final List<LeaderResponse> heard = new ArrayList<>();
+        private long busyNanos;
+        private @Nullable Status end;
+
+        @Override
+        public long message(Bytes message) {
+            heard.add(Replies.parse(message, LeaderResponse.parser()));
+            return busyNanos;
+        }
+
+        @Override
+        public void ended(Status status) {
+            end = status;
+        }
+
+        private String last() {
+            return heard.isEmpty()
+                    ? ""
+                    : heard.getLast().getKv().getValue().substring(0, 4).toStringUtf8();
+        }
+    }
+
+    @Test
+    void anObserverThatReadsSlowlyHearsTheLatestProclamationThoughThoseBeforeItAreCompacted() throws Exception {
+
+        String text = "x".repeat(1000);
+        script.put(host, "e/1", "0000" + text);
+        Observer observer = new Observer();
+        observer.busyNanos = 10 * SECOND;
+        String path = "/v3electionpb.Election/Observe";
+        ClientCall call =
+                Check.present(host.call(script.link(2, host), path, Metadata.EMPTY, Long.MAX_VALUE, observer));
+        call.send(Bytes.of(
+                LeaderRequest.newBuilder().setName(Script.utf8("e")).build().toByteArray()));
+        script.until("the leader is known", () -> !observer.heard.isEmpty());
+        long revision = 0;
+        for (int at = 1; at <= 300; at++) revision = script.put(host, "e/1", "%04d%s".formatted(at, text));
+        script.compact(host, revision);
+        observer.busyNanos = 0;
+
+        script.until(
+                "it hears the latest, or nothing any more",
+                () -> observer.end != null || observer.last().equals("0300"));
+
+        assertThat(observer.end).isNull();
+        script.put(host, "e/1", "0301" + text);
+        script.until("it hears what follows", () -> observer.last().equals("0301"));
+        assertThat(observer.heard)
+                .extracting(leader -> leader.getKv().getModRevision())
+                .isSorted()
+                .doesNotHaveDuplicates();
     }
 }
