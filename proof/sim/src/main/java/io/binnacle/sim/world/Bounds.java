@@ -14,12 +14,14 @@ import java.util.SplittableRandom;
  * @param uncommittedBytes the maximum bytes waiting to be written to the database
  * @param turnNanosMax the maximum time between two yields while a large entry is applied
  * @param pieceBytes the size of the pieces in which a database is sent, and the unit of the limits for receiving one
+ * @param backlog with this many messages on their way to the leader, proposals wait
  */
-public record Bounds(MemberLimits member, int loopKeys, long uncommittedBytes, long turnNanosMax, int pieceBytes) {
+public record Bounds(
+        MemberLimits member, int loopKeys, long uncommittedBytes, long turnNanosMax, int pieceBytes, int backlog) {
 
     /** The production limits. */
     public static final Bounds WIDE =
-            new Bounds(MemberLimits.DEFAULT, 10_000, 4 << 20, 4_000_000, PeerLimits.PIECE_BYTES);
+            new Bounds(MemberLimits.DEFAULT, 10_000, 4 << 20, 4_000_000, PeerLimits.PIECE_BYTES, 2048);
 
     /** Picks random limits for each process run. No response may depend on them. */
     static Bounds draw(SplittableRandom random) {
@@ -32,7 +34,8 @@ public record Bounds(MemberLimits member, int loopKeys, long uncommittedBytes, l
                 4 << random.nextInt(8),
                 64L << (10 + random.nextInt(7)),
                 1L << (10 + random.nextInt(11)),
-                1024 << random.nextInt(8));
+                1024 << random.nextInt(8),
+                (int) sometimes(random, 2, WIDE.backlog));
     }
 
     /** Picks limits of which some are so low that a few clients reach them. */
@@ -51,7 +54,7 @@ public record Bounds(MemberLimits member, int loopKeys, long uncommittedBytes, l
 
     /** These bounds, with other limits for the member itself. */
     public Bounds with(MemberLimits limits) {
-        return new Bounds(limits, loopKeys, uncommittedBytes, turnNanosMax, pieceBytes);
+        return new Bounds(limits, loopKeys, uncommittedBytes, turnNanosMax, pieceBytes, backlog);
     }
 
     private static long sometimes(SplittableRandom random, long least, long usual) {

@@ -65,6 +65,7 @@ public final class PeerNet {
         boolean cut;
         long lastNanos;
         long sinceNanos;
+        int underWay;
     }
 
     private record Ends(int from, int to) {}
@@ -326,7 +327,9 @@ public final class PeerNet {
 
         @Override
         public boolean takesProposals(long id) {
-            return overrides.takesProposals;
+            Port to = port(id);
+            return overrides.takesProposals
+                    && (to == null || way(life.host(), to.life.host()).underWay < life.bounds.backlog());
         }
 
         private void send(Message message) {
@@ -355,7 +358,9 @@ public final class PeerNet {
                 due += random.nextLong(200_000_000L);
             }
             Port connected = port(to);
+            way.underWay++;
             world.at(due, () -> {
+                way.underWay--;
                 Port receiver = port(to);
                 if (life.ended() && !Objects.equals(receiver, connected))
                     return; // no connection outlives both its ends
