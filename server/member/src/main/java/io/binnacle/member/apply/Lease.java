@@ -137,7 +137,7 @@ public final class Lease {
         this.dueNanos = dueNanos;
     }
 
-    /** Starts its clock under this leader. A renewal that raced with the end of an earlier term counts for nothing. */
+    /** Starts its clock under this leader. */
     void start(long untilNanos) {
         synchronized (this) {
             renewed = false;
@@ -154,10 +154,13 @@ public final class Lease {
         }
     }
 
-    /** Moves its expiry, unless it has expired. Returns whether it did. */
+    /**
+     * Moves its expiry, and returns whether it did. It does not if it has expired, or if its clock is stopped, since a
+     * hand-over may have passed on the earlier time.
+     */
     boolean renew(long nowNanos, long untilNanos) {
         synchronized (this) {
-            if (expire(nowNanos)) return false;
+            if (expiryNanos == NEVER || expire(nowNanos)) return false;
             // Of two renewals, the one that has read the clock first may come second.
             if (!renewed || untilNanos > expiryNanos) expiryNanos = untilNanos;
             renewed = true;

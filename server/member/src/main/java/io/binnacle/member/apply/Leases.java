@@ -303,8 +303,9 @@ public final class Leases implements LeaseBook {
         Lease lease = byId.get(id);
         if (lease == null) return new Renewal.Unknown();
         long untilNanos = after(nowNanos, TimeUnit.SECONDS.toNanos(lease.ttlSeconds()));
-        if (!lease.renew(nowNanos, untilNanos)) return new Renewal.Expired(lease);
-        if (!primary) return new Renewal.NotPrimary(); // a hand-over may have passed on the earlier time
+        if (!lease.renew(nowNanos, untilNanos)) {
+            return lease.expiryNanos() == Lease.NEVER ? new Renewal.NotPrimary() : new Renewal.Expired(lease);
+        }
         if (lease.checkpointedSeconds() > 0) return new Renewal.Checkpointed();
         counts.leasesRenewed.increment();
         return new Renewal.Renewed(lease.ttlSeconds());

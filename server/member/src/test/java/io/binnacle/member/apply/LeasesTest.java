@@ -211,6 +211,16 @@ class LeasesTest {
     }
 
     @Test
+    void aRenewalThatComesAfterItsLeaseWasHandedOverIsRefused() {
+        state.leases.promote(0, 0);
+        grant(1, 10);
+        found(1).suspend(); // as a hand-over does just after the caller has seen this member lead
+
+        assertThat(state.leases.renew(1, 8 * SECOND)).isEqualTo(new Renewal.NotPrimary());
+        assertThat(found(1).expiryNanos()).isEqualTo(Lease.NEVER);
+    }
+
+    @Test
     void aRenewalThatIsOvertakenDoesNotShortenTheLaterOne() {
         state.leases.promote(0, 0);
         grant(1, 10);
