@@ -44,7 +44,9 @@ final class LeaderView {
     }
 
     boolean missesLeader() {
-        return leadership.leader() == NodeId.NONE && !lostDuringWrite && clock.nanoTime() - transferEndNanos >= 0;
+        Leadership seen = leadership;
+        if (seen.leader() != NodeId.NONE || lostDuringWrite || clock.nanoTime() - transferEndNanos < 0) return false;
+        return leadership.sameAs(seen); // or the write or the transfer may have ended only after a new leader came
     }
 
     /** Sees a peer's message before the core does. */
