@@ -16,6 +16,8 @@
   <properties>
     <java.release>25</java.release>
     <dist.phase>package</dist.phase>
+    <!-- Read by the script coverage. -->
+    <jacoco.version>0.8.16</jacoco.version>
   </properties>
 
   <dependencies>

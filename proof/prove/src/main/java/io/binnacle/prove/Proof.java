@@ -154,7 +154,8 @@ enum Proof {
                             Integer.toString(count),
                             "--from",
                             Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
-                case MUTATIONS -> command("proof/sim/mutations/run", "--fresh", Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
+                case MUTATIONS ->
+                    command("proof/sim/mutations/run", "--fresh", Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
                 case PACKAGES -> PackagesProof.run(directory, seed);
                 case LEADER -> RestartProofs.leaderKills(server, directory, count);
                 case MIXED -> mixed(server, seed, directory);

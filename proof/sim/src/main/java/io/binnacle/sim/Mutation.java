@@ -59,6 +59,11 @@ record Mutation(
         return String.valueOf(patch.getFileName()).replace(".patch", "");
     }
 
+    /** Whether it needs a second thread, which no search has. */
+    boolean isRace() {
+        return name().startsWith("race-");
+    }
+
     /** Whether this process could load the classes that it changes. */
     boolean isOnClassPath() {
         return sources.stream()

@@ -76,7 +76,7 @@ public final class Mutations {
     }
 
     private boolean searchFinds(Mutation mutation, Path classes, long first) throws IOException {
-        if (!mutation.isOnClassPath()) return false;
+        if (mutation.isRace() || !mutation.isOnClassPath()) return false;
         if (mutation.sources().stream().anyMatch(Search::drives)) {
             MutationAgent.swap(classes, true);
             beganSeconds = cpuSeconds();
@@ -110,7 +110,8 @@ public final class Mutations {
         if (!fresh && Boolean.getBoolean("mutations.remember")) mutation.remember(found.seed());
         say(
                 mutation,
-                "found by " + (fresh ? "fresh " : "") + (Seeds.isLean(found.seed()) ? "lean" : "full") + " seed " + found.seed() + took + ": "
+                "found by " + (fresh ? "fresh " : "") + (Seeds.isLean(found.seed()) ? "lean" : "full") + " seed "
+                        + found.seed() + took + ": "
                         + Check.present(found.violation()).getMessage());
         return true;
     }

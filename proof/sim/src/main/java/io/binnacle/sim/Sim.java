@@ -111,7 +111,8 @@ public final class Sim {
                     case "--lean" -> full = false;
                     case "--full" -> lean = false;
                     case "--autopilot" -> leastMode = Mode.valueOf(words.pop().toUpperCase(Locale.ROOT));
-                    case "--faults" -> Stream.of(words.pop().split(",")).map(FaultKind::of).forEach(kinds::add);
+                    case "--faults" ->
+                        Stream.of(words.pop().split(",")).map(FaultKind::of).forEach(kinds::add);
                     case "--quiet" -> quiet = true;
                     case "--trace" -> trace = true;
                     case "--traces" -> traces = true;

@@ -88,8 +88,8 @@ final class Simulation implements Cluster.Owner {
     private long steadyNanos;
 
     /**
-     * Creates a simulation for a seed and a virtual duration. No members stand for a StatefulSet. With {@code endToEnd}, only client-visible behavior is
-     * checked. Events are printed to {@code out} unless it is null.
+     * Creates a simulation for a seed and a virtual duration. No members stand for a StatefulSet. With {@code
+     * endToEnd}, only client-visible behavior is checked. Events are printed to {@code out} unless it is null.
      */
     Simulation(long seed, int seconds, int members, boolean endToEnd, @Nullable PrintStream out) {
         this.seed = seed;
@@ -225,7 +225,8 @@ final class Simulation implements Cluster.Owner {
             long deadline = endNanos + CALM_NANOS;
             while (records.completedCount(kind) - count < answersMin(kind)) {
                 // Freeing space in a full database is time-bounded; exceeding that bound is a separate violation.
-                if (records.spaces().isFull()) deadline = Math.min(world.now() + CALM_NANOS, endNanos + SETTLE_NANOS_MAX);
+                if (records.spaces().isFull())
+                    deadline = Math.min(world.now() + CALM_NANOS, endNanos + SETTLE_NANOS_MAX);
                 if (world.now() > deadline) {
                     throw new Violation(
                             "liveness",
@@ -261,8 +262,11 @@ final class Simulation implements Cluster.Owner {
 
     /** Waits until all members have reached and reported the same state. */
     private void settle() {
-        await(this::settled, SETTLE_NANOS_MAX, () -> "not settled, with the watchers at " + workload.knownRevision()
-                + (workload.records().leasesLive() ? " and live leases" : ""));
+        await(
+                this::settled,
+                SETTLE_NANOS_MAX,
+                () -> "not settled, with the watchers at " + workload.knownRevision()
+                        + (workload.records().leasesLive() ? " and live leases" : ""));
         List<Host> unheard = new ArrayList<>(hosts);
         hosts.forEach(host -> askHash(host, unheard));
         await(unheard::isEmpty, SETTLE_NANOS_MAX, () -> "members did not return their hashes");

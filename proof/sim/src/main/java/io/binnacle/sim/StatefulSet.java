@@ -177,8 +177,8 @@ abstract class StatefulSet {
 
     /** A name that is not up to date leads nowhere, or to an empty pod of another StatefulSet. */
     private @Nullable PeerAnswer lookUp(List<String> urls, String path) {
-        if (now() >= namesDownUntil
-                && hosts.stream().anyMatch(host -> resolves(host) && urls.contains(url(host)))) return null;
+        if (now() >= namesDownUntil && hosts.stream().anyMatch(host -> resolves(host) && urls.contains(url(host))))
+            return null;
         if (!path.equals("/binnacle/pod") || random.nextBoolean()) return new PeerAnswer.Failed("no such host");
         JsonObject other = new JsonObject()
                 .put("peerURL", "http://other-0:2380")
@@ -212,11 +212,8 @@ abstract class StatefulSet {
 
     /** A member dials the URL that it lists, and needs a certificate if that has TLS. */
     private boolean dials(Host from, Host to) {
-        List<String> listed = member(from)
-                .raft()
-                .admission()
-                .peers()
-                .get(member(to).id());
+        List<String> listed =
+                member(from).raft().admission().peers().get(member(to).id());
         return resolves(to) && (listed == null || listed.contains(url(to))) && (hasTls(from) || !hasTls(to));
     }
 
@@ -338,7 +335,8 @@ abstract class StatefulSet {
             throw new UncheckedIOException(failed);
         }
         expect(copies.stream().allMatch(copy -> copy.life() == null), "no copy runs");
-        if (clusterId == 0 && !ready().isEmpty()) clusterId = member(ready().getFirst()).clusterId();
+        if (clusterId == 0 && !ready().isEmpty())
+            clusterId = member(ready().getFirst()).clusterId();
         expect(maySplit || serving().equals(ready()), "only one cluster serves");
         net.certificates(serving().stream().allMatch(this::hasTls));
     }
@@ -350,7 +348,9 @@ abstract class StatefulSet {
 
     /** The ready pods of that cluster. */
     List<Host> serving() {
-        return ready().stream().filter(host -> member(host).clusterId() == clusterId).toList();
+        return ready().stream()
+                .filter(host -> member(host).clusterId() == clusterId)
+                .toList();
     }
 
     private void runKubelet(Host host) throws IOException {
@@ -410,8 +410,7 @@ abstract class StatefulSet {
     private boolean isInPlace(Host host) {
         if (!isReady(host) || !resolves(host) || controller.isTerminating(ordinal(host))) return false;
         if (rolls && !template(namespace).equals(controller.pods().get(ordinal(host)))) return false;
-        return serving().contains(host)
-                && member(host).membership().members().size() == replicas;
+        return serving().contains(host) && member(host).membership().members().size() == replicas;
     }
 
     /** Fails unless it settles. */

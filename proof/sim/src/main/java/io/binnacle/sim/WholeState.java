@@ -95,7 +95,8 @@ final class WholeState {
     /** How far each member has come, for a cluster that does not settle. */
     static List<String> describe(List<Host> hosts) {
         return hosts.stream()
-                .map(host -> host.number() + ": " + (host.life() == null ? "down" : describe(member(host))) + " " + host.waitsFor())
+                .map(host -> host.number() + ": " + (host.life() == null ? "down" : describe(member(host))) + " "
+                        + host.waitsFor())
                 .toList();
     }
 

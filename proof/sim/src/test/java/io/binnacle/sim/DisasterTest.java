@@ -47,10 +47,13 @@ class DisasterTest {
         script.until("the stranger serves", stranger::votes);
         follower.resume();
         var renewal = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-        var pending = script.send(follower, "Lease/LeaseKeepAlive", renewal, LeaseKeepAliveResponse.parser(), 20 * SECOND);
+        var pending =
+                script.send(follower, "Lease/LeaseKeepAlive", renewal, LeaseKeepAliveResponse.parser(), 20 * SECOND);
         script.run(SECOND / 2);
 
-        assertThat(pending.answer).as("an answer before the next leader is elected").isNull();
+        assertThat(pending.answer)
+                .as("an answer before the next leader is elected")
+                .isNull();
         script.hosts.forEach(Host::resume);
         assertThat(script.api.keepAlive(follower, lease)).isEqualTo(60);
     }

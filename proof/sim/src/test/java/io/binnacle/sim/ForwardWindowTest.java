@@ -66,7 +66,7 @@ class ForwardWindowTest {
 
     private void found(int members) throws IOException {
         var limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, INBOX_BYTES, 5000, 1 << 30, 1 << 30);
-        script.found(members, host -> host.bounds(new Bounds(limits, 10_000, 4 << 20, 4_000_000, Bounds.WIDE.pieceBytes())));
+        script.found(members, host -> host.bounds(Bounds.WIDE.with(limits)));
         script.run(SECOND);
     }
 

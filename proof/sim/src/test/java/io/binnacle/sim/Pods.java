@@ -98,13 +98,18 @@ final class Pods extends StatefulSet {
         super.expectService();
         Set<String> lost = new TreeSet<>(acknowledged.keySet());
         var all = ApiCalls.rangeOf("/app/", "/app0").setRevision(script.put(ready().getFirst(), "now", ""));
-        var held = ready().stream().map(host -> script.api.range(host, all).getKvsList()).distinct().toList();
+        var held = ready().stream()
+                .map(host -> script.api.range(host, all).getKvsList())
+                .distinct()
+                .toList();
         assertThat(held).as("the pods' different keys").hasSize(1);
         held.getFirst().forEach(pair -> lost.remove(pair.getKey().toStringUtf8()));
         assertThat(lost).as("lost writes").isEmpty();
     }
 
     List<Long> ids() {
-        return script.member(pod(0)).membership().members().stream().map(Member::id).toList();
+        return script.member(pod(0)).membership().members().stream()
+                .map(Member::id)
+                .toList();
     }
 }

@@ -55,8 +55,7 @@ class StatefulSetTest {
             scale(replicas);
             set.script.lead(set.pod(replicas - 1));
         }
-        for (Host host : set.hosts)
-            assertThat(leftovers(host)).as("old data").isEmpty();
+        for (Host host : set.hosts) assertThat(leftovers(host)).as("old data").isEmpty();
     }
 
     @Test

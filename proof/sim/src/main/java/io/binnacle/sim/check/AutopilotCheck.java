@@ -73,7 +73,8 @@ public final class AutopilotCheck {
 
     private static Set<FaultKind> causes(Action action) {
         return switch (action) {
-            case FENCE, FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE -> EnumSet.of(FaultKind.ROT, FaultKind.FLIPPED_VALUE);
+            case FENCE, FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE ->
+                EnumSet.of(FaultKind.ROT, FaultKind.FLIPPED_VALUE);
             case REFUSE_PREFIX, ADMIT_PREFIX, LIMIT_PREFIX, DISARM, DEFRAGMENT, COMPACT, HOLD_WRITES -> Set.of();
             case SCALE_DOWN, DELETE_OLD_DATA -> EnumSet.of(FaultKind.SCALING);
             case HAND_OVER, HAND_OVER_SLOW, SHED_CLIENTS ->

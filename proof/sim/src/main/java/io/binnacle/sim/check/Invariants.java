@@ -39,7 +39,8 @@ public final class Invariants {
         if (judges && !life.member().health().standsIn()) judge(life, leadership);
         if (!leadership.local() || !leads(leadership.term(), life.member().id(), judges)) return false;
         // Until it learns that its removal is committed, it may win the votes of others (thesis §4.2.2).
-        if (judges && life.member().membership().removed().contains(life.member().id())) {
+        if (judges
+                && life.member().membership().removed().contains(life.member().id())) {
             throw new Violation("membership", "host " + life.host().number() + " is elected after its removal");
         }
         return true;

@@ -51,7 +51,8 @@ final class Lineage {
         List<Event> gathered = new ArrayList<>();
         for (WatchLog.Heard heard : auditor.heard()) {
             if (heard instanceof WatchLog.Compacted(long upTo)) {
-                if (!mayMiss) throw new Violation(NAME, "revisions were compacted before the auditor saw them: " + heard);
+                if (!mayMiss)
+                    throw new Violation(NAME, "revisions were compacted before the auditor saw them: " + heard);
                 append(history, gathered, true);
                 fill(history, upTo - 1);
             }
@@ -78,7 +79,9 @@ final class Lineage {
         events.replaceAll(event -> {
             if (!mayLackPrevious || event.hasPrevKv()) return event;
             KeyValue previous = history.at(KvHistory.name(event.getKv().getKey()), history.revision());
-            return previous == null ? event : event.toBuilder().setPrevKv(previous).build();
+            return previous == null
+                    ? event
+                    : event.toBuilder().setPrevKv(previous).build();
         });
         history.append(revision(events.getFirst()), events);
         events.clear();

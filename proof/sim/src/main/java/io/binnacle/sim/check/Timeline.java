@@ -79,8 +79,8 @@ public final class Timeline {
     }
 
     /**
-     * Checks what the clients have seen so far, and returns the timeline that follows. Requests whose outcome is unknown
-     * may still take effect there, and so may compactions, since a log that is kept can hold them.
+     * Checks what the clients have seen so far, and returns the timeline that follows. Requests whose outcome is
+     * unknown may still take effect there, and so may compactions, since a log that is kept can hold them.
      */
     public Timeline fork(Workload next, long floor, long ceiling) {
         workload.records().stop();

@@ -1,7 +1,7 @@
 /**
  * Checkers for a simulated cluster. Some run at every step; the others examine the clients' records at the end.
  *
- * <p>Entry point: {@link io.binnacle.sim.check.FinalChecks}. Owning thread: the simulation thread. Must not depend on
+ * <p>Entry point: {@link io.binnacle.sim.check.Timeline}. Owning thread: the simulation thread. Must not depend on
  * member internals.
  */
 @NullMarked

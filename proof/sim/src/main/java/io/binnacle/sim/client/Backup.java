@@ -68,7 +68,9 @@ public record Backup(Bytes database, HashKVResponse hash) {
 
             @Override
             public long message(Bytes message) {
-                bytes.writeBytes(Replies.parse(message, SnapshotResponse.parser()).getBlob().toByteArray());
+                bytes.writeBytes(Replies.parse(message, SnapshotResponse.parser())
+                        .getBlob()
+                        .toByteArray());
                 return random.nextInt(10) == 0 ? random.nextLong(30_000_000L) : 0;
             }
 

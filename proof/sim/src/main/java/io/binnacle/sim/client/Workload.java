@@ -93,7 +93,8 @@ public final class Workload {
     /** Makes one put as a new client, and passes on its revision, or 0 if that is not known. */
     public void put(PutRequest request, LongConsumer then) {
         UnaryClient client = new UnaryClient(this, "one-put", 4 * UnaryClient.SECOND) {};
-        client.operate(client.anybody(), "Put", request, PutResponse.parser(), put -> then.accept(Records.revision(put)));
+        client.operate(
+                client.anybody(), "Put", request, PutResponse.parser(), put -> then.accept(Records.revision(put)));
     }
 
     /** How many clients of a kind run. Most lean workloads do without the kind, and the others have half. */

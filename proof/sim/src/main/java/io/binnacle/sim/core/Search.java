@@ -70,8 +70,8 @@ public final class Search {
     }
 
     /**
-     * Searches all groups ever deeper for so many CPU seconds. Then it gives each group as long by itself, since a small
-     * one gets further. Returns the first violation; null if there is none.
+     * Searches all groups ever deeper for so many CPU seconds. Then it gives each group as long by itself, since a
+     * small one gets further. Returns the first violation; null if there is none.
      */
     public static @Nullable Violation first(long seconds) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());

@@ -187,7 +187,8 @@ final class AmnesiaFault {
     /** A wiped member starts with the flags of its first start, or with those of another guess. */
     private void drawFlags() {
         Setups setups = cluster.setups();
-        boolean namesAPeer = !Collections.disjoint(setups.flags(victim).cluster.values(), setups.naming(others).values());
+        boolean namesAPeer = !Collections.disjoint(
+                setups.flags(victim).cluster.values(), setups.naming(others).values());
         int guess = random.nextInt(3);
         if (guess == 0) {
             setups.nameOnlyItself(victim, cluster.hosts());

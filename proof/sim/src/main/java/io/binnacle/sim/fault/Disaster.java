@@ -25,7 +25,9 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         return hosts;
     }
 
-    /** Restores every host. The old members run until their turn, or are stopped first. The last may then boot again. */
+    /**
+     * Restores every host. The old members run until their turn, or are stopped first. The last may then boot again.
+     */
     void restore(Backup backup) {
         List<Host> order = shuffledHosts();
         boolean stops = random.nextBoolean();
@@ -46,7 +48,8 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         };
         if (oneReturns) {
             world.after(nanos + random.nextLong(5 * SECOND), () -> cluster.release(last));
-            world.after(nanos + 10 * SECOND, () -> world.await(() -> early.stream().allMatch(Host::votes), finish));
+            world.after(
+                    nanos + 10 * SECOND, () -> world.await(() -> early.stream().allMatch(Host::votes), finish));
         } else {
             world.after(nanos, finish);
         }
@@ -77,10 +80,12 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         flags.standby = false;
         cluster.adopt(survivor);
         cluster.release(survivor);
-        world.await(survivor::votes, () -> world.after(random.nextLong(3 * SECOND), () -> {
-            flags.forced = false;
-            grow(Math.min(others.size(), 2));
-        }));
+        world.await(
+                survivor::votes,
+                () -> world.after(random.nextLong(3 * SECOND), () -> {
+                    flags.forced = false;
+                    grow(Math.min(others.size(), 2));
+                }));
     }
 
     private void grow(int members) {
@@ -96,14 +101,17 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         Operator operator = new Operator(world, cluster, random);
         Host host = cluster.newHost();
         cluster.setups().flags(host).standby = true;
-        operator.add(host, true, (_, id) -> world.after(random.nextLong(12 * SECOND), () -> {
-            if (host.votes()) throw new Violation("standby", "host " + host.number() + " was promoted");
-            if (random.nextBoolean()) {
-                force(host);
-            } else {
-                operator.remove(host, id, done);
-            }
-        }));
+        operator.add(
+                host,
+                true,
+                (_, id) -> world.after(random.nextLong(12 * SECOND), () -> {
+                    if (host.votes()) throw new Violation("standby", "host " + host.number() + " was promoted");
+                    if (random.nextBoolean()) {
+                        force(host);
+                    } else {
+                        operator.remove(host, id, done);
+                    }
+                }));
     }
 
     /** Runs a cluster of one at a member's address. Both clusters must come to no harm. */
@@ -116,10 +124,12 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         flags.token = "other";
         cluster.disown(stranger);
         cluster.start(stranger);
-        world.after(random.nextLong(10 * SECOND), () -> world.await(stranger::votes, () -> {
-            stranger.kill(false);
-            cluster.release(member);
-            world.await(member::votes, done);
-        }));
+        world.after(
+                random.nextLong(10 * SECOND),
+                () -> world.await(stranger::votes, () -> {
+                    stranger.kill(false);
+                    cluster.release(member);
+                    world.await(member::votes, done);
+                }));
     }
 }

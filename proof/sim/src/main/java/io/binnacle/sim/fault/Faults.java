@@ -230,8 +230,10 @@ public final class Faults {
             case ROT -> membership.rot(host);
             case WIPE, STALE_COPY, ROLLBACK -> membership.loseMemory(host, kind);
             case SUCCESSOR, NEW_ADDRESS, FORGOTTEN_LEARNER -> membership.beginIncident(host, kind);
-            case STRANGER, STANDBY, FLIPPED_VALUE, RESTORE, FORCE, SITE_ROLLBACK -> membership.beginDisaster(host, kind);
-            case SCALING, POD_DELETION, KUBERNETES_OUTAGE -> Check.present(cluster.orchestrator()).strike(kind, host);
+            case STRANGER, STANDBY, FLIPPED_VALUE, RESTORE, FORCE, SITE_ROLLBACK ->
+                membership.beginDisaster(host, kind);
+            case SCALING, POD_DELETION, KUBERNETES_OUTAGE ->
+                Check.present(cluster.orchestrator()).strike(kind, host);
             case OLDER_DATA, BROKEN_MINORITY -> false; // one-off faults, at the start and the end
         };
         if (done) count(kind, host);

@@ -23,7 +23,8 @@ import java.util.function.Consumer;
  * may be fenced or named.
  *
  * <p>A member that gets a snapshot meanwhile may share the damage, so it has no say. Then there may be no majority, and
- * nothing is repaired on a guess. An alarm that names nobody is left to a person too. Wherever the damage or an alarm stays, an operator restores a backup.
+ * nothing is repaired on a guess. An alarm that names nobody is left to a person too. Wherever the damage or an alarm
+ * stays, an operator restores a backup.
  */
 final class FlippedValue {
 
@@ -124,9 +125,11 @@ final class FlippedValue {
     private void giveUp() {
         over = true;
         Json guard = AmnesiaFault.guardFile(victim.image());
-        boolean owesRepair = victim.repairs() && guard != null && guard.get("agreed").isTrue();
+        boolean owesRepair =
+                victim.repairs() && guard != null && guard.get("agreed").isTrue();
         boolean owesAlarm = !victim.repairs() && victim.raisesAlarms() && !isNamed(Check.present(victim.life()));
-        boolean undecided = Check.present(victim.life()).member().published().alarms().blames(0);
+        boolean undecided =
+                Check.present(victim.life()).member().published().alarms().blames(0);
         if (suspects.size() == 1 && !undecided && (owesRepair || owesAlarm)) {
             throw new Violation(NAME, "host " + victim.number() + " is not " + (owesRepair ? "repaired" : "named"));
         }

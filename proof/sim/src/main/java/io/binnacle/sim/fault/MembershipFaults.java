@@ -32,7 +32,13 @@ final class MembershipFaults {
     private long untilNanos;
 
     MembershipFaults(
-            World world, Cluster cluster, PeerNet net, Faults faults, NetworkFaults network, SplittableRandom random, boolean mayFork) {
+            World world,
+            Cluster cluster,
+            PeerNet net,
+            Faults faults,
+            NetworkFaults network,
+            SplittableRandom random,
+            boolean mayFork) {
         this.mayFork = mayFork;
         this.world = world;
         this.cluster = cluster;
@@ -131,7 +137,8 @@ final class MembershipFaults {
     }
 
     boolean beginDisaster(Host host, FaultKind kind) {
-        boolean flipped = cluster.hosts().stream().anyMatch(each -> faults.trouble(each).flipped() != null);
+        boolean flipped =
+                cluster.hosts().stream().anyMatch(each -> faults.trouble(each).flipped() != null);
         if (!mayFork || faults.operating() || !hasTime() || !host.votes() || flipped) return false;
         if (kind == FaultKind.FLIPPED_VALUE && !mayReplace()) return false;
         underWay = true;
@@ -145,7 +152,8 @@ final class MembershipFaults {
             case STRANGER -> its.stranger(host);
             case STANDBY -> its.standby();
             case FORCE -> its.force(host);
-            case RESTORE -> cluster.backUp(backup -> world.after(random.nextLong(8 * SECOND), () -> its.restore(backup)));
+            case RESTORE ->
+                cluster.backUp(backup -> world.after(random.nextLong(8 * SECOND), () -> its.restore(backup)));
             case FLIPPED_VALUE -> cluster.backUp(backup -> new FlippedValue(its, host, backup).begin());
             default -> new SiteRollback(its).begin();
         }

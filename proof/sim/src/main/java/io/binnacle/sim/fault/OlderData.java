@@ -68,7 +68,13 @@ final class OlderData {
                 .setAction(action)
                 .setVersion(OLDER.toString())
                 .build();
-        cluster.ask(cluster.anybody(random), "Maintenance/Downgrade", request, DowngradeResponse.parser(), _ -> then.run(), _ -> then.run());
+        cluster.ask(
+                cluster.anybody(random),
+                "Maintenance/Downgrade",
+                request,
+                DowngradeResponse.parser(),
+                _ -> then.run(),
+                _ -> then.run());
     }
 
     private boolean all(Predicate<LocalMember> holds) {

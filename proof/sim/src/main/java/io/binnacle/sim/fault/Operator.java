@@ -177,7 +177,8 @@ final class Operator {
             return;
         }
         List<Member> members = host.isUp() ? List.of() : listedOnPeerPort();
-        if (members.stream().anyMatch(member -> member.getID() == id)) cluster.setups().join(host, members);
+        if (members.stream().anyMatch(member -> member.getID() == id))
+            cluster.setups().join(host, members);
         later(() -> awaitReady(host, id, then));
     }
 
@@ -189,16 +190,17 @@ final class Operator {
     private void promote(Host host, long id, Runnable then) {
         MemberPromoteRequest request =
                 MemberPromoteRequest.newBuilder().setID(id).build();
-        cluster.ask(host, "Cluster/MemberPromote", request, MemberPromoteResponse.parser(), promoted -> then.run(), why -> {
-            Host leader = cluster.leader();
-            if (why.message().endsWith("can only promote a learner member")) {
-                then.run();
-            } else if (why.message().endsWith("not leader") && leader != null) {
-                later(() -> promote(leader, id, then));
-            } else {
-                later(() -> promote(id, then));
-            }
-        });
+        cluster.ask(
+                host, "Cluster/MemberPromote", request, MemberPromoteResponse.parser(), promoted -> then.run(), why -> {
+                    Host leader = cluster.leader();
+                    if (why.message().endsWith("can only promote a learner member")) {
+                        then.run();
+                    } else if (why.message().endsWith("not leader") && leader != null) {
+                        later(() -> promote(leader, id, then));
+                    } else {
+                        later(() -> promote(id, then));
+                    }
+                });
     }
 
     /** Updates a member's peer URLs. */

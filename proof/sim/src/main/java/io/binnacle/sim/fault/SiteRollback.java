@@ -56,7 +56,8 @@ final class SiteRollback {
             rollBack(acknowledged);
             List<Host> present = hosts.subList(0, hosts.size() - random.nextInt((hosts.size() + 1) / 2));
             for (Host host : present) world.after(random.nextLong(4 * SECOND), () -> cluster.release(host));
-            if (random.nextBoolean()) world.after(random.nextLong(20 * SECOND), () -> present.forEach(this::stopWaiting));
+            if (random.nextBoolean())
+                world.after(random.nextLong(20 * SECOND), () -> present.forEach(this::stopWaiting));
             world.await(() -> present.stream().allMatch(Host::votes), this::releaseAll);
         });
     }

@@ -94,7 +94,9 @@ public final class World {
         });
     }
 
-    /** Declares that a fault has changed a stored value. Members may then report corruption, and their hashes differ. */
+    /**
+     * Declares that a fault has changed a stored value. Members may then report corruption, and their hashes differ.
+     */
     public void corrupt() {
         corrupted = true;
     }

@@ -55,7 +55,8 @@ class EndingsTest {
     void whatCanAlwaysBeDoneIsNeverRefused() {
         Status refused = new Status(Code.FAILED_PRECONDITION, "etcdserver: lease already exists");
 
-        assertThatThrownBy(() -> Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.Lease/LeaseGrant", refused))
+        assertThatThrownBy(() ->
+                        Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.Lease/LeaseGrant", refused))
                 .isInstanceOf(Violation.class);
     }
 
@@ -63,7 +64,8 @@ class EndingsTest {
     void aClusterMayLearnOfUsersWhileAnythingIsUnderWay() {
         Status refused = new Status(Code.INVALID_ARGUMENT, "etcdserver: user name is empty");
 
-        assertThatCode(() -> Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.Lease/LeaseRevoke", refused))
+        assertThatCode(() ->
+                        Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.Lease/LeaseRevoke", refused))
                 .doesNotThrowAnyException();
     }
 }

@@ -48,8 +48,8 @@ public final class PeerHttp {
 
     /** Routes these endpoints and passes all other requests to {@code otherwise}. */
     public HttpHandler routes(HttpHandler otherwise) {
-        HttpHandler version = exchange ->
-                exchange.respond(200, Metadata.of("Content-Type", "application/json"), versions(member));
+        HttpHandler version =
+                exchange -> exchange.respond(200, Metadata.of("Content-Type", "application/json"), versions(member));
         return HttpRoutes.builder(otherwise)
                 .exact("/version", PeerGuard.unlessForeign(member, allow("GET", version)))
                 .exact("/members", allow("GET", this::members))
