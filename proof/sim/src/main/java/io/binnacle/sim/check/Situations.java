@@ -65,7 +65,7 @@ public final class Situations {
 
             @Override
             public boolean takes(Level level) {
-                return level != Level.DEBUG;
+                return level != Level.DEBUG || life.host().number() == 2; // one member builds its debug lines too
             }
 
             @Override

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>For a wipe or a rollback, wait until the peers have stored enough of the victim's progress to detect it.
  *   <li>In three cases of four, let some peers lag and take down the rest, which have the victim's newest writes.
  *   <li>Replace the victim's disk, and start it. A wiped victim whose flags name only itself starts only once a peer
- *       can call it and be called back, since it may otherwise take itself for a new cluster's founder.
+ *       can call it and be called back, since it may otherwise take itself for a new cluster's founder. Or it
+ *       starts at once, perhaps with a new token, and the clients avoid it.
  *   <li>In mode {@code full}, wait until it votes again. Otherwise replace it, unless it has caught up by itself.
  * </ol>
  */
@@ -192,6 +193,9 @@ final class AmnesiaFault {
         int guess = random.nextInt(3);
         if (guess == 0) {
             setups.nameOnlyItself(victim, cluster.hosts());
+            if (victim.rejoins() || setups.hasSoleFounder() || random.nextBoolean()) return;
+            cluster.disown(victim);
+            if (random.nextBoolean()) setups.flags(victim).token = "other";
         } else if (guess == 1 || (victim.rejoins() && !namesAPeer)) {
             setups.name(victim, setups.naming(cluster.hosts()), true);
         }
@@ -211,6 +215,7 @@ final class AmnesiaFault {
     boolean keepsDown(Host host) {
         return hasStruck(host)
                 && image == null
+                && !cluster.isStray(victim)
                 && cluster.setups().flags(victim).cluster.size() == 1
                 && others.stream().noneMatch(this::canWarnVictim);
     }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,7 +149,7 @@ public final class Cluster {
     }
 
     boolean hasStrays() {
-        return hosts.stream().anyMatch(strays::contains);
+        return Stream.concat(hosts.stream(), leaving.stream()).anyMatch(strays::contains);
     }
 
     boolean allVote() {

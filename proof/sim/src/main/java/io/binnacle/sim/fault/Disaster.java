@@ -25,10 +25,30 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         return hosts;
     }
 
+    /** Restores the cluster. The first host alone is restored most often where that gives it the old cluster's id. */
+    void restore(Backup backup) {
+        if (random.nextInt(4) < (cluster.setups().hasSoleFounder() ? 3 : 1)) {
+            restoreAlone(backup, cluster.hosts().getFirst());
+        } else {
+            restoreAll(backup);
+        }
+    }
+
+    /** Restores a cluster of one, and lets it grow. The old members may run on beside it. */
+    private void restoreAlone(Backup backup, Host host) {
+        List<Host> others = shuffledHosts();
+        others.remove(host);
+        cluster.fork(backup.revision(), backup.revision());
+        others.forEach(cluster::retire);
+        cluster.setups().found(List.of(host), random.nextInt(4) > 0);
+        restore(backup, host);
+        world.await(() -> host.votes() && !cluster.hasStrays(), () -> grow(Math.min(others.size(), 2)));
+    }
+
     /**
      * Restores every host. The old members run until their turn, or are stopped first. The last may then boot again.
      */
-    void restore(Backup backup) {
+    private void restoreAll(Backup backup) {
         List<Host> order = shuffledHosts();
         boolean stops = random.nextBoolean();
         boolean oneReturns = stops && order.size() > 2 && random.nextBoolean();
@@ -55,9 +75,14 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         }
     }
 
+    /** Takes longer than the old process's last messages, which nobody could tell from those of the new one. */
     private void restore(Backup backup, Host host) {
-        world.note("host " + host.number() + " is restored");
         cluster.keepDown(host, false);
+        world.after(SECOND, () -> startRestored(backup, host));
+    }
+
+    private void startRestored(Backup backup, Host host) {
+        world.note("host " + host.number() + " is restored");
         faults.replaceDisk(host, null);
         Setups setups = cluster.setups();
         setups.name(host, setups.naming(cluster.hosts()), false);

@@ -84,8 +84,7 @@ final class MembershipFaults {
         String text = String.valueOf(why.getMessage());
         boolean flagsOutdated = text.startsWith(Faults.OTHER_MEMBERS) || text.endsWith(Faults.NO_ANSWER);
         if (cluster.isStray(host)) return why instanceof Amnesia || why instanceof StartError;
-        // An old leader takes a restored member for one that has lost its log, until it is restored too.
-        if (cluster.hasStrays() && why instanceof Amnesia) return true;
+        if (disaster && text.contains("but the old cluster still serves")) return true;
         return (overlapping && flagsOutdated) || (loss != null && loss.explains(host, why));
     }
 

@@ -103,6 +103,10 @@ public final class Setups {
         if (!keepsToken) token += "+";
     }
 
+    boolean hasSoleFounder() {
+        return founders.size() == 1;
+    }
+
     /** The value of {@code --initial-cluster} for these hosts. */
     Map<String, List<String>> naming(List<Host> hosts) {
         Map<String, List<String>> cluster = new TreeMap<>();

@@ -54,10 +54,11 @@ final class SiteRollback {
         hosts.forEach(this::image);
         world.after(random.nextLong(8 * SECOND), () -> {
             rollBack(acknowledged);
-            List<Host> present = hosts.subList(0, hosts.size() - random.nextInt((hosts.size() + 1) / 2));
+            int absent = Math.min(random.nextInt(3), (hosts.size() - 1) / 2);
+            List<Host> present = hosts.subList(0, hosts.size() - absent);
+            if (random.nextInt(4) == 0) present.forEach(this::signal);
             for (Host host : present) world.after(random.nextLong(4 * SECOND), () -> cluster.release(host));
-            if (random.nextBoolean())
-                world.after(random.nextLong(20 * SECOND), () -> present.forEach(this::stopWaiting));
+            if (random.nextBoolean()) world.after(random.nextLong(5, 15) * SECOND, () -> stopWaiting(present));
             world.await(() -> present.stream().allMatch(Host::votes), this::releaseAll);
         });
     }
@@ -101,9 +102,14 @@ final class SiteRollback {
         world.await(cluster::allVote, disaster.done());
     }
 
-    private void stopWaiting(Host host) {
+    private void stopWaiting(List<Host> present) {
+        for (Host host : present) {
+            if (host.waitsFor().contains(new WaitSignal(host.disk(), Setups.DATA).command())) signal(host);
+        }
+    }
+
+    private void signal(Host host) {
         WaitSignal signal = new WaitSignal(host.disk(), Setups.DATA);
-        if (!host.waitsFor().contains(signal.command())) return;
         world.note("host " + host.number() + " is told to stop waiting");
         disaster.faults().trouble(host).heal();
         try {

@@ -93,11 +93,13 @@ record Weather(
             FaultKind.ROLLBACK,
             FaultKind.ROT);
 
-    /** One lean seed in four has one of these, and one full seed in two. */
+    /** One lean seed in three has one of these, and one full seed in two. */
     private static final List<FaultKind> DISASTERS = List.of(
             FaultKind.RESTORE,
             FaultKind.RESTORE,
             FaultKind.FORCE,
+            FaultKind.RESTORE,
+            FaultKind.SITE_ROLLBACK,
             FaultKind.SITE_ROLLBACK,
             FaultKind.FLIPPED_VALUE,
             FaultKind.STANDBY,
@@ -132,7 +134,7 @@ record Weather(
         } else {
             many.addAll(draw(THEMES, 1, random));
         }
-        if (random.nextInt(4) == 0) one.addAll(draw(DISASTERS, 1, random));
+        if (random.nextInt(3) == 0) one.addAll(draw(DISASTERS, 1, random));
         return new Weather(many, one, SECOND / 4 + random.nextLong(3 * SECOND), 4 * SECOND, cues, lagging);
     }
 

@@ -3,6 +3,7 @@ package io.binnacle.sim.world;
 import io.binnacle.member.peer.PeerLimits;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
+import io.binnacle.raft.RaftLimits;
 import java.util.SplittableRandom;
 
 /**
@@ -42,11 +43,19 @@ public record Bounds(
     public static Bounds tight(SplittableRandom random) {
         Bounds usual = draw(random);
         MemberLimits wide = usual.member();
+        long messageBytes = sometimes(random, 16, wide.raft().messageBytesMax());
         return usual.with(new MemberLimits(
                 wide.store(),
+                new RaftLimits(
+                        messageBytes,
+                        sometimes(random, 16, wide.raft().applyingBytesMax()),
+                        sometimes(random, 256, wide.raft().uncommittedBytesMax()),
+                        (int) sometimes(random, 1, wide.raft().inflightMessagesMax()),
+                        sometimes(random, messageBytes, wide.raft().inflightBytesMax())),
                 (int) sometimes(random, 4, wide.logBatches()),
                 sometimes(random, 64, wide.logBytes()),
                 sometimes(random, 64, wide.inboxBytes()),
+                sometimes(random, 64, wide.forwardedBytes()),
                 sometimes(random, 4, wide.applyLag()),
                 sometimes(random, 64, wide.catchupBytes()),
                 sometimes(random, 64, wide.indexBytes())));

@@ -4,7 +4,6 @@ import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.backend.Backend;
 import io.binnacle.base.Check;
-import io.binnacle.base.HeapShares;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
 import io.binnacle.io.Clock;
@@ -42,7 +41,6 @@ import io.binnacle.raft.ConfState;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Peer;
 import io.binnacle.raft.RaftConfig;
-import io.binnacle.raft.RaftLimits;
 import io.binnacle.raft.RaftOptions;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.SnapshotMeta;
@@ -224,7 +222,7 @@ public final class MemberAssembly {
                 applied,
                 setup.timing().electionTicks(),
                 1,
-                RaftLimits.etcd().withInflightBytes(HeapShares.PROCESS.inflightBytes()),
+                world.limits().raft(),
                 RaftOptions.production(setup.timing().preVote()));
         RaftNode raft = new RaftNode(config, memory, world.random(), world.raftLogger());
         if (log.founded()) {

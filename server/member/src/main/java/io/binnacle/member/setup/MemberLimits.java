@@ -3,11 +3,13 @@ package io.binnacle.member.setup;
 import io.binnacle.base.Check;
 import io.binnacle.base.HeapShares;
 import io.binnacle.mvcc.StoreLimits;
+import io.binnacle.raft.RaftLimits;
 
 /**
  * Limits that a member reaches only under heavy load; the simulator lowers them.
  *
  * @param store the store's limits
+ * @param raft the core's limits
  * @param logBatches maximum batches queued for the log writer
  * @param logBytes maximum bytes in those batches, which the last one may exceed
  * @param inboxBytes maximum bytes of the appends that peers have sent and the core has not taken
@@ -19,6 +21,7 @@ import io.binnacle.mvcc.StoreLimits;
  */
 public record MemberLimits(
         StoreLimits store,
+        RaftLimits raft,
         int logBatches,
         long logBytes,
         long inboxBytes,
@@ -28,10 +31,12 @@ public record MemberLimits(
         long indexBytes) {
 
     private static final long CATCHUP_BYTES = 1L << 30;
+    private static final RaftLimits RAFT = RaftLimits.etcd().withInflightBytes(HeapShares.PROCESS.inflightBytes());
 
     /** The production limits. */
     public static final MemberLimits DEFAULT = new MemberLimits(
             StoreLimits.DEFAULT,
+            RAFT,
             4096,
             HeapShares.PROCESS.appendBytes(),
             HeapShares.PROCESS.peerInboxBytes(),
@@ -54,7 +59,7 @@ public record MemberLimits(
             long applyLag,
             long catchupBytes,
             long indexBytes) {
-        this(store, logBatches, logBytes, inboxBytes, inboxBytes, applyLag, catchupBytes, indexBytes);
+        this(store, RAFT, logBatches, logBytes, inboxBytes, inboxBytes, applyLag, catchupBytes, indexBytes);
     }
 
     /** Allows 4 KiB a batch on average, and as much in the inbox. Uses the production limits for snapshots. */
