@@ -50,7 +50,9 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
         List<Entry> kept = new ArrayList<>(contents.entries());
         kept.removeIf(entry -> entry.index() > commit);
         // A sole voter acknowledges what it has stored, and stores the commit index later.
-        if (isSoleVoter(self, members(at.confState(), kept))) kept = contents.entries();
+        boolean votesAlone = isSoleVoter(self, members(at.confState(), kept))
+                || (isStoredAsSoleVoter(self, stored) && !removes(self, contents.entries()));
+        if (votesAlone) kept = contents.entries();
         checkNotRemoved(self, stored, kept);
         int dropped = contents.entries().size() - kept.size();
         if (dropped > 0) {
@@ -79,6 +81,12 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
                 && members.entrySet().stream().allMatch(member -> member.getValue() == (member.getKey() != self));
     }
 
+    /** The log also holds the additions that were refused when they were applied, and the database does not. */
+    private static boolean isStoredAsSoleVoter(long self, Membership.State stored) {
+        Member own = stored.member(self);
+        return own != null && !own.learner() && stored.voters() == 1;
+    }
+
     /** Whether each member is a learner after all these entries are applied, by id. */
     private static TreeMap<Long, Boolean> members(@Nullable ConfState at, List<Entry> entries) {
         TreeMap<Long, Boolean> members = new TreeMap<>(Long::compareUnsigned);
@@ -97,12 +105,14 @@ record ForcedCluster(int entries, List<Entry> added, long commit) {
         return members;
     }
 
+    private static boolean removes(long id, List<Entry> entries) {
+        return ChangeCommits.changesIn(entries).stream()
+                .anyMatch(change -> change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == id);
+    }
+
     /** A removed id cannot be added again, so removing the others would leave no voter. */
     private static void checkNotRemoved(long self, Membership.State stored, List<Entry> entries) throws StartError {
-        boolean removed = stored.removed().contains(self)
-                || ChangeCommits.changesIn(entries).stream()
-                        .anyMatch(change -> change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == self);
-        if (!removed) return;
+        if (!stored.removed().contains(self) && !removes(self, entries)) return;
         throw new StartError("--force-new-cluster: member " + Member.hex(self) + " was removed from its cluster and"
                 + " cannot found another; nothing was changed. To make a cluster of its data, run 'etcdutl snapshot"
                 + " restore --skip-hash-check --data-dir NEW_DIRECTORY' on its " + DataLayout.DATABASE);
