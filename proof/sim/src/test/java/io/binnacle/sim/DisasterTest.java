@@ -25,7 +25,10 @@ class DisasterTest {
             script.put(host, "k", "v" + round);
             host.kill(true);
             script.force(host);
-            assertThat(script.api.value(host, "k")).isEqualTo("v" + round);
+            assertThat(script.get(host, "k").getKvsList())
+                    .as("the acknowledged write")
+                    .extracting(pair -> pair.getValue().toStringUtf8())
+                    .containsExactly("v" + round);
         }
     }
 

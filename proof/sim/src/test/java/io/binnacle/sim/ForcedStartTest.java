@@ -12,7 +12,7 @@ import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** A log also holds the changes of members that were refused when they were applied. */
+/** Whom {@code --force-new-cluster} takes for a voter. */
 class ForcedStartTest {
 
     @Test
@@ -33,5 +33,21 @@ class ForcedStartTest {
 
             assertThat(script.api.value(host, "k")).isEqualTo("v" + round);
         }
+    }
+
+    @Test
+    void aForcedLearnerBecomesTheVoterAndStartsAgainWithoutTheFlag() throws IOException {
+        Script script = new Script(Seed.value(), 1, 10_000);
+        Host learner = script.grow(true);
+        script.hosts.forEach(host -> host.kill(false));
+        script.forkHistory();
+
+        script.force(learner);
+
+        script.until("the learner votes", learner::votes);
+        script.put(learner, "k", "v");
+        learner.kill(true);
+        script.start(learner);
+        assertThat(script.api.value(learner, "k")).isEqualTo("v");
     }
 }
