@@ -9,6 +9,7 @@ import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
+import io.binnacle.raft.MessageType;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.client.Rpc;
@@ -176,6 +177,13 @@ class LearnersTest {
         var answer = promoteAcrossAnElection(learner -> {
             learner.kill(false);
             script.puts(script.leader(), "k", 20);
+            script.net.overrides.drops = message -> {
+                boolean forwarded = message.type() == MessageType.PROP;
+                assertThat(forwarded)
+                        .as("a forwarded decision, which an etcd leader would take")
+                        .isFalse();
+                return false;
+            };
         });
 
         assertThat(answer).isInstanceOf(Rpc.Failed.class).asString().contains("in sync with leader");

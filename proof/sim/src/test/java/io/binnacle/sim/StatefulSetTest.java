@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Seed;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.MemberFiles;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.health.MemberState;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -91,6 +92,11 @@ class StatefulSetTest {
         set.pass(20 * SECOND);
         assertThat(set.ready()).containsExactly(set.pod(0), set.pod(2));
         assertThat(set.script.member(set.pod(2)).health().state()).isEqualTo(new MemberState.Leaving());
+        for (Host pod : set.ready()) {
+            assertThat(set.script.member(pod).autopilot().count(Action.SCALE_DOWN))
+                    .as("the removals tried")
+                    .isZero();
+        }
     }
 
     @Test
