@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The sum of a run's reports. */
 final class Tally {
@@ -36,12 +37,16 @@ final class Tally {
         return seeds;
     }
 
-    /** The situations that never occurred, once there were so many seeds that chance does not explain it. */
+    /** The situations and faults that never occurred, once there were so many seeds that chance does not explain it. */
     List<String> missed() {
-        return Arrays.stream(Situation.values())
-                .filter(situation -> seeds >= SEEDS_FOR_ALL_SITUATIONS && !situations.containsKey(situation))
-                .map(Situation::label)
-                .toList();
+        if (seeds < SEEDS_FOR_ALL_SITUATIONS) return List.of();
+        Stream<String> unseen = Arrays.stream(Situation.values())
+                .filter(situation -> !situations.containsKey(situation))
+                .map(Situation::label);
+        Stream<String> unstruck = Arrays.stream(FaultKind.values())
+                .filter(kind -> kind != FaultKind.BROKEN_MINORITY && !faults.containsKey(kind)) // lean seeds have none
+                .map(FaultKind::label);
+        return Stream.concat(unseen, unstruck).toList();
     }
 
     String text() {

@@ -82,6 +82,7 @@ public final class Loyalty {
         @Nullable Long asked = askedNanos.get(new Request(life, message.to(), message.term()));
         if (heard == null || asked == null || handedOver.contains(new Candidacy(message.to(), message.term()))) return;
         if (heard.nanos() > asked || nowNanos - heard.nanos() >= LOYAL_NANOS) return;
+        if (!life.member().health().isReady()) return; // its clock may stand, so it cannot tell that a leader is dead
         // the rule does not protect a removed leader
         if (life.member().membership().removed().contains(heard.leader())) return;
         throw new Violation(

@@ -93,12 +93,16 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         cluster.release(host);
     }
 
-    /** Forces a cluster of one, which must keep what its database holds. The old members may run on beside it. */
+    /**
+     * Forces a cluster of one, which must keep what its database holds, or all that was acknowledged if it was alone.
+     * The old members may run on beside it.
+     */
     void force(Host survivor) {
         List<Host> others = shuffledHosts();
         others.remove(survivor);
         cluster.keepDown(survivor, true);
-        cluster.fork(Backup.hash(survivor.image()).getHashRevision(), Long.MAX_VALUE);
+        long stored = Backup.hash(survivor.image()).getHashRevision();
+        cluster.fork(others.isEmpty() ? cluster.workload().records().seenRevision() : stored, Long.MAX_VALUE);
         others.forEach(cluster::retire);
         Setups.Flags flags = cluster.setups().flags(survivor);
         flags.forced = true;

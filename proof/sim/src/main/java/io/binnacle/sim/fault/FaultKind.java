@@ -1,9 +1,8 @@
 package io.binnacle.sim.fault;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The kinds of injected fault. */
 public enum FaultKind {
@@ -118,9 +117,13 @@ public enum FaultKind {
 
     /** A human-readable list of the fault kinds that occurred and their counts. */
     public static String text(Map<FaultKind, Integer> counts) {
-        List<String> parts = new ArrayList<>();
-        counts.forEach(
-                (kind, count) -> parts.add(kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + " " + count));
-        return String.join(", ", parts);
+        return counts.entrySet().stream()
+                .map(each -> each.getKey().label() + " " + each.getValue())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The name under which a run prints it. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -483,7 +483,7 @@ final class Consensus implements Agent {
         Leadership now = Leadership.of(raft);
         Leadership before = leadership();
         if (now.sameAs(before)) return;
-        Check.that(now.term() >= before.term(), "the term went back");
+        Check.that(Long.compareUnsigned(now.term(), before.term()) >= 0, "the term went back");
         if (now.local() && (!before.local() || now.term() != before.term())) proposals.elected();
         if (now.local() != before.local()) heartbeats.forget();
         leader.publish(now, raft.committed(), !appends.isEmpty());
