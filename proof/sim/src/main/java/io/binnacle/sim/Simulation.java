@@ -168,8 +168,8 @@ final class Simulation implements Cluster.Owner {
             judgeLeftovers();
         }
         Records records = workload.records();
-        world.note(records.claims().claims().size() + " locks and leads, "
-                + records.rights().periods().size() + " changes of rights, full "
+        world.note(records.claims().size() + " locks and leads, "
+                + records.rights().size() + " changes of rights, full "
                 + records.spaces().times().size() + " times");
     }
 

@@ -138,7 +138,7 @@ abstract class StatefulSet {
     private Host newPod() {
         Host host = newHost();
         host.raisesAlarms(false);
-        host.scale(this::readScale);
+        host.scale = this::readScale;
         return host;
     }
 
@@ -338,7 +338,7 @@ abstract class StatefulSet {
         if (clusterId == 0 && !ready().isEmpty())
             clusterId = member(ready().getFirst()).clusterId();
         expect(maySplit || serving().equals(ready()), "only one cluster serves");
-        net.certificates(serving().stream().allMatch(this::hasTls));
+        net.overrides.certified = serving().stream().allMatch(this::hasTls);
     }
 
     /** Whether a process is of the first cluster that has served. */
@@ -374,7 +374,7 @@ abstract class StatefulSet {
         running.put(host, new Running(pod.peerUrl(), Math.max(now(), namesDownUntil) + lagNanos));
         if (!persistent) host.replaceDisk();
         if (pod.ordinal() == 0 && made.hasMoment()) runInitContainer(host, made.restoreId());
-        host.rootPassword(made.password());
+        host.rootPassword = made.password();
         start(host, pod);
     }
 

@@ -75,21 +75,14 @@ final class WholeState {
      * file itself are ignored.
      */
     static @Nullable String difference(List<Host> hosts) {
-        Map<String, String> first = null;
-        for (Host host : hosts) {
-            Map<String, String> now = stored(member(host));
-            if (first == null) first = now;
-            String difference = difference(first, now);
+        Map<String, String> first = stored(member(hosts.getFirst()));
+        for (Host host : hosts.subList(1, hosts.size())) {
+            String difference = difference(first, stored(member(host)));
             if (difference != null) {
                 return "hosts " + hosts.getFirst().number() + " and " + host.number() + " hold " + difference;
             }
         }
         return null;
-    }
-
-    /** Checks that a member's Raft core counts the voters and learners that its database lists. */
-    static void judgeQuorum(Host host) {
-        QuorumCheck.judgeCount(host, member(host));
     }
 
     /** How far each member has come, for a cluster that does not settle. */
@@ -156,7 +149,7 @@ final class WholeState {
 
     /** Checks a member's quorum, its database file, and the state a new process recovers from its disk. */
     static void judge(Host host) {
-        judgeQuorum(host);
+        QuorumCheck.judgeCount(host, member(host));
         SimDisk disk = host.disk().fork(new SplittableRandom(host.number()));
         LocalMember running = member(host);
         try {

@@ -18,7 +18,7 @@ class FirstPasswordTest {
     void noFounderServesWithoutItWheneverThePowerFails(int founders) throws IOException {
         for (long millis = 0; millis < 1500; millis += 60) {
             Script script = Script.strict(Seed.value() + millis);
-            for (int made = 0; made < founders; made++) script.newHost().rootPassword("secret");
+            for (int made = 0; made < founders; made++) script.newHost().rootPassword = "secret";
             script.startAll();
             script.run(millis * Script.MILLI);
             for (Host host : script.hosts) host.kill(true);
@@ -37,12 +37,12 @@ class FirstPasswordTest {
         Script script = new Script(Seed.value(), 3, 10_000);
         for (Host host : script.hosts) {
             host.kill(true);
-            host.rootPassword("secret");
+            host.rootPassword = "secret";
         }
         script.startAll();
         script.run(10 * SECOND);
         script.api.addMember(script.leader(), 4, false);
-        script.newHost().rootPassword("secret");
+        script.newHost().rootPassword = "secret";
         script.start(script.host(4), Script.naming(script.hosts), true);
         script.converged();
         assertThat(script.member(script.host(4)).published().auth().users()).isEmpty();

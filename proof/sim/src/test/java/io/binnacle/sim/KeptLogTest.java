@@ -31,7 +31,7 @@ class KeptLogTest {
     @Test
     void oneSnapshotIsEnoughHoweverMuchIsWrittenWhileItIsOnItsWay() throws Exception {
         script.keepLog(50, 20, 40_000);
-        script.found(3, host -> host.logConfig(new WalConfig(8192, 1024)));
+        script.found(3, host -> host.logConfig = new WalConfig(8192, 1024));
         Host leader = script.leader();
         Host away = leaveBehind();
 

@@ -12,6 +12,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
+import io.binnacle.sim.check.QuorumCheck;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
@@ -84,7 +85,7 @@ class LearnersTest {
         slow.resume();
         script.core.settle();
 
-        WholeState.judgeQuorum(slow);
+        QuorumCheck.judgeCount(slow, script.member(slow));
         assertThat(raft.confState().voters()).hasSize(4).contains(ID);
     }
 

@@ -59,7 +59,7 @@ class TurnoverTest {
     void aCloneThatOnlyClaimsTheAddressOfASilentMemberDoesNotReplaceIt() throws IOException {
         var flags = Script.naming(script.hosts);
         Host clone = cluster.newHost();
-        clone.loseAddress();
+        clone.hasItsAddress = false;
         script.names.put(clone, "m3");
         script.addresses.put(clone, Setups.peerUrl(3));
         c.kill(false);
@@ -217,14 +217,14 @@ class TurnoverTest {
     @Test
     void withAuthenticationOnAMemberWithoutACertificateGetsNoPlace() throws IOException {
         script.core.enableAuth();
-        script.net.certificates(false);
+        script.net.overrides.certified = false;
         cluster.wipe(c);
 
         script.start(c);
 
         assertThat(script.end(c)).contains("--peer-client-cert-auth");
         assertThat(cluster.ids()).contains(old);
-        script.net.certificates(true);
+        script.net.overrides.certified = true;
         script.start(c);
         script.until("it votes", c::votes);
     }

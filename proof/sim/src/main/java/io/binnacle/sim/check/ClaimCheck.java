@@ -2,18 +2,17 @@ package io.binnacle.sim.check;
 
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.sim.client.ClaimLog;
-import io.binnacle.sim.client.ClaimLog.Claim;
+import io.binnacle.sim.client.Claim;
 import io.binnacle.sim.client.LeaseLog;
 import io.binnacle.sim.world.Violation;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * Checks that only one client at a time holds a lock or leads an election. Each claim must end before the next client
@@ -27,19 +26,18 @@ public final class ClaimCheck {
     private ClaimCheck() {}
 
     /** Checks all claims; {@code driftMax} is the fraction by which a clock may run fast. */
-    public static void check(KvHistory history, ClaimLog log, LeaseLog leases, double driftMax) {
+    public static void check(KvHistory history, List<Claim> claims, LeaseLog leases, double driftMax) {
         Map<Long, Long> leasesEnd = new HashMap<>();
         for (LeaseLog.Fact fact : leases.facts()) {
             if (!(fact instanceof LeaseLog.Promised promised)) continue;
             long until = promised.nanos() + (long) (promised.ttlSeconds() * 1e9 * (1 - driftMax));
             leasesEnd.merge(promised.lease(), until, Math::max);
         }
-        Map<String, List<Claim>> byName = new HashMap<>();
-        for (Claim claim : log.claims()) {
-            byName.computeIfAbsent(claim.name(), _ -> new ArrayList<>()).add(claim);
-        }
-        byName.values().forEach(claims -> oneAtATime(claims, leasesEnd));
-        oldest(history, log.claims());
+        claims.stream()
+                .collect(Collectors.groupingBy(Claim::name))
+                .values()
+                .forEach(each -> oneAtATime(each, leasesEnd));
+        oldest(history, claims);
     }
 
     private static void oneAtATime(List<Claim> claims, Map<Long, Long> leasesEnd) {
@@ -64,12 +62,9 @@ public final class ClaimCheck {
      */
     private static void oldest(KvHistory history, List<Claim> claims) {
         Map<String, Map<String, Long>> queues = new HashMap<>();
-        Set<String> everFirst = new HashSet<>();
+
         Map<String, Set<Long>> firstAt = new HashMap<>();
-        for (Claim claim : claims) {
-            queues.put(queueOf(claim.key().toStringUtf8()), new HashMap<>());
-            if (claim.revision() > 0) firstAt.computeIfAbsent(claim.key().toStringUtf8(), _ -> new HashSet<>());
-        }
+        for (Claim claim : claims) queues.put(queueOf(claim.key().toStringUtf8()), new HashMap<>());
         for (long revision = 2; revision <= history.revision(); revision++) {
             for (Event event : history.changes(revision)) {
                 KeyValue pair = event.getKv();
@@ -83,34 +78,19 @@ public final class ClaimCheck {
                 }
             }
             for (Map<String, Long> queue : queues.values()) {
-                String first = first(queue);
-                if (first == null) continue;
-                everFirst.add(first);
-                Set<Long> revisions = firstAt.get(first);
-                if (revisions != null) revisions.add(revision);
+                if (queue.isEmpty()) continue;
+                String first = Collections.min(queue.keySet(), Comparator.comparing(queue::get));
+                firstAt.computeIfAbsent(first, _ -> new HashSet<>()).add(revision);
             }
         }
         for (Claim claim : claims) {
-            String key = claim.key().toStringUtf8();
-            boolean holds = claim.revision() == 0
-                    ? everFirst.contains(key)
-                    : firstAt.getOrDefault(key, Set.of()).contains(claim.revision());
+            Set<Long> revisions = firstAt.get(claim.key().toStringUtf8());
+            boolean holds = revisions != null && (claim.revision() == 0 || revisions.contains(claim.revision()));
             if (!holds) throw new Violation(NAME, "its key was not the oldest: " + claim);
         }
     }
 
     private static String queueOf(String key) {
         return key.substring(0, key.lastIndexOf('/') + 1);
-    }
-
-    private static @Nullable String first(Map<String, Long> queue) {
-        String first = null;
-        long oldest = Long.MAX_VALUE;
-        for (Map.Entry<String, Long> entry : queue.entrySet()) {
-            if (entry.getValue() >= oldest) continue;
-            oldest = entry.getValue();
-            first = entry.getKey();
-        }
-        return first;
     }
 }

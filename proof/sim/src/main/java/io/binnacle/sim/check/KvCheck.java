@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that key operations are linearizable. Every response and every change carries a revision, so the order is
@@ -41,7 +40,7 @@ public final class KvCheck {
     /** For each revision, when a client first saw it or a later one. */
     private final long[] seenNanos;
     /** The operation that produced each revision. */
-    private final @Nullable Operation[] authors;
+    private final Map<Long, Operation> authors = new HashMap<>();
 
     private final List<Operation> unknown = new ArrayList<>();
     private final List<LeaseEnd> leaseEnds = new ArrayList<>();
@@ -56,19 +55,12 @@ public final class KvCheck {
      * @param refused lease facts implied by rejections
      * @param authors the operation that produced each revision, where responses show it
      */
-    public record Findings(List<LeaseEnd> leaseEnds, List<LeaseLog.Gone> refused, Map<Long, Operation> authors) {
-
-        @Nullable
-        Operation author(long revision) {
-            return authors.get(revision);
-        }
-    }
+    public record Findings(List<LeaseEnd> leaseEnds, List<LeaseLog.Gone> refused, Map<Long, Operation> authors) {}
 
     private KvCheck(KvHistory history, List<Operation> operations, long[] seenNanos) {
         this.history = history;
         this.operations = operations;
         this.seenNanos = seenNanos;
-        this.authors = new Operation[(int) history.revision() + 1];
     }
 
     /**
@@ -94,18 +86,8 @@ public final class KvCheck {
         check.realTime();
         check.authorsOfTheRest((int) inherited + 1);
         Compactions.check(operations);
-        Map<Long, Operation> authors = check.authorsByRevision();
-        List<LeaseLog.Gone> refused = Refusals.check(history, operations, check.seenNanos, authors);
-        return new Findings(check.leaseEnds, refused, authors);
-    }
-
-    private Map<Long, Operation> authorsByRevision() {
-        Map<Long, Operation> byRevision = new HashMap<>();
-        for (int revision = 2; revision < authors.length; revision++) {
-            Operation author = authors[revision];
-            if (author != null) byRevision.put((long) revision, author);
-        }
-        return byRevision;
+        List<LeaseLog.Gone> refused = Refusals.check(history, operations, check.seenNanos, check.authors);
+        return new Findings(check.leaseEnds, refused, check.authors);
     }
 
     private static boolean writes(Message request) {
@@ -117,10 +99,7 @@ public final class KvCheck {
     }
 
     private static boolean hasWrite(List<RequestOp> ops) {
-        for (RequestOp op : ops) {
-            if (!op.hasRequestRange()) return true;
-        }
-        return false;
+        return !ops.stream().allMatch(RequestOp::hasRequestRange);
     }
 
     /** Locates a response in the history and compares it with the model's. */
@@ -139,12 +118,11 @@ public final class KvCheck {
             if (!effect.events().isEmpty()
                     && answer.equals(effect.response())
                     && same(effect.events(), history.changes(revision))) {
-                Operation other = authors[(int) revision];
+                Operation other = authors.put(revision, operation);
                 if (other != null) {
                     throw new Violation(
                             NAME, "revision " + revision + " was assigned twice: " + other + " and " + operation);
                 }
-                authors[(int) revision] = operation;
                 return;
             }
         }
@@ -157,7 +135,7 @@ public final class KvCheck {
                         + text(String.valueOf(effect.response())));
     }
 
-    private static String text(Object shown) {
+    static String text(Object shown) {
         return shown.toString().replaceAll("\\s+", " ");
     }
 
@@ -183,37 +161,18 @@ public final class KvCheck {
     }
 
     private static TxnResponse bare(TxnResponse txn) {
-        TxnResponse.Builder bare = TxnResponse.newBuilder().setSucceeded(txn.getSucceeded());
-        for (ResponseOp one : txn.getResponsesList()) {
-            bare.addResponses(
-                    switch (one.getResponseCase()) {
-                        case RESPONSE_RANGE ->
-                            one.toBuilder()
-                                    .setResponseRange(
-                                            one.getResponseRange().toBuilder().clearHeader())
-                                    .build();
-                        case RESPONSE_PUT ->
-                            one.toBuilder()
-                                    .setResponsePut(
-                                            one.getResponsePut().toBuilder().clearHeader())
-                                    .build();
-                        case RESPONSE_DELETE_RANGE ->
-                            one.toBuilder()
-                                    .setResponseDeleteRange(one.getResponseDeleteRange().toBuilder()
-                                            .clearHeader())
-                                    .build();
-                        case RESPONSE_TXN ->
-                            one.toBuilder()
-                                    .setResponseTxn(bare(one.getResponseTxn()))
-                                    .build();
-                        case RESPONSE_NOT_SET -> one;
-                    });
+        TxnResponse.Builder bare = txn.toBuilder().clearHeader();
+        for (ResponseOp.Builder one : bare.getResponsesBuilderList()) {
+            switch (one.getResponseCase()) {
+                case RESPONSE_RANGE -> one.getResponseRangeBuilder().clearHeader();
+                case RESPONSE_PUT -> one.getResponsePutBuilder().clearHeader();
+                case RESPONSE_DELETE_RANGE ->
+                    one.getResponseDeleteRangeBuilder().clearHeader();
+                case RESPONSE_TXN -> one.setResponseTxn(bare(one.getResponseTxn()));
+                case RESPONSE_NOT_SET -> {}
+            }
         }
         return bare.build();
-    }
-
-    private static boolean serializable(Operation operation) {
-        return operation.request() instanceof RangeRequest range && range.getSerializable();
     }
 
     /**
@@ -238,11 +197,11 @@ public final class KvCheck {
         for (Operation operation : done) {
             while (atLeast + 1 < seenNanos.length && seenNanos[atLeast + 1] < operation.calledNanos()) atLeast++;
             int revision = (int) Records.revision(operation);
-            boolean wrote = authors[revision] == operation;
+            boolean wrote = authors.get((long) revision) == operation;
             if (wrote && seenNanos[revision] < operation.calledNanos()) {
                 throw new Violation(NAME, "its revision was seen before it was called: " + operation);
             }
-            if (serializable(operation)) continue;
+            if (operation.request() instanceof RangeRequest range && range.getSerializable()) continue;
             if (revision < atLeast) {
                 throw new Violation(
                         NAME,
@@ -259,8 +218,8 @@ public final class KvCheck {
     private void authorsOfTheRest(int first) {
         Map<Operation, Integer> takenBy = new HashMap<>();
         Map<Integer, List<Operation>> candidates = new HashMap<>();
-        for (int revision = first; revision < authors.length; revision++) {
-            if (authors[revision] != null) continue;
+        for (int revision = first; revision <= history.revision(); revision++) {
+            if (authors.containsKey((long) revision)) continue;
             List<Operation> fitting = new ArrayList<>();
             for (Operation operation : unknown) {
                 if (operation.calledNanos() >= seenNanos[revision]
@@ -291,8 +250,7 @@ public final class KvCheck {
             if (operation.outcome() != Operation.Outcome.REFUSED || operation.request() instanceof CompactionRequest) {
                 continue;
             }
-            KvModel.Effect effect =
-                    KvModel.run(operation.request(), history.state(revision - 1L), revision, history::state);
+            KvModel.Effect effect = KvModel.judge(operation.request(), history, revision - 1L);
             if (same(effect.events(), history.changes(revision))) return ", which was refused: " + operation;
         }
         return "";

@@ -64,9 +64,8 @@ public final class KvHistory {
         KeyValue before = at(key, revision);
         KeyValue after = event.getKv();
         if (after.getModRevision() != revision) wrong(revision, event, before);
-        if (event.hasPrevKv() ? !event.getPrevKv().equals(atStart(key, revision)) : atStart(key, revision) != null) {
-            wrong(revision, event, before);
-        }
+        KeyValue atStart = at(key, revision - 1);
+        if (event.hasPrevKv() ? !event.getPrevKv().equals(atStart) : atStart != null) wrong(revision, event, before);
         if (event.getType() == Event.EventType.PUT) {
             long create = before == null ? revision : before.getCreateRevision();
             long version = before == null ? 1 : before.getVersion() + 1;
@@ -82,10 +81,6 @@ public final class KvHistory {
         throw new Violation(
                 "history",
                 "at revision " + revision + " event " + event + " is inconsistent with the previous state " + before);
-    }
-
-    private @Nullable KeyValue atStart(String key, long revision) {
-        return at(key, revision - 1);
     }
 
     /** The key-value pair at a revision; null if the key did not exist. */
@@ -107,10 +102,8 @@ public final class KvHistory {
 
     /** Whether a key has ever been attached to a lease. */
     boolean hadLease(String key, long lease) {
-        for (Version version : keys.getOrDefault(key, List.of())) {
-            if (version.pair() != null && version.pair().getLease() == lease) return true;
-        }
-        return false;
+        return keys.getOrDefault(key, List.of()).stream()
+                .anyMatch(version -> version.pair() != null && version.pair().getLease() == lease);
     }
 
     /**

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The simplest possible model of etcd's key operations, used as the oracle for responses. */
@@ -32,7 +31,7 @@ final class KvModel {
 
     private final NavigableMap<String, KeyValue> state;
     private final long revision;
-    private final Function<Long, NavigableMap<String, KeyValue>> history;
+    private final KvHistory history;
     private final List<Event> events = new ArrayList<>();
     /** The previous pair of each changed key, in change order. */
     private final List<Before> before = new ArrayList<>();
@@ -41,40 +40,18 @@ final class KvModel {
 
     private record Before(String key, @Nullable KeyValue pair) {}
 
-    private KvModel(
-            NavigableMap<String, KeyValue> state,
-            long revision,
-            Function<Long, NavigableMap<String, KeyValue>> history) {
-        this.state = state;
-        this.revision = revision;
+    private KvModel(KvHistory history, long after) {
+        this.state = history.look(after);
+        this.revision = after + 1;
         this.history = history;
-    }
-
-    /**
-     * Executes an operation, mutating the state. Changes get the given revision, and older states are looked up in the
-     * history.
-     */
-    static Effect run(
-            Message request,
-            NavigableMap<String, KeyValue> state,
-            long revision,
-            Function<Long, NavigableMap<String, KeyValue>> history) {
-        return new KvModel(state, revision, history).effect(request);
     }
 
     /** The effect an operation would have had immediately after a revision. */
     static Effect judge(Message request, KvHistory history, long after) {
-        KvModel model = new KvModel(history.look(after), after + 1, history::state);
-        Effect effect = model.effect(request);
+        KvModel model = new KvModel(history, after);
+        Message response = model.run(request);
         model.undo();
-        return effect;
-    }
-
-    private Effect effect(Message request) {
-        Message response = run(request);
-        if (!refused) return new Effect(response, events);
-        undo();
-        return new Effect(null, List.of());
+        return model.refused ? new Effect(null, List.of()) : new Effect(response, model.events);
     }
 
     private void undo() {
@@ -85,7 +62,6 @@ final class KvModel {
                 state.put(change.key(), change.pair());
             }
         }
-        before.clear();
     }
 
     private void set(String key, @Nullable KeyValue pair) {
@@ -131,21 +107,16 @@ final class KvModel {
                 List.copyOf(within(state, delete.getKey(), delete.getRangeEnd()).values());
         for (KeyValue pair : found) {
             set(KvHistory.name(pair.getKey()), null);
-            KeyValue tombstone = KeyValue.newBuilder()
-                    .setKey(pair.getKey())
-                    .setModRevision(revision)
-                    .build();
-            events.add(Event.newBuilder()
-                    .setType(Event.EventType.DELETE)
-                    .setKv(tombstone)
-                    .build());
+            Event.Builder event = Event.newBuilder().setType(Event.EventType.DELETE);
+            event.getKvBuilder().setKey(pair.getKey()).setModRevision(revision);
+            events.add(event.build());
             if (delete.getPrevKv()) response.addPrevKvs(pair);
         }
         return response.setDeleted(found.size()).build();
     }
 
     private RangeResponse range(RangeRequest range) {
-        NavigableMap<String, KeyValue> from = range.getRevision() > 0 ? history.apply(range.getRevision()) : state;
+        NavigableMap<String, KeyValue> from = range.getRevision() > 0 ? history.state(range.getRevision()) : state;
         List<KeyValue> found =
                 List.copyOf(within(from, range.getKey(), range.getRangeEnd()).values());
         RangeResponse.Builder response = RangeResponse.newBuilder().setCount(found.size());
@@ -215,10 +186,7 @@ final class KvModel {
         if (pairs.isEmpty()) {
             return compare.getTarget() != Compare.CompareTarget.VALUE && holds(compare, KeyValue.getDefaultInstance());
         }
-        for (KeyValue pair : pairs) {
-            if (!holds(compare, pair)) return false;
-        }
-        return true;
+        return pairs.stream().allMatch(pair -> holds(compare, pair));
     }
 
     private static boolean holds(Compare compare, KeyValue pair) {

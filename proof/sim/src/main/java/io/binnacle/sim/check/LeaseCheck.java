@@ -9,9 +9,7 @@ import io.binnacle.sim.client.LeaseLog.Promised;
 import io.binnacle.sim.client.LeaseLog.Revoked;
 import io.binnacle.sim.client.LeaseLog.There;
 import io.binnacle.sim.world.Violation;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,16 +26,11 @@ public final class LeaseCheck {
 
     /** Checks all leases; {@code driftMax} is the fraction by which a clock may run fast. */
     public static void check(LeaseLog log, double driftMax) {
-        Map<Long, List<Fact>> byLease = new LinkedHashMap<>();
         for (Fact fact : log.facts()) {
-            byLease.computeIfAbsent(fact.lease(), _ -> new ArrayList<>()).add(fact);
-        }
-        byLease.values().forEach(facts -> one(facts, driftMax));
-    }
-
-    private static void one(List<Fact> facts, double driftMax) {
-        for (Fact fact : facts) {
             if (!(fact instanceof Gone gone)) continue;
+            List<Fact> facts = log.facts().stream()
+                    .filter(other -> other.lease() == gone.lease())
+                    .toList();
             for (Fact other : facts) judge(gone, other, facts, driftMax);
         }
     }
@@ -89,9 +82,6 @@ public final class LeaseCheck {
     }
 
     private static boolean endAsked(List<Fact> facts, long beforeNanos) {
-        for (Fact fact : facts) {
-            if (fact instanceof EndAsked && fact.nanos() < beforeNanos) return true;
-        }
-        return false;
+        return facts.stream().anyMatch(fact -> fact instanceof EndAsked && fact.nanos() < beforeNanos);
     }
 }

@@ -42,7 +42,7 @@ final class LeaseKeys {
         findings.leaseEnds().forEach(end -> endedAt.put(end.lease(), end.revision()));
         checkRevocations(log, endedAt);
         for (long revision = 2; revision <= history.revision(); revision++) {
-            Operation author = findings.author(revision);
+            Operation author = findings.authors().get(revision);
             for (Event event : history.changes(revision)) {
                 if (event.getType() != Event.EventType.PUT) continue;
                 Long end = endedAt.get(event.getKv().getLease());

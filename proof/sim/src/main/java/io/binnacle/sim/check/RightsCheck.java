@@ -5,8 +5,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.rpc.Code;
 import io.binnacle.sim.client.Operation;
-import io.binnacle.sim.client.RightsLog;
-import io.binnacle.sim.client.RightsLog.Period;
+import io.binnacle.sim.client.RightsPeriod;
 import io.binnacle.sim.world.Violation;
 import java.util.List;
 
@@ -21,8 +20,8 @@ public final class RightsCheck {
     private RightsCheck() {}
 
     /** Checks all periods. */
-    public static void check(KvHistory history, List<Operation> operations, RightsLog log) {
-        for (Period period : log.periods()) {
+    public static void check(KvHistory history, List<Operation> operations, List<RightsPeriod> periods) {
+        for (RightsPeriod period : periods) {
             if (!period.had()) unchanged(history, period);
             for (Operation operation : operations) {
                 boolean within =
@@ -32,10 +31,10 @@ public final class RightsCheck {
         }
     }
 
-    private static void unchanged(KvHistory history, Period period) {
+    private static void unchanged(KvHistory history, RightsPeriod period) {
         for (long revision = period.afterRevision() + 1; revision <= period.lastRevision(); revision++) {
             for (Event event : history.changes(revision)) {
-                if (!event.getKv().getKey().toStringUtf8().startsWith(RightsLog.KEYS)) continue;
+                if (!event.getKv().getKey().toStringUtf8().startsWith(RightsPeriod.KEYS)) continue;
                 throw new Violation(NAME, "revision " + revision + " was written without permission, in " + period);
             }
         }
@@ -43,13 +42,13 @@ public final class RightsCheck {
 
     private static boolean needsRight(Operation operation) {
         return switch (operation.request()) {
-            case PutRequest put -> put.getKey().toStringUtf8().startsWith(RightsLog.KEYS);
-            case RangeRequest range -> range.getKey().toStringUtf8().startsWith(RightsLog.KEYS);
+            case PutRequest put -> put.getKey().toStringUtf8().startsWith(RightsPeriod.KEYS);
+            case RangeRequest range -> range.getKey().toStringUtf8().startsWith(RightsPeriod.KEYS);
             default -> false;
         };
     }
 
-    private static void judge(Operation operation, Period period) {
+    private static void judge(Operation operation, RightsPeriod period) {
         boolean denied = operation.status() != null && operation.status().code() == Code.PERMISSION_DENIED;
         if (period.had() ? denied : operation.outcome() == Operation.Outcome.DONE) {
             String what = denied ? "denied despite having permission" : "accepted without permission";

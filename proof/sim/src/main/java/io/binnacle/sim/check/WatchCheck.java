@@ -1,6 +1,7 @@
 package io.binnacle.sim.check;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.sim.client.WatchLog;
 import io.binnacle.sim.world.Violation;
@@ -68,7 +69,7 @@ final class WatchCheck {
         for (Event event : events.events()) {
             Event expected = next();
             if (expected == null || !matches(expected, event)) {
-                wrong("it received " + text(event) + " instead of", expected);
+                wrong("it received " + KvCheck.text(event) + " instead of", expected);
             }
             if (events.headerRevision() < revision) {
                 wrong("header revision " + events.headerRevision() + " below", expected);
@@ -86,7 +87,7 @@ final class WatchCheck {
 
     private boolean matches(Event expected, Event heard) {
         if (expected.getType() != heard.getType() || !expected.getKv().equals(heard.getKv())) return false;
-        if (!log.prevKv()) return !heard.hasPrevKv();
+        if (!log.request().getPrevKv()) return !heard.hasPrevKv();
         return !heard.hasPrevKv() || heard.getPrevKv().equals(expected.getPrevKv()); // absent if compacted
     }
 
@@ -121,40 +122,35 @@ final class WatchCheck {
     }
 
     private boolean wants(Event event) {
-        if (log.noPuts() && event.getType() == Event.EventType.PUT) return false;
-        if (log.noDeletes() && event.getType() == Event.EventType.DELETE) return false;
+        FilterType filter = event.getType() == Event.EventType.PUT ? FilterType.NOPUT : FilterType.NODELETE;
+        if (log.request().getFiltersList().contains(filter)) return false;
         String key = KvHistory.name(event.getKv().getKey());
-        ByteString end = log.rangeEnd();
-        if (end.isEmpty()) return key.equals(KvHistory.name(log.key()));
-        if (key.compareTo(KvHistory.name(log.key())) < 0) return false;
+        ByteString end = log.request().getRangeEnd();
+        if (end.isEmpty()) return key.equals(KvHistory.name(log.request().getKey()));
+        if (key.compareTo(KvHistory.name(log.request().getKey())) < 0) return false;
         return (end.size() == 1 && end.byteAt(0) == 0) || key.compareTo(KvHistory.name(end)) < 0;
     }
 
     private void wrong(String what, @Nullable Event expected) {
         throw new Violation(
                 NAME,
-                log.name() + " [" + log.key().toStringUtf8() + ", "
-                        + log.rangeEnd().toStringUtf8() + "): " + what + " "
-                        + (expected == null ? "nothing" : text(expected)) + " (revision " + revision
+                log.name() + " [" + log.request().getKey().toStringUtf8() + ", "
+                        + log.request().getRangeEnd().toStringUtf8() + "): " + what + " "
+                        + (expected == null ? "nothing" : KvCheck.text(expected)) + " (revision " + revision
                         + "), having heard " + lately());
     }
 
     /** A short summary of the most recent responses. */
     private String lately() {
-        StringBuilder text = new StringBuilder();
-        for (WatchLog.Heard one : log.heard().subList(Math.max(0, heard - SHOWN), heard)) {
-            text.append(
-                            one instanceof WatchLog.Events events
-                                    ? "Events["
-                                            + events.events().getFirst().getKv().getModRevision() + ".."
-                                            + events.events().getLast().getKv().getModRevision() + "]"
-                                    : one.toString())
-                    .append(' ');
-        }
-        return text.toString();
+        return log.heard().subList(Math.max(0, heard - SHOWN), heard).stream()
+                .map(WatchCheck::summary)
+                .toList()
+                .toString();
     }
 
-    private static String text(Event event) {
-        return event.toString().replaceAll("\\s+", " ");
+    private static String summary(WatchLog.Heard one) {
+        if (!(one instanceof WatchLog.Events events)) return one.toString();
+        return "Events[" + events.events().getFirst().getKv().getModRevision() + ".."
+                + events.events().getLast().getKv().getModRevision() + "]";
     }
 }

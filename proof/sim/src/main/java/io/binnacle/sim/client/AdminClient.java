@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Periodically compacts, defragments, saves snapshots and compares hashes. */
-final class AdminClient extends UnaryClient {
+final class AdminClient extends Client {
 
     private static final long TIMEOUT_NANOS = 6_000_000_000L;
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
@@ -33,11 +33,10 @@ final class AdminClient extends UnaryClient {
 
     void next() {
         long pauseNanosMax = lean && !records.calm() ? 3 * PAUSE_NANOS_MAX : PAUSE_NANOS_MAX;
-        if (!records.stopping()) world.after(1 + random.nextLong(pauseNanosMax), this::act);
+        after(pauseNanosMax, this::act);
     }
 
     private void act() {
-        if (records.stopping()) return;
         Host host = anybody();
         switch (random.nextInt(8)) {
             case 0, 1, 2 -> compact(host);
@@ -61,13 +60,7 @@ final class AdminClient extends UnaryClient {
         Operation operation = new Operation(number, request, world.now());
         records.add(operation);
         call(host, "KV/Compact", request, CompactionResponse.parser(), answer -> {
-            switch (answer) {
-                case Rpc.Answered<CompactionResponse>(var response) -> {
-                    operation.done(response, world.now());
-                    records.completed(ClientKind.UPKEEP);
-                }
-                case Rpc.Failed<CompactionResponse>(var status) -> operation.failed(status, world.now());
-            }
+            if (operation.ended(answer, world.now())) records.completed(ClientKind.UPKEEP);
             next();
         });
     }
@@ -84,16 +77,10 @@ final class AdminClient extends UnaryClient {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         Operation operation = new Operation(number, request, world.now());
         call(host, "Maintenance/HashKV", request, HashKVResponse.parser(), answer -> {
-            switch (answer) {
-                case Rpc.Answered<HashKVResponse>(var response) -> {
-                    records.completed(ClientKind.UPKEEP);
-                    if (!world.isCorrupted()) hashes.add(host.number(), response);
-                }
-                case Rpc.Failed<HashKVResponse>(var status) -> {
-                    operation.failed(status, world.now());
-                    if (operation.outcome() == Operation.Outcome.REFUSED) records.add(operation);
-                }
-            }
+            if (operation.ended(answer, world.now())) records.completed(ClientKind.UPKEEP);
+            if (operation.outcome() == Operation.Outcome.REFUSED) records.add(operation);
+            if (operation.response() instanceof HashKVResponse hash && !world.isCorrupted())
+                hashes.add(host.number(), hash);
             next();
         });
     }

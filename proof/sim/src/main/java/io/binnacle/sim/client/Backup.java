@@ -1,6 +1,7 @@
 package io.binnacle.sim.client;
 
 import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.backend.BoltBackend;
@@ -22,10 +23,6 @@ import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.RestoredMember;
-import io.binnacle.rpc.Code;
-import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.Status;
-import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Replies;
@@ -43,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 
 /**
  * A snapshot that a client has saved. Its digest matches, and its database opens.
@@ -63,36 +61,17 @@ public record Backup(Bytes database, HashKVResponse hash) {
     public static void save(World world, Host host, ClientLink link, Consumer<Backup> then, Runnable otherwise) {
         SplittableRandom random = world.stream("download-" + world.now());
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        var download = new Replies() {
-            private boolean over;
-
-            @Override
-            public long message(Bytes message) {
-                bytes.writeBytes(Replies.parse(message, SnapshotResponse.parser())
-                        .getBlob()
-                        .toByteArray());
-                return random.nextInt(10) == 0 ? random.nextLong(30_000_000L) : 0;
-            }
-
-            @Override
-            public void ended(Status status) {
-                if (over) return;
-                over = true;
-                Endings.judge(world, host, METHOD, status);
-                if (status.ok()) {
-                    then.accept(of(bytes.toByteArray()));
-                } else {
-                    otherwise.run();
-                }
-            }
+        ToLongFunction<Bytes> each = message -> {
+            bytes.writeBytes(
+                    Replies.parse(message, SnapshotResponse.parser()).getBlob().toByteArray());
+            return random.nextInt(10) == 0 ? random.nextLong(30_000_000L) : 0;
         };
-        ClientCall call = host.call(link, METHOD, Metadata.EMPTY, TIMEOUT_NANOS, download);
-        if (call == null) return; // the download is told of the failure
-        call.send(Bytes.EMPTY);
-        call.halfClose();
-        world.after(TIMEOUT_NANOS, () -> {
-            if (!download.over) call.cancel();
-            download.ended(new Status(Code.DEADLINE_EXCEEDED, "client gave up"));
+        new Rpc(world).stream(host, link, METHOD, SnapshotRequest.getDefaultInstance(), TIMEOUT_NANOS, each, status -> {
+            if (status.ok()) {
+                then.accept(of(bytes.toByteArray()));
+            } else {
+                otherwise.run();
+            }
         });
     }
 

@@ -2,19 +2,20 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.v3electionpb.CampaignRequest;
 import io.binnacle.api.v3electionpb.CampaignResponse;
-import io.binnacle.api.v3electionpb.LeaderKey;
 import io.binnacle.api.v3electionpb.ResignRequest;
 import io.binnacle.api.v3electionpb.ResignResponse;
 import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.LockResponse;
 import io.binnacle.api.v3lockpb.UnlockRequest;
 import io.binnacle.api.v3lockpb.UnlockResponse;
+import java.util.List;
 
 /**
  * Acquires a lock or campaigns, with a new lease each time, holds the claim for a while, and releases it in one of
@@ -37,7 +38,7 @@ final class ClaimClient extends LeaseHolder {
 
     @Override
     void next() {
-        if (!records.stopping()) world.after(1 + random.nextLong(SECOND), () -> grant(4, this::claim));
+        after(SECOND, () -> grant(4, this::claim));
     }
 
     private void claim(long lease, long ttlSeconds) {
@@ -59,17 +60,10 @@ final class ClaimClient extends LeaseHolder {
     /** Both services put a key once, and delete it if the client disconnects or releases the claim. */
     private ByteString enter(ByteString name, long lease, ByteString value) {
         ByteString key = name.concat(ByteString.copyFromUtf8("/" + Long.toHexString(lease)));
-        mayHappen(PutRequest.newBuilder()
-                .setKey(key)
-                .setValue(value)
-                .setLease(lease)
-                .build());
-        mayHappen(DeleteRangeRequest.newBuilder().setKey(key).build());
+        var put = PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
+        for (var change : List.of(put, DeleteRangeRequest.newBuilder().setKey(key)))
+            records.add(new Operation(number, change.build(), world.now()));
         return key;
-    }
-
-    private void mayHappen(Message change) {
-        records.add(new Operation(number, change, world.now()));
     }
 
     private long patience() {
@@ -85,16 +79,9 @@ final class ClaimClient extends LeaseHolder {
                 letGo(lease);
                 return;
             }
-            UnlockRequest unlock =
-                    UnlockRequest.newBuilder().setKey(locked.getKey()).build();
-            hold(
-                    new ClaimLog.Claim("lock", key, lease, locked.getHeader().getRevision(), world.now()),
-                    () -> send(
-                            "/v3lockpb.Lock/Unlock",
-                            unlock,
-                            UnlockResponse.parser(),
-                            TIMEOUT_NANOS,
-                            _ -> letGo(lease)));
+            var unlock = UnlockRequest.newBuilder().setKey(locked.getKey()).build();
+            Claim claim = new Claim("lock", key, lease, locked.getHeader().getRevision(), world.now());
+            hold(claim, "/v3lockpb.Lock/Unlock", unlock, UnlockResponse.parser());
         });
     }
 
@@ -111,38 +98,28 @@ final class ClaimClient extends LeaseHolder {
                 letGo(lease);
                 return;
             }
-            LeaderKey leader = won.getLeader();
-            ResignRequest resign = ResignRequest.newBuilder().setLeader(leader).build();
-            hold(
-                    new ClaimLog.Claim("lead", key, lease, 0, world.now()),
-                    () -> send(
-                            "/v3electionpb.Election/Resign",
-                            resign,
-                            ResignResponse.parser(),
-                            TIMEOUT_NANOS,
-                            _ -> letGo(lease)));
+            var resign = ResignRequest.newBuilder().setLeader(won.getLeader()).build();
+            Claim claim = new Claim("lead", key, lease, 0, world.now());
+            hold(claim, "/v3electionpb.Election/Resign", resign, ResignResponse.parser());
         });
     }
 
-    private void hold(ClaimLog.Claim claim, Runnable release) {
+    private <T extends Message> void hold(Claim claim, String path, Message release, Parser<T> parser) {
+        int place = records.claims().size();
         records.claims().add(claim);
         world.after(1 + random.nextLong(2 * SECOND), () -> {
             if (random.nextInt(4) == 0) {
-                letLapse(claim.lease()); // holds the claim until expiry
+                renewed = 0;
+                look(claim.lease()); // holds the claim until expiry
                 return;
             }
-            claim.released(world.now());
+            records.claims().set(place, claim.released(world.now()));
             if (random.nextBoolean()) {
-                release.run();
+                send(path, release, parser, TIMEOUT_NANOS, _ -> letGo(claim.lease()));
             } else {
                 letGo(claim.lease());
             }
         });
-    }
-
-    private void letLapse(long lease) {
-        renewed = 0;
-        look(lease);
     }
 
     private void letGo(long lease) {

@@ -10,7 +10,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.sim.world.User;
 
 /** Reads and writes keys that require a permission, whether or not its user currently has it. */
-final class GuestClient extends UnaryClient {
+final class GuestClient extends Client {
 
     private static final long TIMEOUT_NANOS = 4_000_000_000L;
     private static final long PAUSE_NANOS_MAX = 300_000_000L;
@@ -22,12 +22,11 @@ final class GuestClient extends UnaryClient {
     }
 
     void next() {
-        if (!records.stopping()) world.after(1 + random.nextLong(PAUSE_NANOS_MAX), this::act);
+        after(PAUSE_NANOS_MAX, this::act);
     }
 
     private void act() {
-        if (records.stopping()) return;
-        ByteString key = ByteString.copyFromUtf8(RightsLog.KEYS + random.nextInt(3));
+        ByteString key = ByteString.copyFromUtf8(RightsPeriod.KEYS + random.nextInt(3));
         if (random.nextInt(3) == 0) {
             ask("Range", RangeRequest.newBuilder().setKey(key).build(), RangeResponse.parser());
         } else {

@@ -22,7 +22,6 @@ public final class Insistent {
     private static final ByteString NO_KEY = ByteString.copyFromUtf8("nobody writes this");
 
     private final World world;
-    private final Rpc rpc;
     private final Host host;
     private final ClientLink link;
     private int asked;
@@ -33,7 +32,6 @@ public final class Insistent {
     /** Creates a client for a member that must respond from this point on. */
     public Insistent(World world, Host host, ClientLink link) {
         this.world = world;
-        this.rpc = new Rpc(world);
         this.host = host;
         this.link = link;
         this.answeredNanos = world.now();
@@ -58,7 +56,7 @@ public final class Insistent {
     }
 
     private <T extends Message> void ask(String method, Message request, Parser<T> parser) {
-        rpc.unary(host, link, "/etcdserverpb." + method, request, parser, TIMEOUT_NANOS, answer -> {
+        new Rpc(world).unary(host, link, "/etcdserverpb." + method, request, parser, TIMEOUT_NANOS, answer -> {
             if (answer instanceof Rpc.Answered<T>) {
                 heard();
             } else {

@@ -11,7 +11,7 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import java.util.function.Function;
 
 /** Reads and writes keys, one operation at a time. Stays with a host as long as it responds. */
-final class KvClient extends UnaryClient {
+final class KvClient extends Client {
 
     private static final long TIMEOUT_NANOS_MIN = 1_500_000_000L;
     private static final long TIMEOUT_NANOS_MAX = 6_000_000_000L;

@@ -13,11 +13,7 @@ final class LeaseClient extends LeaseHolder {
 
     @Override
     void next() {
-        if (!records.stopping()) world.after(1 + random.nextLong(1_500_000_000L), this::begin);
-    }
-
-    private void begin() {
-        grant(5, (id, ttlSeconds) -> hold(id, ttlSeconds, random.nextInt(6)));
+        after(1_500_000_000L, () -> grant(5, (id, ttlSeconds) -> hold(id, ttlSeconds, random.nextInt(6))));
     }
 
     /** Renews the lease the given number of times, then revokes it or lets it expire. */

@@ -10,7 +10,7 @@ import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 
 /** A client that holds one lease at a time, and logs what it learns of it. It stays with a host that responds. */
-abstract class LeaseHolder extends UnaryClient {
+abstract class LeaseHolder extends Client {
     /** A callback for a lease that was granted. */
     @FunctionalInterface
     interface Granted {
@@ -43,7 +43,6 @@ abstract class LeaseHolder extends UnaryClient {
 
     /** Asks for a lease of at least two seconds, and starts over if that fails. */
     final void grant(int ttlSecondsMax, Granted then) {
-        if (records.stopping()) return;
         long id = number * 100_000L + ++made;
         long sent = world.now();
         long ttlSeconds = 2L + random.nextInt(ttlSecondsMax - 1);

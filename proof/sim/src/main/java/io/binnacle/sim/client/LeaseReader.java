@@ -7,7 +7,7 @@ import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 
 /** Asks members for the list of leases, then for the keys attached to one of them. */
-final class LeaseReader extends UnaryClient {
+final class LeaseReader extends Client {
 
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
     private static final long PAUSE_NANOS_MAX = 2_000_000_000L;

@@ -1,7 +1,9 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
+import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One client request and its outcome. Written by the client until the request ends, and read-only afterwards. */
@@ -16,6 +18,13 @@ public final class Operation {
         /** May have taken effect, may take effect later, or may never do so. */
         UNKNOWN
     }
+
+    private static final Set<Code> REFUSALS = Set.of(
+            Code.INVALID_ARGUMENT,
+            Code.NOT_FOUND,
+            Code.OUT_OF_RANGE,
+            Code.FAILED_PRECONDITION,
+            Code.RESOURCE_EXHAUSTED);
 
     private final int client;
     private final Message request;
@@ -33,6 +42,15 @@ public final class Operation {
         this.calledNanos = calledNanos;
     }
 
+    /** Records the end of its call, and returns whether that has brought a response. */
+    <T extends Message> boolean ended(Rpc.Answer<T> answer, long nanos) {
+        switch (answer) {
+            case Rpc.Answered<T>(T answered) -> done(answered, nanos);
+            case Rpc.Failed<T>(Status why) -> failed(why, nanos);
+        }
+        return outcome == Outcome.DONE;
+    }
+
     /** Records a successful response. */
     public void done(Message answer, long nanos) {
         outcome = Outcome.DONE;
@@ -44,23 +62,8 @@ public final class Operation {
     public void failed(Status why, long nanos) {
         status = why;
         returnedNanos = nanos;
-        outcome = switch (why.code()) {
-            case INVALID_ARGUMENT, NOT_FOUND, OUT_OF_RANGE, FAILED_PRECONDITION, RESOURCE_EXHAUSTED -> Outcome.REFUSED;
-            case OK,
-                    CANCELLED,
-                    UNKNOWN,
-                    DEADLINE_EXCEEDED,
-                    ALREADY_EXISTS,
-                    PERMISSION_DENIED,
-                    ABORTED,
-                    UNIMPLEMENTED,
-                    INTERNAL,
-                    UNAVAILABLE,
-                    DATA_LOSS,
-                    UNAUTHENTICATED -> Outcome.UNKNOWN;
-        };
         // a write that hits the quota is still applied, as in etcd
-        if (lacksSpace()) outcome = Outcome.UNKNOWN;
+        outcome = REFUSALS.contains(why.code()) && !lacksSpace() ? Outcome.REFUSED : Outcome.UNKNOWN;
     }
 
     /** Whether it failed because the database is full. */

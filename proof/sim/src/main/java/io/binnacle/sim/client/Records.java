@@ -19,8 +19,8 @@ public final class Records {
     private final List<WatchLog> watches = new ArrayList<>();
     private final LeaseLog leases = new LeaseLog();
     private final List<LeaseTimeToLiveResponse> leaseKeys = new ArrayList<>();
-    private final ClaimLog claims = new ClaimLog();
-    private final RightsLog rights = new RightsLog();
+    private final List<Claim> claims = new ArrayList<>();
+    private final List<RightsPeriod> rights = new ArrayList<>();
     private final SpaceLog spaces = new SpaceLog();
     private final List<Long> liveLeases = new ArrayList<>();
     private long seenRevision = 1;
@@ -49,12 +49,12 @@ public final class Records {
     }
 
     /** The lock holders and election leaders. */
-    public ClaimLog claims() {
+    public List<Claim> claims() {
         return claims;
     }
 
     /** The periods in which a user had write permission. */
-    public RightsLog rights() {
+    public List<RightsPeriod> rights() {
         return rights;
     }
 

@@ -8,20 +8,13 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Generates one client's requests. All are valid in etcd, and every value identifies its writer. */
 final class Requests {
 
     /** Slightly below the limit on operations per transaction. */
     private static final int MANY_MAX = 120;
-
-    private static final Compare.CompareResult[] RESULTS = {
-        Compare.CompareResult.EQUAL,
-        Compare.CompareResult.GREATER,
-        Compare.CompareResult.LESS,
-        Compare.CompareResult.NOT_EQUAL
-    };
 
     private final Records records;
     private final Keys keys;
@@ -114,8 +107,8 @@ final class Requests {
         }
         int kind = random.nextInt(12);
         if (kind == 0) return txn.build(); // comparisons only
-        addOps(kind < 3, place, txn::addSuccess);
-        if (random.nextInt(3) > 0) addOps(kind < 3, place, txn::addFailure);
+        addOps(kind < 3, place, txn::addSuccessBuilder);
+        if (random.nextInt(3) > 0) addOps(kind < 3, place, txn::addFailureBuilder);
         return txn.build();
     }
 
@@ -150,46 +143,29 @@ final class Requests {
                 compare.setTarget(Compare.CompareTarget.VALUE)
                         .setValue(ByteString.copyFromUtf8("c" + random.nextInt(1, 30)));
         }
-        return compare.setResult(RESULTS[random.nextInt(RESULTS.length)]).build();
+        return compare.setResultValue(random.nextInt(4)).build();
     }
 
     /** A nested transaction on a separate key, so that earlier operations cannot affect its comparison. */
     private TxnRequest inner(ByteString key) {
-        return TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder()
-                        .setKey(key)
-                        .setTarget(Compare.CompareTarget.CREATE)
-                        .setCreateRevision(0))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(put(key)))
-                .addFailure(RequestOp.newBuilder()
-                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)))
-                .build();
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addCompareBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.CREATE)
+                .setCreateRevision(0);
+        txn.addSuccessBuilder().setRequestPut(put(key));
+        txn.addFailureBuilder().getRequestDeleteRangeBuilder().setKey(key);
+        return txn.build();
     }
 
     /** Adds operations without touching any key twice, which etcd would reject. */
-    private void addOps(boolean readsOnly, int place, Consumer<RequestOp> to) {
-        if (readsOnly || random.nextBoolean()) {
-            to.accept(RequestOp.newBuilder()
-                    .setRequestRange(RangeRequest.newBuilder().setKey(keys.at(place)))
-                    .build());
-        }
+    private void addOps(boolean readsOnly, int place, Supplier<RequestOp.Builder> added) {
+        if (readsOnly || random.nextBoolean())
+            added.get().getRequestRangeBuilder().setKey(keys.at(place));
         if (readsOnly) return;
         int puts = 1 + random.nextInt(3);
-        for (int put = 0; put < puts; put++) {
-            to.accept(RequestOp.newBuilder()
-                    .setRequestPut(put(keys.at(place + put)))
-                    .build());
-        }
-        if (random.nextInt(4) == 0) {
-            DeleteRangeRequest other = DeleteRangeRequest.newBuilder()
-                    .setKey(keys.at(place + puts))
-                    .build();
-            to.accept(RequestOp.newBuilder().setRequestDeleteRange(other).build());
-        }
-        if (random.nextInt(6) == 0) {
-            to.accept(RequestOp.newBuilder()
-                    .setRequestTxn(inner(keys.at(place + puts + 1)))
-                    .build());
-        }
+        for (int put = 0; put < puts; put++) added.get().setRequestPut(put(keys.at(place + put)));
+        if (random.nextInt(4) == 0) added.get().getRequestDeleteRangeBuilder().setKey(keys.at(place + puts));
+        if (random.nextInt(6) == 0) added.get().setRequestTxn(inner(keys.at(place + puts + 1)));
     }
 }

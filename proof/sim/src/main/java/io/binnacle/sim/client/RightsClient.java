@@ -21,14 +21,14 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 
 /** An administrator that enables auth, then repeatedly grants and revokes one user's permission. */
-final class RightsClient extends UnaryClient {
+final class RightsClient extends Client {
 
     private static final long TIMEOUT_NANOS = 4 * SECOND;
     /** How long after the client gives up a paused host may still execute its request. */
     private static final long LATE_NANOS_MAX = 15 * SECOND;
 
     private static final String ROLE = "writer";
-    private static final ByteString FROM = ByteString.copyFromUtf8(RightsLog.KEYS);
+    private static final ByteString FROM = ByteString.copyFromUtf8(RightsPeriod.KEYS);
     private static final ByteString TO = ByteString.copyFromUtf8("allowed0"); // '/' + 1
 
     private long doubtUntilNanos;
@@ -122,7 +122,7 @@ final class RightsClient extends UnaryClient {
             }
             long revision = found.getHeader().getRevision();
             world.after(SECOND / 5 + random.nextLong(3 * SECOND), () -> {
-                var period = new RightsLog.Period(had, from, world.now(), revision, records.seenRevision());
+                var period = new RightsPeriod(had, from, world.now(), revision, records.seenRevision());
                 if (from > doubtUntilNanos) records.rights().add(period);
                 then.run();
             });

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  * Fills the database until the cluster rejects writes, then frees space as etcd's manual describes: delete, compact,
  * defragment, disarm.
  */
-final class SpaceClient extends UnaryClient {
+final class SpaceClient extends Client {
 
     private static final long TIMEOUT_NANOS = 5 * SECOND;
     private static final ByteString FROM = ByteString.copyFromUtf8("big/");

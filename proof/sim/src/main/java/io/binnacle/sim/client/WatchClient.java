@@ -11,19 +11,17 @@ import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Replies;
 import io.binnacle.sim.world.Violation;
-import io.binnacle.sim.world.World;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client with several watchers on one stream. If the stream breaks, it opens another and resumes where it left off.
  */
-final class WatchClient {
+final class WatchClient extends Client {
 
     private static final long RETRY_NANOS_MAX = 400_000_000L;
     private static final long LIFE_NANOS_MAX = 20_000_000_000L;
@@ -33,40 +31,22 @@ final class WatchClient {
      */
     private static final long PROGRESS_NANOS_MAX = 6_000_000_000L;
 
-    private final World world;
-    private final Addresses addresses;
-    private final Records records;
-    private final int number;
     private final List<WatchLog> logs;
     /** The maximum time this client takes to process a message; 0 for a client that is always fast. */
     private final long slowNanosMax;
     /** Whether its watchers start at the beginning of the history rather than at the current revision. */
     private final boolean fromBeginning;
 
-    private final SplittableRandom random;
-    private int streams;
-
-    WatchClient(
-            World world,
-            Addresses addresses,
-            Records records,
-            int number,
-            List<WatchLog> logs,
-            long slowNanosMax,
-            boolean fromBeginning) {
-        this.world = world;
-        this.addresses = addresses;
-        this.records = records;
-        this.number = number;
+    WatchClient(Workload workload, List<WatchLog> logs, long slowNanosMax, boolean fromBeginning) {
+        super(workload, "watch-client", Long.MAX_VALUE);
         this.logs = List.copyOf(logs);
         this.slowNanosMax = slowNanosMax;
         this.fromBeginning = fromBeginning;
-        this.random = world.stream("watch-client-" + number);
     }
 
     void open() {
-        int attempt = streams++;
-        Host host = addresses.hosts().get((number + attempt) % addresses.hosts().size());
+        Host host = current();
+        at++;
         Metadata headers = random.nextInt(3) == 0 ? Metadata.of("hasleader", "true") : Metadata.EMPTY;
         Stream stream = new Stream(host);
         stream.call =
@@ -75,6 +55,11 @@ final class WatchClient {
         logs.forEach(stream::create);
         if (!records.stopping()) world.after(1 + random.nextLong(LIFE_NANOS_MAX), stream::leave);
         world.after(1 + random.nextLong(2_000_000_000L), stream::askProgress);
+    }
+
+    /** The revision from which a watcher goes on; 0 for the current one. */
+    private long wanted(WatchLog log) {
+        return log.nextRevision() == 0 && fromBeginning ? 1 : log.nextRevision();
     }
 
     private final class Stream implements Replies {
@@ -101,20 +86,13 @@ final class WatchClient {
         }
 
         void create(WatchLog log) {
-            int at = logs.indexOf(log);
+            int place = logs.indexOf(log);
             asked.put(++lastId, log);
-            WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
-                    .setKey(log.key())
-                    .setRangeEnd(log.rangeEnd())
+            WatchCreateRequest.Builder create = log.request().toBuilder()
                     .setWatchId(lastId)
-                    .setPrevKv(log.prevKv())
-                    .setProgressNotify(at % 2 == 0)
-                    .setFragment(at % 3 == 2);
-            if (log.noPuts()) create.addFilters(WatchCreateRequest.FilterType.NOPUT);
-            if (log.noDeletes()) create.addFilters(WatchCreateRequest.FilterType.NODELETE);
-            long start = log.nextRevision();
-            if (start == 0 && fromBeginning) start = 1;
-            create.setStartRevision(start);
+                    .setStartRevision(wanted(log))
+                    .setProgressNotify(place % 2 == 0)
+                    .setFragment(place % 3 == 2);
             send(WatchRequest.newBuilder().setCreateRequest(create).build());
         }
 
@@ -169,7 +147,7 @@ final class WatchClient {
                 throw new Violation("watch", "response for a watcher that was never requested: " + response);
             }
             if (response.getCreated() && !response.getCanceled()) {
-                long wanted = log.nextRevision() == 0 && fromBeginning ? 1 : log.nextRevision();
+                long wanted = wanted(log);
                 created.add(log);
                 long start = wanted == 0 ? revision + 1 : wanted;
                 startRevision = Math.max(startRevision, start);

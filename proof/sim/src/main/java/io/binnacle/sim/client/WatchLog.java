@@ -1,6 +1,6 @@
 package io.binnacle.sim.client;
 
-import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.mvccpb.Event;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,24 +27,15 @@ public final class WatchLog {
     public record Compacted(long revision) implements Heard {}
 
     private final String name;
-    private final ByteString key;
-    private final ByteString rangeEnd;
-    private final boolean noPuts;
-    private final boolean noDeletes;
-    private final boolean prevKv;
+    private final WatchCreateRequest request;
     private final List<Heard> heard = new ArrayList<>();
     private long nextRevision;
     private long fromRevision;
 
-    /** Creates the log for a watcher on a range. */
-    public WatchLog(
-            String name, ByteString key, ByteString rangeEnd, boolean noPuts, boolean noDeletes, boolean prevKv) {
+    /** Creates the log for a watcher. Each stream adds its own id, start and options to the request. */
+    public WatchLog(String name, WatchCreateRequest request) {
         this.name = name;
-        this.key = key;
-        this.rangeEnd = rangeEnd;
-        this.noPuts = noPuts;
-        this.noDeletes = noDeletes;
-        this.prevKv = prevKv;
+        this.request = request;
     }
 
     /** Records a response and advances the revision from which the client would resume. */
@@ -69,29 +60,9 @@ public final class WatchLog {
         return name;
     }
 
-    /** The first key. */
-    public ByteString key() {
-        return key;
-    }
-
-    /** The end of the range as in requests. */
-    public ByteString rangeEnd() {
-        return rangeEnd;
-    }
-
-    /** Whether puts are filtered out. */
-    public boolean noPuts() {
-        return noPuts;
-    }
-
-    /** Whether deletions are filtered out. */
-    public boolean noDeletes() {
-        return noDeletes;
-    }
-
-    /** Whether events include the previous key-value pair. */
-    public boolean prevKv() {
-        return prevKv;
+    /** Its range, its filters, and whether events include the previous pair. */
+    public WatchCreateRequest request() {
+        return request;
     }
 
     /** The first revision the watcher must receive; 0 until it is first created. */

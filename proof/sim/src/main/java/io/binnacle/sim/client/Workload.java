@@ -3,6 +3,7 @@ package io.binnacle.sim.client;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,17 +58,19 @@ public final class Workload {
         Mixture mixture = lean ? drawn.lean() : drawn;
         Pace steady = Pace.steady(mixture.pauseNanosMax());
         ByteString all = ByteString.copyFrom(new byte[1]);
+        var everything = WatchCreateRequest.newBuilder().setKey(all).setRangeEnd(all);
         for (int auditor = 0; auditor < AUDITORS; auditor++) {
-            WatchLog log = new WatchLog("audit-" + auditor, all, all, false, false, true);
+            WatchLog log =
+                    new WatchLog("audit-" + auditor, everything.setPrevKv(true).build());
             auditors.add(log);
             records.watches().add(log);
-            new WatchClient(world, addresses, records, clients++, List.of(log), 0, true).open();
+            new WatchClient(this, List.of(log), 0, true).open();
         }
         for (int client = 0; client < (lean ? LEAN_KV_CLIENTS : KV_CLIENTS); client++)
-            kvClient(steady, false, keys, mixture);
-        for (int left = some(READERS, random); left > 0; left--) kvClient(steady, true, keys, mixture);
+            new KvClient(this, steady, false, keys, mixture).next();
+        for (int left = some(READERS, random); left > 0; left--) new KvClient(this, steady, true, keys, mixture).next();
         Pace rushes = Pace.rushes(random);
-        for (int left = lean ? 0 : CROWD; left > 0; left--) kvClient(rushes, false, keys, mixture);
+        for (int left = lean ? 0 : CROWD; left > 0; left--) new KvClient(this, rushes, false, keys, mixture).next();
         for (int left = lean ? 1 : LEASE_CLIENTS; left > 0; left--) new LeaseClient(this).next();
         if (some(1, random) > 0) new LeaseReader(this).next();
         for (int left = some(CLAIM_CLIENTS, random); left > 0; left--) new ClaimClient(this).next();
@@ -76,14 +79,11 @@ public final class Workload {
             for (int at = 0; at < WATCHERS; at++) logs.add(watcher(clients + "." + at, keys, random));
             records.watches().addAll(logs);
             long slow = left == 1 ? 600_000_000L : 0;
-            WatchClient watching =
-                    new WatchClient(world, addresses, records, clients++, logs, slow, random.nextInt(3) == 0);
+            WatchClient watching = new WatchClient(this, logs, slow, random.nextInt(3) == 0);
             world.after(1 + random.nextLong(10_000_000_000L), watching::open);
         }
         if (first && world.stream("users").nextInt(lean ? 16 : 3) == 0) {
-            for (int client = 0; client < GUESTS; client++) {
-                new GuestClient(this).next();
-            }
+            for (int client = 0; client < GUESTS; client++) new GuestClient(this).next();
             world.after(1 + random.nextLong(5_000_000_000L), new RightsClient(this)::begin);
         }
         if (fillsUp) new SpaceClient(this, this::knownRevision).next();
@@ -92,7 +92,7 @@ public final class Workload {
 
     /** Makes one put as a new client, and passes on its revision, or 0 if that is not known. */
     public void put(PutRequest request, LongConsumer then) {
-        UnaryClient client = new UnaryClient(this, "one-put", 4 * UnaryClient.SECOND) {};
+        Client client = new Client(this, "one-put", 4 * Client.SECOND) {};
         client.operate(
                 client.anybody(), "Put", request, PutResponse.parser(), put -> then.accept(Records.revision(put)));
     }
@@ -107,21 +107,15 @@ public final class Workload {
         return clients++;
     }
 
-    private void kvClient(Pace pace, boolean onlyReads, Keys keys, Mixture mixture) {
-        new KvClient(this, pace, onlyReads, keys, mixture).next();
-    }
-
     private static WatchLog watcher(String name, Keys keys, SplittableRandom random) {
         boolean one = random.nextBoolean();
         Keys.Range range = keys.range(random);
         int filter = random.nextInt(6);
+        var request = WatchCreateRequest.newBuilder().setKey(one ? keys.key(random) : range.from());
+        if (!one) request.setRangeEnd(range.to());
+        if (filter < 2) request.addFiltersValue(filter); // no puts, or no deletions
         return new WatchLog(
-                "watch-" + name,
-                one ? keys.key(random) : range.from(),
-                one ? ByteString.EMPTY : range.to(),
-                filter == 0,
-                filter == 1,
-                random.nextBoolean());
+                "watch-" + name, request.setPrevKv(random.nextBoolean()).build());
     }
 
     /** Whether a client writes until space runs out, in which case members need a quota. */

@@ -40,21 +40,23 @@ public final class Host {
     private long pausedUntilNanos;
     private int lives;
 
-    Scale.Source scale = Scale.Source.NONE;
+    /** How later processes read their StatefulSet. */
+    public Scale.Source scale = Scale.Source.NONE;
+    /** The first password of later processes. */
+    public String rootPassword = "";
+    /** The log's segment and buffer sizes; null if each process draws its own. */
+    public @Nullable WalConfig logConfig;
+    /** False for a clone of another machine: while it asks to rejoin, the address in its flags does not lead to it. */
+    public boolean hasItsAddress = true;
+
     CompactionPolicy compaction = new CompactionPolicy.Off();
-    String rootPassword = "";
     boolean checksKeys = true;
     boolean checksCompactions = true;
 
     /** Null if each process draws its own. */
     @Nullable
-    WalConfig logConfig;
-
-    /** Likewise. */
-    @Nullable
     Bounds bounds;
 
-    boolean hasItsAddress = true;
     private boolean joined;
 
     /** Creates a machine with no process. {@code number} starts at 1 and is never reused. */
@@ -122,25 +124,10 @@ public final class Host {
         autopilot = ofAll;
     }
 
-    /** Sets how all processes subsequently started on this host read their StatefulSet. */
-    public void scale(Scale.Source ofAll) {
-        scale = ofAll;
-    }
-
-    /** Sets the first password of all processes subsequently started on this host. */
-    public void rootPassword(String ofAll) {
-        rootPassword = ofAll;
-    }
-
     /** What its process says that it waits for; empty if it says nothing. */
     public String waitsFor() {
         if (rejoining != null) return rejoining.waitsFor();
         return life == null ? "" : life.member().health().waitsFor();
-    }
-
-    /** Makes it a clone of another machine: while it asks to rejoin, the address in its flags does not lead to it. */
-    public void loseAddress() {
-        hasItsAddress = false;
     }
 
     /** Whether its member would repair a damaged database. */
@@ -162,11 +149,6 @@ public final class Host {
     public void raisesAlarms(boolean forKeys, boolean forCompactions) {
         checksKeys = forKeys;
         checksCompactions = forCompactions;
-    }
-
-    /** Sets the log's segment and buffer sizes for all processes subsequently started on this host. */
-    public void logConfig(WalConfig ofAll) {
-        logConfig = ofAll;
     }
 
     /** Whether its member joined an existing cluster, and so may have been a learner. */

@@ -52,7 +52,7 @@ public final class Life implements PeerPort {
     /** Where every member keeps its data. */
     static final Path DATA = Path.of("/d/data");
 
-    private static final int LOOPS = 2;
+    static final int LOOPS = 2;
     private static final int REQUEST_BYTES_MAX = 3 << 19;
     private static final int TXN_OPS_MAX = 128;
     private static final long WATCH_PROGRESS_NANOS = 4_000_000_000L;
@@ -131,7 +131,7 @@ public final class Life implements PeerPort {
                         this, new LocalPeer(id, cluster, setup.cluster().advertisePeerUrls(), SemVer.SERVER), inbox),
                 net.remote(),
                 bounds.member());
-        for (int index = 0; index < LOOPS; index++) loops.add(new SimLoop(world, this, index, LOOPS));
+        for (int index = 0; index < LOOPS; index++) loops.add(new SimLoop(world, this, index));
         TokenScheme tokens = new TokenScheme.Simple(random.split());
         var listening = new AmnesiaGuard.Listening(AmnesiaGuard.LISTEN_NANOS, () -> false);
         MemberHost lent = new MemberHost(

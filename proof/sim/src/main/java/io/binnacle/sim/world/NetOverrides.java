@@ -19,6 +19,9 @@ public final class NetOverrides {
     /** Sees every Raft message but a snapshot as it is sent, and returns whether it is lost. */
     public Predicate<Message> drops = _ -> false;
 
+    /** Whether peers show a certificate. */
+    public boolean certified = true;
+
     /** Whether the transports have room for proposals. */
     public boolean takesProposals = true;
 

@@ -88,7 +88,6 @@ public final class PeerNet {
     private double doubling;
     private double reordering;
     private long slowNanosMax;
-    private boolean certified = true;
 
     /** Creates a network with no faults. */
     public PeerNet(World world, LifeWatcher watcher) {
@@ -124,11 +123,6 @@ public final class PeerNet {
         slowNanosMax = nanosMax;
     }
 
-    /** Sets whether peers show a certificate, as they do at first. */
-    public void certificates(boolean shown) {
-        certified = shown;
-    }
-
     /** Cuts or restores the link from one host to another. */
     public void cut(Host from, Host to, boolean now) {
         Way way = way(from, to);
@@ -138,9 +132,7 @@ public final class PeerNet {
 
     /** Restores all links and clears all message faults. */
     public void heal() {
-        loss = 0;
-        doubling = 0;
-        reordering = 0;
+        unreliable(0);
         slowNanosMax = 0;
         for (Way way : ways.values()) {
             if (way.cut) way.sinceNanos = world.now();
@@ -231,7 +223,7 @@ public final class PeerNet {
                 return;
             }
             Consumer<PeerAnswer.Answered> back = answer -> cross(to.host(), from, () -> finish.accept(answer));
-            User user = certified ? User.GUEST : User.NOBODY;
+            User user = overrides.certified ? User.GUEST : User.NOBODY;
             cross(from, to.host(), () -> to.serve(new SimExchange(user, method, path, headers, body, back)));
         };
     }

@@ -13,16 +13,14 @@ final class SimLoop implements Loop, Agent {
     private final World world;
     private final Life life;
     private final int index;
-    private final int count;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private boolean inside;
     private int timers;
 
-    SimLoop(World world, Life life, int index, int count) {
+    SimLoop(World world, Life life, int index) {
         this.world = world;
         this.life = life;
         this.index = index;
-        this.count = count;
     }
 
     @Override
@@ -96,7 +94,7 @@ final class SimLoop implements Loop, Agent {
 
     @Override
     public int count() {
-        return count;
+        return Life.LOOPS;
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.binnacle.sim.check;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.sim.client.ClaimLog;
+import io.binnacle.sim.client.Claim;
 import io.binnacle.sim.client.LeaseLog;
 import io.binnacle.sim.world.Violation;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ClaimCheckTest {
@@ -13,7 +15,7 @@ final class ClaimCheckTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final Story story = new Story();
-    private final ClaimLog log = new ClaimLog();
+    private final List<Claim> log = new ArrayList<>();
     private final LeaseLog leases = new LeaseLog();
 
     private void check() {
@@ -26,17 +28,15 @@ final class ClaimCheckTest {
         story.happens(Story.put(key, "", lease));
     }
 
-    private ClaimLog.Claim claims(String name, String key, long lease, long revision, long from) {
-        ClaimLog.Claim claim = new ClaimLog.Claim(name, Story.bytes(key), lease, revision, from);
-        log.add(claim);
-        return claim;
+    private void claims(String name, String key, long lease, long revision, long from) {
+        log.add(new Claim(name, Story.bytes(key), lease, revision, from));
     }
 
     @Test
     void aLockMayGoFromOneToTheNext() {
         enters("lock/a", 1);
         enters("lock/b", 2);
-        claims("lock", "lock/a", 1, 2, SECOND).released(2 * SECOND);
+        log.add(new Claim("lock", Story.bytes("lock/a"), 1, 2, SECOND).released(2 * SECOND));
         story.happens(Story.delete("lock/a", ""));
         claims("lock", "lock/b", 2, 4, 2 * SECOND);
 

@@ -6,16 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Operation;
-import io.binnacle.sim.client.RightsLog;
+import io.binnacle.sim.client.RightsPeriod;
 import io.binnacle.sim.world.Violation;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class RightsCheckTest {
 
-    private static final String KEY = RightsLog.KEYS + "0";
+    private static final String KEY = RightsPeriod.KEYS + "0";
 
     private final Story story = new Story();
-    private final RightsLog log = new RightsLog();
+    private final List<RightsPeriod> log = new ArrayList<>();
 
     private void check() {
         RightsCheck.check(story.history, story.operations, log);
@@ -29,8 +31,8 @@ final class RightsCheckTest {
 
     @Test
     void aRightIsGivenAndTakenBack() {
-        log.add(new RightsLog.Period(true, 10, 20, 1, 2));
-        log.add(new RightsLog.Period(false, 30, 40, 2, 3));
+        log.add(new RightsPeriod(true, 10, 20, 1, 2));
+        log.add(new RightsPeriod(false, 30, 40, 2, 3));
         story.done(Story.put(KEY, "a"), 11, 12);
         denied(19, 31);
         denied(31, 32);
@@ -41,7 +43,7 @@ final class RightsCheckTest {
 
     @Test
     void whatIsAcceptedAfterTheLossOfARightIsFound() {
-        log.add(new RightsLog.Period(false, 10, 20, 1, 1));
+        log.add(new RightsPeriod(false, 10, 20, 1, 1));
         story.done(Story.get(KEY), 11, 12);
 
         assertThatThrownBy(this::check)
@@ -51,7 +53,7 @@ final class RightsCheckTest {
 
     @Test
     void aWriteOfWhichNobodyHeardIsFoundInTheHistory() {
-        log.add(new RightsLog.Period(false, 10, 20, 1, 2));
+        log.add(new RightsPeriod(false, 10, 20, 1, 2));
         story.happens(Story.put(KEY, "a"));
         story.unknown(Story.put(KEY, "a"), 9);
 
@@ -62,7 +64,7 @@ final class RightsCheckTest {
 
     @Test
     void aRightThatHelpsNobodyIsFound() {
-        log.add(new RightsLog.Period(true, 10, 20, 1, 1));
+        log.add(new RightsPeriod(true, 10, 20, 1, 1));
         denied(11, 12);
 
         assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("despite having permission");

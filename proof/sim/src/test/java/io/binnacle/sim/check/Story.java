@@ -19,14 +19,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /** A hand-written history: the store's changes and the clients' observations. */
 final class Story {
 
     final KvHistory history = new KvHistory();
     final List<Operation> operations = new ArrayList<>();
-    private final TreeMap<String, KeyValue> state = new TreeMap<>();
 
     static ByteString bytes(String text) {
         return ByteString.copyFromUtf8(text);
@@ -54,7 +52,7 @@ final class Story {
     /** Applies a request to the store as its next revision. */
     Message happens(Message request) {
         long revision = history.revision() + 1;
-        KvModel.Effect effect = KvModel.run(request, state, revision, history::state);
+        KvModel.Effect effect = KvModel.judge(request, history, revision - 1);
         List<Event> events = new ArrayList<>();
         for (Event event : effect.events()) {
             KeyValue before = history.at(KvHistory.name(event.getKv().getKey()), revision - 1);

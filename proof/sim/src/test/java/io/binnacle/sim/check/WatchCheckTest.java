@@ -2,6 +2,8 @@ package io.binnacle.sim.check;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.binnacle.sim.client.WatchLog;
 import io.binnacle.sim.world.Violation;
 import org.junit.jupiter.api.BeforeEach;
@@ -10,7 +12,13 @@ import org.junit.jupiter.api.Test;
 final class WatchCheckTest {
 
     private final Story story = new Story();
-    private WatchLog log = new WatchLog("w", Story.bytes("a"), Story.bytes("c"), false, false, true);
+    private WatchLog log = new WatchLog(
+            "w",
+            WatchCreateRequest.newBuilder()
+                    .setKey(Story.bytes("a"))
+                    .setRangeEnd(Story.bytes("c"))
+                    .setPrevKv(true)
+                    .build());
 
     @BeforeEach
     void aStoreWithAHistory() {
@@ -108,7 +116,8 @@ final class WatchCheckTest {
 
     @Test
     void aFilteredWatcherMustNotHearOfWhatItDoesNotWant() {
-        log = new WatchLog("w", Story.bytes("a"), Story.bytes("c"), false, true, true);
+        log = new WatchLog(
+                "w", log.request().toBuilder().addFilters(FilterType.NODELETE).build());
         log.add(new WatchLog.Created(2));
         log.add(story.events(2, 3, 5));
 
@@ -121,7 +130,7 @@ final class WatchCheckTest {
         log.add(story.events(5, 6));
         passes();
 
-        log = new WatchLog("w", Story.bytes("a"), Story.bytes("c"), false, false, true);
+        log = new WatchLog("w", log.request());
         log.add(new WatchLog.Created(2));
         log.add(new WatchLog.Compacted(5));
         log.add(story.events(6));

@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What all clients share that make unary calls: their surroundings, their choice of a host, and their calls. */
-abstract class UnaryClient {
+/** What all clients share: their surroundings, their choice of a host, and their unary calls. */
+abstract class Client {
     /** A callback that receives the response, or null if there was none. */
     @FunctionalInterface
     interface Heard<T> {
@@ -29,7 +29,7 @@ abstract class UnaryClient {
     private final long timeoutNanos;
 
     /** Takes the workload's next number, which together with {@code name} selects the client's random stream. */
-    UnaryClient(Workload workload, String name, long timeoutNanos) {
+    Client(Workload workload, String name, long timeoutNanos) {
         this.world = workload.world;
         this.addresses = workload.addresses;
         this.records = workload.records();
@@ -37,6 +37,14 @@ abstract class UnaryClient {
         this.random = world.stream(name + "-" + number);
         this.at = number;
         this.timeoutNanos = timeoutNanos;
+    }
+
+    /** Takes a step after a random pause, unless the clients are told to stop before it. */
+    final void after(long pauseNanosMax, Runnable step) {
+        if (records.stopping()) return;
+        world.after(1 + random.nextLong(pauseNanosMax), () -> {
+            if (!records.stopping()) step.run();
+        });
     }
 
     final Host current() {
@@ -72,13 +80,7 @@ abstract class UnaryClient {
         Operation operation = new Operation(number, request, world.now());
         records.add(operation);
         call(host, "KV/" + method, request, parser, answer -> {
-            switch (answer) {
-                case Rpc.Answered<T>(T response) -> {
-                    operation.done(response, world.now());
-                    records.completed(operation);
-                }
-                case Rpc.Failed<T>(var status) -> operation.failed(status, world.now());
-            }
+            if (operation.ended(answer, world.now())) records.completed(operation);
             then.accept(operation);
         });
     }
