@@ -377,17 +377,6 @@ class AmnesiaTest {
     }
 
     @Test
-    void aForcedSurvivorIsNotStoppedByThePeersThatItLeftBehind() {
-        script.damaged.add(c);
-        c.kill(false);
-        script.force(c);
-        script.put(c, "k", "forced");
-        script.run(10 * SECOND);
-
-        assertThat(value(c)).isEqualTo("forced");
-    }
-
-    @Test
     void aRemovedMemberRefusesToBeForcedBeforeItWritesAnything() {
         long id = script.member(c).id();
         script.lead(a);

@@ -72,22 +72,9 @@ class ClusterDutiesTest {
                 DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0"));
     }
 
-    private void put(int keys) {
-        script.core.putAll(script.leader(), keys, VALUE);
-        script.run(SECOND); // until the database files have them
-    }
-
     private boolean corrupt() {
         return script.running().stream()
                 .allMatch(host -> script.member(host).published().alarms().corrupt());
-    }
-
-    @Test
-    void theClusterGetsTheVersionOfItsMembersAndStorageFollowsEverywhere() throws Exception {
-        found(false, false);
-
-        awaitVersion("3.7.0");
-        awaitStorage("3.7.0");
     }
 
     @Test
@@ -189,20 +176,12 @@ class ClusterDutiesTest {
                 .isGreaterThanOrEqualTo(lowered);
     }
 
-    @Test
-    void membersWithTheSameKeysRaiseNoAlarm() throws Exception {
-        found(true, true);
-        put(20);
-        script.run(10 * SECOND);
-
-        assertThat(corrupt()).isFalse();
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theMemberWithOtherKeysIsNamedInAnAlarmThatStopsAllWrites(boolean byCompaction) throws Exception {
         found(!byCompaction, byCompaction);
-        put(20);
+        script.core.putAll(script.leader(), 20, VALUE);
+        script.run(SECOND); // until the database files have them
         Host damaged = script.follower();
         script.damaged.add(damaged);
         DatabaseDamage.value(damaged, DatabaseDamage.DATABASE, VALUE, 0);

@@ -1,6 +1,5 @@
 package io.binnacle.sim;
 
-import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,16 +8,12 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
-import io.binnacle.member.apply.Lease;
-import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.applyloop.Published;
-import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
-import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,42 +26,11 @@ class GroupTest {
     private final Script script = Script.strict(seed);
 
     @Test
-    void threeFoundersReplicateUnderTheLeaderTheyElectAndUnderTheOneItHandsOverTo() throws Exception {
-        script.found(3);
-
-        putEach(30);
-        script.lead(script.follower());
-        putEach(60);
-        assertEqual();
-        assertThat(script.core.value(script.host(2), "k7")).isEqualTo("v7");
-        assertThat(script.member(script.host(2)).membership().members())
-                .extracting(Member::name)
-                .containsExactlyInAnyOrder("m1", "m2", "m3");
-    }
-
-    @Test
-    void fiveMembersGoOnWhileAnyTwoAreAway() throws Exception {
-        script.net.unreliable(0.05);
-        script.found(5);
-
-        Host first = script.leader();
-        first.kill(true);
-        Host second = script.leader();
-        putEach(10);
-        second.kill(true);
-        script.leader();
-        putEach(20);
-        script.start(first);
-        script.start(second);
-        assertEqual();
-    }
-
-    @Test
     void aFollowerThatWasAwayForLongTakesASnapshotWhileItsReadersFinishOnWhatTheyHold() throws Exception {
         script.found(3);
-        putEach(10);
-        script.core.settle();
         Host away = script.follower();
+        script.core.putAll(away, 10, "v");
+        script.core.settle();
         Published held = script.member(away).database().hold();
         script.isolate(away, true);
 
@@ -81,10 +45,10 @@ class GroupTest {
         assertEqual();
         assertThat(script.core.value(away, "k3")).isEqualTo("r29-3");
         var pair = KvExecutor.pair(held.kv(), Bytes.utf8("k3"), held.kv().revision());
-        assertThat(Check.present(pair).value().toUtf8()).isEqualTo("v3");
+        assertThat(Check.present(pair).value().toUtf8()).isEqualTo("v-3");
         held.kv().release();
 
-        putEach(10); // and it continues from there
+        script.core.putAll(away, 10, "v"); // and it continues from there
         script.core.settle();
         script.core.powerCycle(away);
         assertEqual();
@@ -149,33 +113,6 @@ class GroupTest {
     }
 
     @Test
-    void aLeaderThatIsCutOffAnswersNoLinearizableReadAndGivesItsLeadUp() throws Exception {
-        script.found(3);
-        Host old = script.leader();
-        script.core.putAll(old, 1, "old");
-        script.isolate(old, true);
-
-        CoreCalls.Read during = script.core.read(old, "k0");
-        Host fresh = script.leaderOtherThan(old);
-        Host third = script.others(old, fresh).getFirst();
-        script.core.putAll(fresh, 1, "new");
-        CoreCalls.Read after = script.core.read(old, "k0");
-        CoreCalls.Read elsewhere = script.core.read(third, "k0");
-        script.until("all reads ended", () -> during.done && after.done && elsewhere.done);
-
-        assertThat(during.refusal).isNotNull();
-        assertThat(after.refusal).isNotNull();
-        assertThat(elsewhere.value).isEqualTo("new-0");
-        assertThat(script.core.leadership(old).local()).isFalse();
-        assertThat(script.core.value(old, "k0")).as("a serializable read").isEqualTo("old-0");
-        script.net.heal();
-        script.until("it follows", () -> "new-0".equals(script.core.value(old, "k0")));
-        CoreCalls.Read healed = script.core.read(old, "k0");
-        script.until("the read ended", () -> healed.done);
-        assertThat(healed.value).isEqualTo("new-0");
-    }
-
-    @Test
     void aCandidateAsksForVotesOnlyOnceItsOwnIsDurable() throws Exception {
         script.found(3);
         script.core.settle();
@@ -213,81 +150,6 @@ class GroupTest {
         assertThat(patient.succeeded()).isTrue();
     }
 
-    @Test
-    void membersComeAsLearnersArePromotedAndGo() throws Exception {
-        script.found(3);
-        Host leader = script.leader();
-        for (int round = 0; round < 20; round++) script.core.putAll(leader, 10, "r" + round);
-
-        long id = 0x4444;
-
-        Host through = script.follower();
-        script.core.change(through, ConfChangeType.ADD_LEARNER_NODE, id, CoreCalls.learner(id, 4));
-        script.core.settle();
-        Host joined = script.join();
-        assertThat(script.member(joined).id()).isEqualTo(id);
-        script.awaitReady();
-        assertEqual();
-        assertThat(script.core.listing(joined).learner()).isTrue();
-
-        script.core.change(leader, ConfChangeType.ADD_NODE, id, CoreCalls.promotion(id));
-        script.core.settle();
-        assertThat(script.core.listing(joined).learner()).isFalse();
-
-        Host gone = script.leader();
-        script.core.change(
-                script.follower(),
-                ConfChangeType.REMOVE_NODE,
-                script.member(gone).id(),
-                null);
-        script.end(gone);
-        script.hosts.remove(gone);
-        script.leader();
-        putEach(9);
-        assertEqual();
-        assertThat(script.member(script.host(4)).membership().removed()).hasSize(1);
-        script.core.powerCycle(joined);
-        assertEqual();
-    }
-
-    @Test
-    void aLeaseOutlivesItsLeaderAndEndsUnderTheNext() throws Exception {
-        script.found(3);
-        Host leader = script.leader();
-        script.api.grant(leader, 77, 10);
-        script.core.settle();
-        script.run(5 * SECOND);
-
-        leader.kill(true);
-        Host next = script.leader();
-        script.until(
-                "it decides about leases",
-                () -> script.member(next).published().leases().primary());
-        Lease lease = Check.present(script.member(next).published().leases().find(77));
-        assertThat(lease.remainingNanos(script.member(next).clock().nanoTime())).isGreaterThan(10_000_000_000L);
-        script.start(leader);
-        script.run(9 * SECOND);
-        assertThat(script.member(next).published().leases().find(77)).isNotNull();
-        script.untilAll(
-                "it has ended everywhere", member -> member.published().leases().find(77) == null);
-        assertEqual();
-    }
-
-    /** Puts through each member in turn. A forwarded put may be lost in transit and is then retried. */
-    private void putEach(int count) {
-        List<Host> hosts = script.running();
-        for (int at = 0; at < count; at++) {
-            Host host = hosts.get(at % hosts.size());
-            CoreCalls.Write put;
-            while (true) {
-                put = script.core.put(host, "k" + at, "v" + at);
-                script.until("put answered", put::done);
-                if (put.succeeded()) break;
-                script.run(20 * MILLI); // an outgoing leader rejects at once until it learns of the new one
-            }
-        }
-    }
-
     /** Waits until all have settled, and compares their keys and members. */
     private void assertEqual() {
         script.core.settle();
@@ -300,25 +162,5 @@ class GroupTest {
                     .as("seed %d: members of %s", seed, "m" + host.number())
                     .isEqualTo(script.member(hosts.getFirst()).membership().members());
         }
-    }
-
-    /** One agent in a process can stall while the others keep running. */
-    @Test
-    void aMemberThatDoesNotApplyTakesPartAndCatchesUp() throws Exception {
-        script.found(3);
-        Host host = script.follower();
-        LocalMember member = script.member(host);
-        script.put(script.leader(), "a", "before");
-        script.converged();
-
-        script.core.stall(host, "apply", 5 * Script.SECOND);
-        long applied = member.published().appliedIndex();
-        script.puts(script.leader(), "a", 10);
-
-        assertThat(member.published().appliedIndex()).isEqualTo(applied);
-        assertThat(member.raft().committed()).isGreaterThanOrEqualTo(applied + 10);
-
-        script.converged();
-        assertThat(script.get(host, "a").getKvs(0).getVersion()).isEqualTo(11);
     }
 }

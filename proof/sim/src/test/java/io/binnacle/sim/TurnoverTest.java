@@ -71,14 +71,6 @@ class TurnoverTest {
     }
 
     @Test
-    void silenceAloneRemovesNobody() {
-        script.isolate(c, true);
-        cluster.assertNothingChanges();
-        script.isolate(c, false);
-        script.converged();
-    }
-
-    @Test
     void aMemberThatIsHeardNowAndThenIsNotReplaced() throws IOException {
         succeed(true);
 

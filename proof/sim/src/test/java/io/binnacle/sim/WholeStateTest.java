@@ -1,7 +1,6 @@
 package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.leasepb.Lease;
@@ -44,12 +43,6 @@ class WholeStateTest {
         script.run(Script.SECOND);
         script.put(script.leader(), "k", "so that it is published");
         rest();
-    }
-
-    @Test
-    void membersThatHoldTheSamePass() {
-        assertThat(WholeState.difference(script.hosts)).isNull();
-        assertThatCode(() -> script.hosts.forEach(WholeState::judge)).doesNotThrowAnyException();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.sim.client.Claim;
@@ -30,29 +29,6 @@ final class ClaimCheckTest {
 
     private void claims(String name, String key, long lease, long revision, long from) {
         log.add(new Claim(name, Story.bytes(key), lease, revision, from));
-    }
-
-    @Test
-    void aLockMayGoFromOneToTheNext() {
-        enters("lock/a", 1);
-        enters("lock/b", 2);
-        log.add(new Claim("lock", Story.bytes("lock/a"), 1, 2, SECOND).released(2 * SECOND));
-        story.happens(Story.delete("lock/a", ""));
-        claims("lock", "lock/b", 2, 4, 2 * SECOND);
-
-        assertThatCode(this::check).doesNotThrowAnyException();
-    }
-
-    @Test
-    void theEndOfALeaseEndsWhatItHeldAlthoughNobodyLetsGo() {
-        enters("lead/a", 1);
-        leases.add(new LeaseLog.Promised(2, 2 * SECOND, 5));
-        story.happens(Story.put("lead/b", "", 2));
-        claims("lead", "lead/a", 1, 0, SECOND);
-        story.happens(Story.delete("lead/a", ""));
-        claims("lead", "lead/b", 2, 0, 5 * SECOND);
-
-        assertThatCode(this::check).doesNotThrowAnyException();
     }
 
     @Test

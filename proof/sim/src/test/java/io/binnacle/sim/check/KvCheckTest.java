@@ -32,18 +32,6 @@ final class KvCheckTest {
     }
 
     @Test
-    void aGoodHistoryPasses() {
-        story.done(Story.put("a", "1"), 0, 10);
-        story.done(Story.put("b", "2"), 5, 15);
-        story.done(Story.get("a"), 20, 30);
-        story.done(Story.delete("a", "c"), 31, 40);
-        story.done(Story.delete("a", "c"), 41, 50);
-        story.unknown(Story.put("c", "3"), 45);
-
-        assertThat(story.check()).isEmpty();
-    }
-
-    @Test
     void aReadThatMissesAnAcknowledgedWriteIsStale() {
         story.done(Story.put("a", "1"), 0, 10);
         story.answered(Story.get("a"), Story.found(), 1, 11, 20);

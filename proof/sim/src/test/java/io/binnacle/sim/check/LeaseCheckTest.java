@@ -1,6 +1,5 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.sim.client.LeaseLog;
@@ -18,30 +17,11 @@ final class LeaseCheckTest {
     }
 
     @Test
-    void aLeaseMayGoWhenItsTimeIsOver() {
-        log.add(new LeaseLog.Promised(1, 0, 2));
-        log.add(new LeaseLog.Promised(1, SECOND, 2));
-        log.add(new LeaseLog.There(1, 2 * SECOND));
-        log.add(new LeaseLog.Gone(1, 3 * SECOND, "time-to-live"));
-
-        assertThatCode(this::check).doesNotThrowAnyException();
-    }
-
-    @Test
     void aLeaseThatGoesBeforeItsTimeIsFound() {
         log.add(new LeaseLog.Promised(1, SECOND, 2));
         log.add(new LeaseLog.Gone(1, 3 * SECOND - SECOND / 5, "time-to-live"));
 
         assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("too early");
-    }
-
-    @Test
-    void aLeaseWhoseEndSomebodyAskedForMayGoAtOnce() {
-        log.add(new LeaseLog.Promised(1, SECOND, 2));
-        log.add(new LeaseLog.EndAsked(1, 2 * SECOND));
-        log.add(new LeaseLog.Gone(1, 2 * SECOND + 1, "revoke"));
-
-        assertThatCode(this::check).doesNotThrowAnyException();
     }
 
     @Test

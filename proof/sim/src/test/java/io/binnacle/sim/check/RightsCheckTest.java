@@ -1,6 +1,5 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.rpc.Code;
@@ -27,18 +26,6 @@ final class RightsCheckTest {
         Operation operation = new Operation(1, Story.put(KEY, "x"), called);
         operation.failed(new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied"), returned);
         story.operations.add(operation);
-    }
-
-    @Test
-    void aRightIsGivenAndTakenBack() {
-        log.add(new RightsPeriod(true, 10, 20, 1, 2));
-        log.add(new RightsPeriod(false, 30, 40, 2, 3));
-        story.done(Story.put(KEY, "a"), 11, 12);
-        denied(19, 31);
-        denied(31, 32);
-        story.done(Story.put("k", "others write on"), 33, 34);
-
-        assertThatCode(this::check).doesNotThrowAnyException();
     }
 
     @Test

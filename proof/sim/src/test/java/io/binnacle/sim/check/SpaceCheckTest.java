@@ -1,6 +1,5 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
@@ -24,17 +23,6 @@ final class SpaceCheckTest {
         Operation operation = new Operation(1, request, 11);
         operation.failed(new Status(Code.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"), 12);
         story.operations.add(operation);
-    }
-
-    @Test
-    void aFullDatabaseRefusesPutsAndAnswersTheRest() {
-        log.add(new SpaceLog.Full(10, 20));
-        noSpace(Story.put("k", "a"));
-        story.done(Story.get("k"), 13, 14);
-        story.done(Story.delete("k", ""), 15, 16);
-        story.done(Story.put("k", "a"), 19, 22);
-
-        assertThatCode(this::check).doesNotThrowAnyException();
     }
 
     @Test

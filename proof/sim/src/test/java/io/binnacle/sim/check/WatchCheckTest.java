@@ -39,18 +39,6 @@ final class WatchCheckTest {
     }
 
     @Test
-    void aWholeAccountPassesWithProgressWhereNothingIsMissing() {
-        log.add(story.events(2, 3));
-        log.add(new WatchLog.Progress(4));
-        log.add(new WatchLog.Created(5));
-        log.add(story.events(5));
-        log.add(story.events(6));
-        log.add(new WatchLog.Progress(6));
-
-        passes();
-    }
-
-    @Test
     void aLostEventIsFound() {
         log.add(story.events(2));
         log.add(story.events(5, 6));

@@ -1,4 +1,4 @@
-/** Tests for the checkers: known-good histories pass, and each kind of bad history is detected. */
+/** Tests for the checkers: each kind of bad history is detected. That good ones pass is shown by every seed. */
 @NullMarked
 package io.binnacle.sim.check;
 

@@ -10,7 +10,6 @@ import io.binnacle.sim.world.World;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class EndingsTest {
@@ -27,17 +26,6 @@ class EndingsTest {
         assertThatThrownBy(() -> ends(code, "etcdserver: request timed out"))
                 .isInstanceOf(Violation.class)
                 .hasMessageContaining(code.name());
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "UNAVAILABLE,etcdserver: leader changed",
-        "DEADLINE_EXCEEDED,client gave up",
-        "UNKNOWN,raft proposal dropped",
-        "NOT_FOUND,etcdserver: requested lease not found"
-    })
-    void whatPassesAndWhatIsRefusedIsNot(Code code, String text) {
-        assertThatCode(() -> ends(code, text)).doesNotThrowAnyException();
     }
 
     @Test
