@@ -44,8 +44,8 @@ class AmnesiaTest {
     void aWipedMemberWhoseFlagsNameOnlyItselfStopsBeforeItLeadsAndStaysDown(int number) throws IOException {
         Host wiped = script.hosts.get(number);
         script.lead(wiped);
-        String id = Member.hex(script.member(wiped).id());
-        wipe(wiped);
+        String id = Member.hex(script.id(wiped));
+        script.wipe(wiped);
 
         startAlone(wiped);
         var member = script.member(wiped);
@@ -66,7 +66,7 @@ class AmnesiaTest {
         Host wiped = script.hosts.get(number);
         script.damaged.add(wiped);
         script.isolate(wiped, true);
-        wipe(wiped);
+        script.wipe(wiped);
         startAlone(wiped);
         script.put(wiped, "k", "alone");
         wiped.kill(true);
@@ -82,7 +82,7 @@ class AmnesiaTest {
     @Test
     void aWipedFounderThatCrashesBeforeItsFirstCommitListensAgain() throws IOException {
         script.isolate(a, true);
-        wipe(a);
+        script.wipe(a);
         startAlone(a);
         script.run(SECOND / 50);
         a.kill(false);
@@ -101,14 +101,14 @@ class AmnesiaTest {
         script.net.cut(b, c, true);
         wipeAndFoundAs("stranger");
         script.run(6 * SECOND);
-        assertThat(script.member(b).health().isReady()).isTrue();
+        assertThat(script.isReady(b)).isTrue();
     }
 
     @Test
     void aCallerThatCannotBeAskedDoesNotHideOneThatCan() throws IOException {
         script.net.cut(b, a, true);
         script.net.cut(c, b, true);
-        wipe(b);
+        script.wipe(b);
         startAlone(b);
         var member = script.member(b);
         script.run(SECOND / 2);
@@ -123,7 +123,7 @@ class AmnesiaTest {
     void aCallerThatRefusesQuestionsDoesNotHideOneThatAnswersSlowly() throws IOException {
         script.net.overrides.response = (urls, path) ->
                 urls.contains(Setups.peerUrl(c.number())) ? new PeerAnswer.Failed("connection refused") : null;
-        wipe(b);
+        script.wipe(b);
         startAlone(b);
         var member = script.member(b);
         script.run(1); // both peers have dialled
@@ -138,7 +138,7 @@ class AmnesiaTest {
     void aWipedFounderWaitsForACallerOfItsOwnClusterThatItCannotAsk() throws IOException {
         script.net.cut(a, b, true);
         script.net.cut(a, c, true);
-        wipe(a);
+        script.wipe(a);
         startAlone(a);
         script.run(30 * SECOND);
         assertThat(script.member(a).health().waitsFor()).contains("calls it as a peer", "however long");
@@ -147,7 +147,7 @@ class AmnesiaTest {
     @Test
     void aWipedVoterMayNotJoinUnderItsIdAndWritesNothing() throws IOException {
         leaveNewestWithAAndB();
-        wipe(b);
+        script.wipe(b);
 
         script.start(b, Script.naming(script.hosts), true);
 
@@ -167,8 +167,7 @@ class AmnesiaTest {
         wiped.replaceDisk();
         three.start(wiped);
         three.run(3 * SECOND);
-        wiped.kill(false);
-        three.start(wiped);
+        three.restart(wiped, false);
 
         three.start(three.hosts.getLast());
 
@@ -182,8 +181,7 @@ class AmnesiaTest {
         script.put(a, "other", "v");
         script.run(5 * SECOND);
         leaveNewestWithAAndB();
-        c.kill(true);
-        script.start(c);
+        script.restart(c, true);
         b.replaceDisk(image);
 
         script.start(b);
@@ -204,7 +202,7 @@ class AmnesiaTest {
         b.replaceDisk(image);
         script.start(b);
         script.run(90 * SECOND);
-        assertThat(script.member(c).raft().leadership().leader()).isZero();
+        assertThat(script.leadership(c).leader()).isZero();
 
         b.disk()
                 .open(GUARD.resolveSibling("stop-waiting"), Disk.Open.CREATE_NEW)
@@ -224,7 +222,7 @@ class AmnesiaTest {
         }
 
         script.run(10 * SECOND);
-        assertThat(script.hosts).allMatch(host -> script.member(host).health().isReady());
+        assertThat(script.hosts).allMatch(host -> script.isReady(host));
         assertThat(value(a)).isEqualTo("on disk 3");
         script.converged();
     }
@@ -235,7 +233,7 @@ class AmnesiaTest {
         script.start(c);
         script.start(a);
         script.run(50 * SECOND);
-        assertThat(script.member(a).health().isReady()).isFalse();
+        assertThat(script.isReady(a)).isFalse();
 
         assertThat(value(a)).isEqualTo("on disk 3");
         script.start(b);
@@ -251,7 +249,7 @@ class AmnesiaTest {
 
         script.run(30 * SECOND);
 
-        assertThat(script.member(a).raft().leadership().leader())
+        assertThat(script.leadership(a).leader())
                 .as("a leader without the newest log")
                 .isZero();
         script.start(c);
@@ -290,11 +288,11 @@ class AmnesiaTest {
     @Test
     void theOldTokenIsRecognisedAfterTheFounderWasReplacedAtItsAddress() throws IOException {
         removeFounder();
-        wipe(a);
+        script.wipe(a);
         script.api.addMember(c, a.number(), false);
         script.start(a, Script.naming(script.hosts), true);
         script.converged();
-        wipe(b);
+        script.wipe(b);
 
         startAlone(b);
 
@@ -304,9 +302,9 @@ class AmnesiaTest {
     @Test
     void withoutTheFoundersAddressTheOldTokenLooksNewAndTheMemberWarnsOnce() throws IOException {
         removeFounder();
-        String id = Member.hex(script.member(b).id());
+        String id = Member.hex(script.id(b));
         script.damaged.add(b);
-        wipe(b);
+        script.wipe(b);
 
         try (var lines = new CapturedLog("io.binnacle.member.guard.FormerPeers", Level.WARN)) {
             startAlone(b);
@@ -320,7 +318,7 @@ class AmnesiaTest {
 
     private void removeFounder() {
         script.lead(c);
-        script.api.removeMember(c, script.member(a).id());
+        script.api.removeMember(c, script.id(a));
         script.end(a);
     }
 
@@ -332,10 +330,9 @@ class AmnesiaTest {
         b.replaceDisk(image);
 
         for (int start = 0; start < 2; start++) {
-            b.kill(false);
-            script.start(b);
+            script.restart(b, false);
             script.run(20 * SECOND);
-            assertThat(script.member(c).raft().leadership().leader()).isZero();
+            assertThat(script.leadership(c).leader()).isZero();
         }
 
         assertNothingLost();
@@ -347,8 +344,7 @@ class AmnesiaTest {
         script.converged();
         script.run(SECOND);
         a.kill(false);
-        b.kill(false);
-        script.start(b);
+        script.restart(b, false);
 
         assertThat(value(b)).isEqualTo("old");
     }
@@ -358,7 +354,7 @@ class AmnesiaTest {
         a.kill(false);
         move(b);
         script.run(10 * SECOND);
-        assertThat(script.member(b).health().isReady()).isFalse();
+        assertThat(script.isReady(b)).isFalse();
 
         b.kill(false);
         b.disk().delete(GUARD);
@@ -378,7 +374,7 @@ class AmnesiaTest {
 
     @Test
     void aRemovedMemberRefusesToBeForcedBeforeItWritesAnything() {
-        long id = script.member(c).id();
+        long id = script.id(c);
         script.lead(a);
         script.api.removeMember(c, id);
         script.end(c);
@@ -406,15 +402,10 @@ class AmnesiaTest {
         assertThat(script.deaths).doesNotContainKeys(a, c);
     }
 
-    private void wipe(Host host) throws IOException {
-        host.kill(false);
-        host.replaceDisk();
-    }
-
     /** Starts a new cluster of one at b's address. */
     private void wipeAndFoundAs(String name) throws IOException {
         script.damaged.add(b);
-        wipe(b);
+        script.wipe(b);
         script.names.put(b, name);
         script.start(b, Map.of(name, List.of(Setups.peerUrl(b.number()))), false);
     }
@@ -430,9 +421,7 @@ class AmnesiaTest {
     }
 
     private String value(Host host) {
-        script.until(
-                "host " + host.number() + " serves",
-                () -> script.member(host).health().isReady());
+        script.awaitReady(host);
         return script.api.value(host, "k");
     }
 }

@@ -136,8 +136,7 @@ record ApiCalls(Script script) {
     }
 
     Script.Pending<MemberRemoveResponse> sendRemove(Host through, Host removed) {
-        var request =
-                MemberRemoveRequest.newBuilder().setID(script.member(removed).id());
+        var request = MemberRemoveRequest.newBuilder().setID(script.id(removed));
         return script.send(
                 through, "Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser(), 30 * SECOND);
     }

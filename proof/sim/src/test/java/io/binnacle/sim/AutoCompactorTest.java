@@ -44,11 +44,11 @@ class AutoCompactorTest {
     private long put() {
         CoreCalls.Write put = script.core.put(script.leader(), "k", "v");
         script.until("a put", put::succeeded);
-        return script.member(script.leader()).published().kv().revision();
+        return script.published(script.leader()).kv().revision();
     }
 
     private long compacted() {
-        return script.member(script.leader()).published().kv().compactRevision();
+        return script.published(script.leader()).kv().compactRevision();
     }
 
     private List<String> said() {

@@ -27,13 +27,9 @@ final class AutopilotCluster {
         script.run(SECOND);
     }
 
-    long id(Host host) {
-        return script.member(host).id();
-    }
-
     /** The members, as the leader lists them. */
     List<Member> members() {
-        return script.member(script.leader()).membership().members();
+        return script.members(script.leader());
     }
 
     List<Long> ids() {
@@ -60,16 +56,15 @@ final class AutopilotCluster {
 
     /** Returns the id that the host's member had. */
     long wipe(Host host) throws IOException {
-        long id = id(host);
-        host.kill(false);
-        host.replaceDisk();
+        long id = script.id(host);
+        script.wipe(host);
         return id;
     }
 
     /** Waits until the host votes in place of this id, and has the key. */
     void awaitInPlaceOf(Host host, long old) {
         script.until("host " + host.number() + " votes", host::votes);
-        assertThat(ids()).contains(id(host)).doesNotContain(old);
+        assertThat(ids()).contains(script.id(host)).doesNotContain(old);
         assertThat(script.api.value(host, "k")).isEqualTo("kept");
     }
 

@@ -74,7 +74,7 @@ class ClusterDutiesTest {
 
     private boolean corrupt() {
         return script.running().stream()
-                .allMatch(host -> script.member(host).published().alarms().corrupt());
+                .allMatch(host -> script.published(host).alarms().corrupt());
     }
 
     @Test
@@ -102,7 +102,7 @@ class ClusterDutiesTest {
         assertThat(lines.list)
                 .hasSize(2)
                 .allSatisfy(line -> assertThat(String.valueOf(line.getKeyValuePairs()))
-                        .contains(Member.hex(script.member(script.host(1)).id()))
+                        .contains(Member.hex(script.id(script.host(1))))
                         .contains("3.6.13")
                         .contains("3.6.14"));
     }
@@ -163,8 +163,7 @@ class ClusterDutiesTest {
                 "it is in the database",
                 () -> script.member(ends).database().backend().consistentIndex() >= lowered);
 
-        ends.kill(false);
-        script.start(ends);
+        script.restart(ends, false);
         script.until(
                 "the storage version falls",
                 () -> script.member(ends).database().storageVersion().toString().equals("3.6.0"));
@@ -189,8 +188,7 @@ class ClusterDutiesTest {
 
         script.until("the alarm", this::corrupt);
 
-        assertThat(script.core.alarms(script.leader()).getFirst().getMemberID())
-                .isEqualTo(script.member(damaged).id());
+        assertThat(script.core.alarms(script.leader()).getFirst().getMemberID()).isEqualTo(script.id(damaged));
         CoreCalls.Write put = script.core.put(script.leader(), "k", "v");
         script.until("an answer", put::done);
         assertThat(put.outcome).isEqualTo(new Outcome.Refused(Refusal.CORRUPT));

@@ -197,10 +197,6 @@ final class CoreCalls {
         return Check.present(member.membership().member(member.id()));
     }
 
-    Leadership leadership(Host host) {
-        return script.member(host).raft().leadership();
-    }
-
     /** What the member's autopilot has done lately. */
     List<String> actions(Host host) {
         return script.member(host).autopilot().recent().stream()
@@ -209,11 +205,11 @@ final class CoreCalls {
     }
 
     List<AlarmMember> alarms(Host host) {
-        return script.member(host).published().alarms().raised();
+        return script.published(host).alarms().raised();
     }
 
     long applied(Host host) {
-        return script.member(host).published().appliedIndex();
+        return script.published(host).appliedIndex();
     }
 
     long hash(Host host) {

@@ -55,9 +55,9 @@ final class DamagedCluster {
         script.until("a page is hit", () -> DatabaseDamage.page(host, random));
     }
 
-    /** Makes each fetch of a database fail for lack of space, until the disk's faults are reset. */
-    static void blockFetches(Host host) {
-        host.disk().faults(operation -> operation.path().equals(FETCHED) ? new DiskFault.NoSpace() : null);
+    /** Whether the host has put its damaged database aside for another. */
+    static boolean isReplaced(Host host) {
+        return exists(host, KEPT);
     }
 
     static boolean isFenced(Host host) {
@@ -65,7 +65,10 @@ final class DamagedCluster {
         return life != null && life.member().health().state().isDamaged();
     }
 
-    void awaitFence(Host host) {
+    /** Damages a host and waits for its fence. Each fetch fails for lack of space until the disk's faults are reset. */
+    void fence(Host host) {
+        host.disk().faults(operation -> operation.path().equals(FETCHED) ? new DiskFault.NoSpace() : null);
+        flipValues(host, 0);
         script.until("host " + host.number() + " is fenced", () -> isFenced(host));
     }
 
@@ -73,7 +76,7 @@ final class DamagedCluster {
     void awaitRepair(Host host) {
         script.until(
                 "host " + host.number() + " is repaired on seed " + script.world.seed(),
-                () -> exists(host, KEPT) && script.member(host).health().isReady() && !isFenced(host));
+                () -> isReplaced(host) && script.isReady(host) && !isFenced(host));
         assertKeys(host);
         script.converged();
     }
@@ -94,7 +97,7 @@ final class DamagedCluster {
 
     void assertUntouched(List<Host> hosts) {
         for (Host host : hosts) {
-            assertThat(exists(host, KEPT)
+            assertThat(isReplaced(host)
                             || isFenced(host)
                             || script.core.actions(host).contains("fence"))
                     .as("host %d was touched on seed %d", host.number(), script.world.seed())

@@ -26,67 +26,60 @@ class DeposedLeaderTest {
 
     private final Script script = Script.strict(Seed.value());
     private final List<Outcome> outcomes = new ArrayList<>();
+    private final Host old;
+    private final long term;
 
-    private Host found() throws Exception {
+    DeposedLeaderTest() throws IOException {
         script.found(3);
         script.core.settle();
-        return script.leader();
+        old = script.leader();
+        term = script.leadership(old).term();
     }
 
-    private long term(Host host) {
-        return script.core.leadership(host).term();
-    }
-
-    private Host depose(Host old) {
+    private Host depose() {
         Host next = script.others(old).getFirst();
-        long id = script.member(next).id();
+        long id = script.id(next);
         script.member(old).raft().transferLeadership(id);
-        script.until("the next leader", () -> script.core.leadership(old).leader() == id);
+        script.until("the next leader", () -> script.leadership(old).leader() == id);
         script.core.settle();
         return next;
     }
 
-    private Outcome addLearner(Host through, long term) {
+    private Outcome addLearner(long inTerm) {
         outcomes.clear();
         Bytes learner = CoreCalls.learner(9, 9);
-        script.member(through)
+        script.member(old)
                 .raft()
-                .proposeConfChange(ConfChangeType.ADD_LEARNER_NODE, 9, learner, term, Long.MAX_VALUE, outcomes::add);
+                .proposeConfChange(ConfChangeType.ADD_LEARNER_NODE, 9, learner, inTerm, Long.MAX_VALUE, outcomes::add);
         script.until("an outcome", () -> !outcomes.isEmpty());
         return outcomes.getFirst();
     }
 
     @Test
     void aDeposedLeadersMembershipChangeIsRefusedButThatOfItsClientIsForwarded() throws Exception {
-        Host old = found();
-        long term = term(old);
-        Host next = depose(old);
+        Host next = depose();
 
-        assertThat(addLearner(old, term)).isEqualTo(new Outcome.Refused(Refusal.NOT_LEADER));
-        assertThat(script.member(next).membership().members()).hasSize(3);
+        assertThat(addLearner(term)).isEqualTo(new Outcome.Refused(Refusal.NOT_LEADER));
+        assertThat(script.members(next)).hasSize(3);
 
-        assertThat(addLearner(old, Leadership.ANY_TERM)).isInstanceOf(Outcome.Done.class);
-        assertThat(script.member(old).membership().members()).hasSize(4);
+        assertThat(addLearner(Leadership.ANY_TERM)).isInstanceOf(Outcome.Done.class);
+        assertThat(script.members(old)).hasSize(4);
     }
 
     @Test
     void aDeposedLeadersMembershipChangeIsRefusedEvenWhenItLeadsAgain() throws Exception {
-        Host old = found();
-        long term = term(old);
-        depose(old);
+        depose();
         script.lead(old);
 
-        assertThat(addLearner(old, term)).isEqualTo(new Outcome.Refused(Refusal.NOT_LEADER));
-        assertThat(addLearner(old, term(old))).isInstanceOf(Outcome.Done.class);
+        assertThat(addLearner(term)).isEqualTo(new Outcome.Refused(Refusal.NOT_LEADER));
+        assertThat(addLearner(script.leadership(old).term())).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
     void aDeposedLeadersChoiceOfASuccessorIsVoid() throws Exception {
-        Host old = found();
-        long term = term(old);
-        Host next = depose(old);
+        Host next = depose();
 
-        script.member(old).raft().transferLeadership(script.member(old).id(), term);
+        script.member(old).raft().transferLeadership(script.id(old), term);
         script.run(2 * SECOND);
 
         assertThat(script.leading()).isSameAs(next);
@@ -95,7 +88,6 @@ class DeposedLeaderTest {
     @Test
     void aRoundOfItsDutyProposesNothing() throws Exception {
         List<Consumer<String>> rounds = new ArrayList<>();
-        Host old = found();
         for (Host host : script.hosts)
             drive(new Duty("put", script.member(host), SECOND) {
                 @Override
@@ -111,7 +103,7 @@ class DeposedLeaderTest {
         assertThat(rounds)
                 .as("only the leader begins a round, and one at a time")
                 .hasSize(1);
-        Host next = depose(old);
+        Host next = depose();
         script.until("a round of the next leader", () -> rounds.size() == 2);
 
         rounds.getFirst().accept("old");

@@ -18,7 +18,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
-import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Replies;
@@ -41,16 +40,7 @@ class ElectionsAndLocksTest {
     }
 
     private <T extends Message> Script.Pending<T> call(String path, Message request, Parser<T> parser) {
-        Script.Pending<T> waiting = new Script.Pending<>();
-        new Rpc(script.world)
-                .unary(
-                        host,
-                        script.link(1, host),
-                        path,
-                        request,
-                        parser,
-                        60 * SECOND,
-                        answer -> waiting.answer = answer);
+        Script.Pending<T> waiting = script.send(host, path, request, parser, 60 * SECOND);
         script.run(SECOND / 10);
         return waiting;
     }

@@ -35,13 +35,13 @@ class FailoverTest {
         script.net.overrides.drops = message -> message.type() == MessageType.PROP && lost.add(message);
         script.start(follower);
         script.run(500 * MILLI);
-        assertThat(script.member(follower).health().isReady()).isFalse();
+        assertThat(script.isReady(follower)).isFalse();
         assertThat(lost).isNotEmpty();
 
         script.net.overrides.drops = _ -> false;
         script.run(2 * SECOND);
 
-        assertThat(script.member(follower).health().isReady()).isTrue();
+        assertThat(script.isReady(follower)).isTrue();
     }
 
     @Test
@@ -55,7 +55,7 @@ class FailoverTest {
         script.net.overrides.firstPeerResponds = true;
         Host joined = script.join();
 
-        assertThat(script.member(joined).id()).isEqualTo(id);
+        assertThat(script.id(joined)).isEqualTo(id);
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class FailoverTest {
             assertThat(script.world.now() - diedNanos)
                     .as("-Dtest.seed=%d, kill %d", SEED, kill)
                     .isLessThan(MOST_NANOS);
-            long term = script.core.leadership(next).term();
+            long term = script.leadership(next).term();
             script.start(leader);
             script.untilAll("all follow", member -> member.raft().leadership().term() == term);
         }

@@ -25,8 +25,7 @@ class FirstPasswordTest {
             script.startAll();
             script.until("all serve", () -> {
                 List<Host> ready = script.hosts.stream().filter(Host::votes).toList();
-                assertThat(ready)
-                        .allMatch(host -> script.member(host).published().auth().enabled());
+                assertThat(ready).allMatch(host -> script.published(host).auth().enabled());
                 return ready.size() == founders;
             });
         }
@@ -45,6 +44,6 @@ class FirstPasswordTest {
         script.newHost().rootPassword = "secret";
         script.start(script.host(4), Script.naming(script.hosts), true);
         script.converged();
-        assertThat(script.member(script.host(4)).published().auth().users()).isEmpty();
+        assertThat(script.published(script.host(4)).auth().users()).isEmpty();
     }
 }

@@ -26,8 +26,7 @@ class ForwardingTest {
         script.found(2, host -> host.bounds(Bounds.WIDE.with(limits)));
         Host old = script.leader();
         Host follower = script.follower();
-        script.net.overrides.drops =
-                message -> message.to() == script.member(old).id() && message.type() != MessageType.PROP;
+        script.net.overrides.drops = message -> message.to() == script.id(old) && message.type() != MessageType.PROP;
         script.until("it steps down", () -> script.leading() == null);
         CoreCalls.Write large = script.core.put(follower, "large", "x".repeat(2 * INBOX_BYTES));
         script.run(100 * Script.MILLI);

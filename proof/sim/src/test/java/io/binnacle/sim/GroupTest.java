@@ -67,7 +67,7 @@ class GroupTest {
             long beganNanos = script.world.now();
             script.start(away);
 
-            script.until("ready", script.member(away).health()::isReady);
+            script.awaitReady(away);
 
             assertThat(script.world.now() - beganNanos)
                     .as("seed %d, round %d", seed, round)
@@ -89,7 +89,7 @@ class GroupTest {
         script.start(starts);
         script.leaderOtherThan(deaf);
         long beganNanos = script.world.now();
-        script.until("ready", script.member(starts).health()::isReady);
+        script.awaitReady(starts);
 
         assertThat(script.world.now() - beganNanos)
                 .as("seed %d", seed)
@@ -136,7 +136,7 @@ class GroupTest {
         script.found(3);
         Host survivor = script.follower();
         for (Host host : script.others(survivor)) host.kill(false);
-        script.until("it sees no leader", () -> script.core.leadership(survivor).leader() == 0);
+        script.until("it sees no leader", () -> script.leadership(survivor).leader() == 0);
 
         CoreCalls.Write vain = script.core.put(survivor, "a", "1");
         CoreCalls.Read read = script.core.read(survivor, "a");
@@ -158,9 +158,9 @@ class GroupTest {
             assertThat(script.core.hash(host))
                     .as("seed %d: hash of %s", seed, "m" + host.number())
                     .isEqualTo(script.core.hash(hosts.getFirst()));
-            assertThat(script.member(host).membership().members())
+            assertThat(script.members(host))
                     .as("seed %d: members of %s", seed, "m" + host.number())
-                    .isEqualTo(script.member(hosts.getFirst()).membership().members());
+                    .isEqualTo(script.members(hosts.getFirst()));
         }
     }
 }

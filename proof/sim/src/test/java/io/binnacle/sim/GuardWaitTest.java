@@ -46,8 +46,7 @@ class GuardWaitTest {
         script.run(70 * SECOND);
         assertThat(b.waitsFor()).contains("does not end by itself", "a restart of the ones that answer");
 
-        c.kill(false);
-        script.start(c);
+        script.restart(c, false);
         script.run(5 * SECOND);
 
         assertThat(b.waitsFor()).contains("goes on without them within a minute");
@@ -133,11 +132,10 @@ class GuardWaitTest {
         startBWhereItCannotAsk();
 
         script.run(MINUTE - 2 * SECOND);
-        assertThat(script.member(b).raft().leadership().leader()).isZero();
+        assertThat(script.leadership(b).leader()).isZero();
         script.run(5 * SECOND);
 
-        assertThat(script.member(b).raft().leadership().leader())
-                .isEqualTo(script.member(a).id());
+        assertThat(script.leadership(b).leader()).isEqualTo(script.id(a));
     }
 
     @Test
@@ -150,7 +148,7 @@ class GuardWaitTest {
         script.isolate(b, false);
         script.run(10 * SECOND);
 
-        assertThat(script.member(b).raft().leadership().leader()).isZero();
+        assertThat(script.leadership(b).leader()).isZero();
     }
 
     @Test
@@ -158,8 +156,7 @@ class GuardWaitTest {
         script.damaged.add(b);
         script.net.cut(b, a, true);
         script.net.cut(b, c, true);
-        b.kill(false);
-        b.replaceDisk();
+        script.wipe(b);
         script.names.put(b, "stranger");
         script.token = "another";
         electionTimeout(50);
@@ -169,7 +166,7 @@ class GuardWaitTest {
         assertThat(b.waitsFor()).contains("for at most a minute");
         script.run(MINUTE - 15 * SECOND);
 
-        assertThat(script.member(b).health().isReady()).isTrue();
+        assertThat(script.isReady(b)).isTrue();
     }
 
     private void startBWhereItCannotAsk() {
@@ -202,7 +199,7 @@ class GuardWaitTest {
     }
 
     private void awaitService(Host host) {
-        script.until("it serves", () -> script.member(host).health().isReady());
+        script.awaitReady(host);
         assertThat(script.api.value(host, "k")).isEqualTo("v");
         script.run(5 * SECOND); // until it has noted that it is up to date
     }

@@ -100,7 +100,7 @@ class KeptLogTest {
 
         write(leader, 60);
 
-        script.core.awaitMatch(script.member(away).id());
+        script.core.awaitMatch(script.id(away));
         assertThat(script.core.applied(away)).isLessThan(script.core.applied(leader) - 600);
         assertThat(ConsensusProbe.logBytesInMemory(script.member(away))).isBetween(30_000L, 40_000L);
         script.run(20 * SECOND);

@@ -94,14 +94,14 @@ class KnownInconsistenciesTest {
         script.until(
                 "all have the same",
                 () -> script.hosts.stream()
-                                .map(host -> script.member(host).published())
+                                .map(host -> script.published(host))
                                 .map(now -> now.appliedIndex() + " " + now.kv().revision() + " "
                                         + now.auth().revision() + " "
                                         + now.auth().enabled())
                                 .distinct()
                                 .count()
                         == 1);
-        assertThat(script.member(away).published().auth().enabled()).isTrue();
+        assertThat(script.published(away).auth().enabled()).isTrue();
     }
 
     /** Known etcd bug: an interrupted defragmentation left a database whose index was behind its data. */
@@ -139,7 +139,7 @@ class KnownInconsistenciesTest {
         script.core.powerCycle(script.hosts.toArray(Host[]::new));
 
         for (Host host : script.hosts) {
-            assertThat(script.member(host).published().kv().revision()).isEqualTo(revision);
+            assertThat(script.published(host).kv().revision()).isEqualTo(revision);
         }
         assertThat(script.put(script.leader(), "k", "again")).isEqualTo(revision + 1);
         script.converged();
@@ -205,8 +205,7 @@ class KnownInconsistenciesTest {
             Host leader = script.leader();
             Host follower = script.follower();
             script.api.grant(script.leader(), seed, 60);
-            leader.kill(true);
-            script.start(leader);
+            script.restart(leader, true);
 
             for (int time = 0; time < 20; time++) {
                 if (script.api.tryTimeToLive(follower, seed)
@@ -271,19 +270,19 @@ class KnownInconsistenciesTest {
         Script script = new Script(8, 3, 10_000);
         script.puts(script.leader(), "k", 10);
         Host removed = script.follower();
-        long id = script.member(removed).id();
+        long id = script.id(removed);
         removed.kill(false);
         script.api.removeMember(script.leader(), id);
         script.hosts.remove(removed);
         script.puts(script.leader(), "k", 10);
-        long term = script.member(script.leader()).raft().leadership().term();
+        long term = script.leadership(script.leader()).term();
 
         script.hosts.add(removed);
         script.start(removed);
         script.hosts.remove(removed);
         script.end(removed);
 
-        assertThat(script.member(script.leader()).raft().leadership().term()).isEqualTo(term);
+        assertThat(script.leadership(script.leader()).term()).isEqualTo(term);
         script.converged();
     }
 

@@ -125,7 +125,7 @@ class KnownLeaseFaultsTest {
     void requestsThatAreAppliedTogetherEachNameTheirOwnRevision() throws Exception {
         Script script = new Script(57, 1, 10_000);
         Host leader = script.leader();
-        long before = script.member(leader).published().kv().revision();
+        long before = script.published(leader).kv().revision();
         List<CoreCalls.Write> writes = List.of(
                 script.core.propose(
                         leader,
@@ -157,7 +157,7 @@ class KnownLeaseFaultsTest {
             script.core.powerCycle(script.follower());
             script.converged();
             for (Host host : script.hosts) {
-                assertThat(script.member(host).published().leases().find(id))
+                assertThat(script.published(host).leases().find(id))
                         .isNotNull()
                         .satisfies(lease -> assertThat(lease.keys()).hasSize(1));
                 assertThat(timeToLive(script, host, id)).isPositive();
@@ -167,7 +167,7 @@ class KnownLeaseFaultsTest {
 
             script.converged();
             for (Host host : script.hosts) {
-                assertThat(script.member(host).published().leases().find(id)).isNull();
+                assertThat(script.published(host).leases().find(id)).isNull();
                 assertThat(script.get(host, "leased").getCount()).isZero();
             }
         }
@@ -180,7 +180,7 @@ class KnownLeaseFaultsTest {
         script.api.grant(script.leader(), 7, 3);
         script.core.enableAuth();
         script.core.commit(Kind.PUT, putOf("leased", "").toBuilder().setLease(7));
-        long written = script.member(script.leader()).published().kv().revision();
+        long written = script.published(script.leader()).kv().revision();
         for (int change = 0; change < 20; change++) { // some fall between a revocation and its entry
             script.core.commit(
                     Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r" + change));

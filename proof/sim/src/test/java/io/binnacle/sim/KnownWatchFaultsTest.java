@@ -300,8 +300,8 @@ class KnownWatchFaultsTest {
         Host follower = script.follower();
 
         String token = script.core.logIn("root");
-        long behind = script.member(script.leader()).published().appliedIndex()
-                - script.member(follower).published().appliedIndex();
+        long behind = script.published(script.leader()).appliedIndex()
+                - script.published(follower).appliedIndex();
         Watching watching = new Watching(script, follower, 1, Metadata.of("token", token), from("k", 0));
 
         assertThat(behind).as("entries that the member has still to apply").isPositive();

@@ -32,7 +32,7 @@ final class LargeEntryTest {
         Host leader = script.hosts.getFirst();
         fill(script, script.leader());
         script.lead(leader);
-        long term = script.member(leader).raft().leadership().term();
+        long term = script.leadership(leader).term();
         long began = script.world.now();
         DeleteRangeRequest all = DeleteRangeRequest.newBuilder()
                 .setKey(Script.utf8("k"))
@@ -49,9 +49,7 @@ final class LargeEntryTest {
                 .isGreaterThan(2 * Script.SECOND);
         assertThat(deleted).isEqualTo(KEYS);
         assertThat(script.leader()).isSameAs(leader);
-        assertThat(script.member(leader).raft().leadership().term())
-                .as("no election")
-                .isEqualTo(term);
+        assertThat(script.leadership(leader).term()).as("no election").isEqualTo(term);
         script.converged();
     }
 

@@ -76,7 +76,7 @@ class LearnersTest {
         script.until("it knows that the addition is committed", () -> raft.committed() >= added);
         script.isolate(slow, true);
         Host joined = script.join();
-        script.until("the learner serves", script.member(joined).health()::isReady);
+        script.awaitReady(joined);
         script.core.change(leader, ConfChangeType.ADD_NODE, ID, CoreCalls.promotion(ID));
         script.core.putAll(leader, 100, "v");
         script.isolate(slow, false);
@@ -97,11 +97,9 @@ class LearnersTest {
         for (Host host : script.running()) host.kill(false);
 
         script.force(alone);
-        script.until("it serves", script.member(alone).health()::isReady);
+        script.awaitReady(alone);
 
-        assertThat(script.member(alone).membership().members())
-                .extracting(Member::name)
-                .containsExactly("m1");
+        assertThat(script.members(alone)).extracting(Member::name).containsExactly("m1");
         assertThat(script.member(alone).membership().removed()).hasSize(3).contains(ID);
         assertThat(script.core.raft(alone).confState().learners()).isEmpty();
         script.core.putAll(alone, 1, "v");
@@ -133,7 +131,7 @@ class LearnersTest {
 
         assertThat(script.core.raft(host).confState().voters())
                 .as("snapshots after %d", snapshotCount)
-                .containsExactlyInAnyOrder(script.member(host).id(), ID);
+                .containsExactlyInAnyOrder(script.id(host), ID);
         assertThat(script.member(host).membership().voters()).isEqualTo(2);
         script.awaitReady();
     }

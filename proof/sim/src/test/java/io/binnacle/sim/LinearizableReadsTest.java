@@ -29,7 +29,7 @@ class LinearizableReadsTest {
         script.core.settle();
         Host leaves = script.leader();
         Host stays = script.others(leaves).getFirst();
-        long id = script.member(leaves).id();
+        long id = script.id(leaves);
 
         RaftNode old = script.core.raft(leaves);
         long last = old.lastIndex();
@@ -42,8 +42,8 @@ class LinearizableReadsTest {
         withoutApply(
                 stays,
                 "it leads alone",
-                () -> script.core.leadership(stays).local()
-                        && script.core.leadership(stays).soleVoter());
+                () -> script.leadership(stays).local()
+                        && script.leadership(stays).soleVoter());
         CoreCalls.Read read = script.core.read(stays, "k");
         boolean atOnce = read.done;
         stays.resume();

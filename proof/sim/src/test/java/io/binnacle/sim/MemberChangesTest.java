@@ -98,9 +98,8 @@ class MemberChangesTest {
     @Test
     void whatItsCallerHasGivenUpIsNotMadeWhenALeaderComes() throws Exception {
         Host survivor = loneSurvivor();
-        var members = script.member(survivor).membership().members();
-        Member other =
-                members.get(members.getFirst().id() == script.member(survivor).id() ? 1 : 0);
+        var members = script.members(survivor);
+        Member other = members.get(members.getFirst().id() == script.id(survivor) ? 1 : 0);
         boolean[] left = new boolean[1];
         Completion caller = new Completion() {
             @Override
@@ -126,14 +125,14 @@ class MemberChangesTest {
         script.core.settle();
 
         assertThat(outcomes).containsExactly(new Outcome.Refused(Refusal.CANCELED));
-        assertThat(script.member(survivor).membership().members()).hasSize(3);
+        assertThat(script.members(survivor)).hasSize(3);
     }
 
     private Host loneSurvivor() throws Exception {
         script.found(3);
         Host survivor = script.leader();
         for (Host host : script.others(survivor)) host.kill(false);
-        script.until("it sees no leader", () -> script.core.leadership(survivor).leader() == 0);
+        script.until("it sees no leader", () -> script.leadership(survivor).leader() == 0);
         return survivor;
     }
 
@@ -197,7 +196,7 @@ class MemberChangesTest {
         Host sole = script.leader();
         script.core.stall(sole, "apply", 100 * MILLI);
         script.core.proposeChange(sole, ConfChangeType.ADD_LEARNER_NODE, 2, CoreCalls.learner(2, 2));
-        calls.add(script.api.sendUpdate(sole, script.member(sole).id(), "nowhere"));
+        calls.add(script.api.sendUpdate(sole, script.id(sole), "nowhere"));
 
         assertThat(failuresWithin(SECOND)).containsExactly(Refusal.MEMBER_BAD_URLS.text());
     }
@@ -226,7 +225,7 @@ class MemberChangesTest {
         script.run(25 * SECOND);
 
         assertThat(late.outcome).isInstanceOf(Outcome.Refused.class);
-        assertThat(script.member(leader).membership().members()).hasSize(3);
+        assertThat(script.members(leader)).hasSize(3);
     }
 
     @Test

@@ -35,10 +35,10 @@ class NoPreVoteTest {
         script.isolate(victim, true);
 
         script.start(victim);
-        long term = script.member(victim).raft().leadership().term();
+        long term = script.leadership(victim).term();
         script.run(5 * SECOND);
 
-        assertThat(script.member(victim).raft().leadership().term()).isEqualTo(term);
+        assertThat(script.leadership(victim).term()).isEqualTo(term);
         script.lead(script.others(victim, heir).getFirst()); // a leader that holds none of its acknowledgements
         script.net.heal();
         script.awaitReady();

@@ -112,8 +112,8 @@ class PlannedStopTest {
     @Test
     void theLeaderForwardsWhatAMemberSendsBeforeItHearsOfTheNewTerm() throws Exception {
         Host leader = found(3);
-        long old = script.member(leader).id();
-        long deaf = script.member(script.follower()).id();
+        long old = script.id(leader);
+        long deaf = script.id(script.follower());
         long untilNanos = script.world.now() + 700 * MILLI;
         script.net.overrides.drops = message -> message.to() == deaf
                 && (message.from() != old || message.type() == MessageType.APP)

@@ -71,6 +71,12 @@ final class Pods extends StatefulSet {
         acknowledged.values().removeIf(revision -> revision > from.revision());
     }
 
+    /** Scales, and fails unless the voters are then the pods. */
+    void resize(int count) {
+        scale(count);
+        expectWhole();
+    }
+
     /** Pauses, and gives up all that the cluster holds. */
     void abandon() {
         giveUpCluster();
@@ -108,8 +114,6 @@ final class Pods extends StatefulSet {
     }
 
     List<Long> ids() {
-        return script.member(pod(0)).membership().members().stream()
-                .map(Member::id)
-                .toList();
+        return script.members(pod(0)).stream().map(Member::id).toList();
     }
 }

@@ -41,11 +41,11 @@ class RejoinTest {
         cluster.awaitInPlaceOf(a, old);
         assertThat(script.member(a).autopilot().count(Action.REJOIN)).isOne();
         assertThat(a.disk().exists(NOTE)).isFalse();
-        long id = cluster.id(a);
+        long id = script.id(a);
         a.kill(true);
         start(a, flags);
         cluster.awaitInPlaceOf(a, old);
-        assertThat(cluster.id(a)).isEqualTo(id);
+        assertThat(script.id(a)).isEqualTo(id);
         cluster.assertNothingChanges();
     }
 
@@ -59,7 +59,7 @@ class RejoinTest {
         a.kill(false);
         b.kill(false);
         script.start(c);
-        assertThat(cluster.id(c)).isEqualTo(first);
+        assertThat(script.id(c)).isEqualTo(first);
 
         script.start(a);
         script.start(b);
@@ -89,14 +89,14 @@ class RejoinTest {
 
     @Test
     void aMemberWhoseLogIsGoneComesBack() throws IOException {
-        long old = cluster.id(c);
+        long old = script.id(c);
         c.kill(false);
         c.disk().deleteTree(LOG);
 
         start(c, "alone");
 
         script.until("it runs", () -> c.life() != null);
-        assertThat(cluster.id(c)).as("its id").isNotEqualTo(old);
+        assertThat(script.id(c)).as("its id").isNotEqualTo(old);
         cluster.awaitInPlaceOf(c, old);
     }
 
@@ -105,7 +105,7 @@ class RejoinTest {
         SimDisk image = c.image();
         script.put(a, "other", "v");
         script.run(5 * SECOND);
-        long old = cluster.id(c);
+        long old = script.id(c);
         c.kill(false);
         c.replaceDisk(image);
         c.autopilot(AutopilotSettings.DEFAULT);
@@ -230,7 +230,7 @@ class RejoinTest {
         script.api.addMember(a, added.number(), false);
         start(added, "existing");
         script.run(6 * SECOND);
-        cluster.remove(cluster.id(c));
+        cluster.remove(script.id(c));
         script.end(c);
         script.hosts.remove(c);
 
@@ -285,7 +285,7 @@ class RejoinTest {
 
     /** Stops a member, flips a bit in its log's first record, and returns its id. */
     private long damage(Host host) throws IOException {
-        long id = cluster.id(host);
+        long id = script.id(host);
         script.run(SECOND); // its database is then on the disk
         host.kill(false);
         host.disk().flipBit(LOG.resolve(SEGMENT), 40, 0);

@@ -91,7 +91,7 @@ class RemovedLeaderTest {
         assertThat(other.role()).as("it waits for the removed member").isEqualTo(Role.PRE_CANDIDATE);
 
         script.start(leaves);
-        script.until("the other leads", () -> script.core.leadership(stays).local());
+        script.until("the other leads", () -> script.leadership(stays).local());
 
         assertThat(script.api.value(stays, "k")).isEqualTo("acknowledged");
         assertThat(script.put(stays, "k", "after")).isPositive();
@@ -127,7 +127,7 @@ class RemovedLeaderTest {
             script.found(2);
             Host stays = script.leader();
             Host leaves = script.follower();
-            long id = script.member(leaves).id();
+            long id = script.id(leaves);
             LocalMember witness = script.member(seenByTheRemoved ? leaves : stays);
             script.net.overrides.latencyNanos = 5 * MILLI;
             script.core.settle();
@@ -139,7 +139,7 @@ class RemovedLeaderTest {
             script.start(stays);
             script.run(5 * SECOND);
 
-            assertThat(script.core.leadership(stays).leadsAlone())
+            assertThat(script.leadership(stays).leadsAlone())
                     .as("seed %d", seed)
                     .isTrue();
         }

@@ -1,5 +1,6 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.DamagedCluster.isReplaced;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,14 +41,9 @@ class ReopeningTest {
         script.run(20 * SECOND); // all have agreed
         cluster.flipValues(forced, 0);
 
-        script.until(
-                "it has another database",
-                () -> DamagedCluster.exists(forced, DamagedCluster.KEPT)
-                        && script.member(forced).health().isReady());
+        script.until("it has another database", () -> isReplaced(forced) && script.isReady(forced));
 
-        assertThat(script.member(forced).membership().members())
-                .as("the members after a reopening")
-                .hasSize(3);
+        assertThat(script.members(forced)).as("the members after a reopening").hasSize(3);
         cluster.awaitRepair(forced);
     }
 
@@ -81,9 +77,7 @@ class ReopeningTest {
         DamagedCluster cluster = new DamagedCluster(Seed.value(), 3, 10_000);
         Script script = cluster.script;
         Host victim = withRoom(script, 2.5);
-        DamagedCluster.blockFetches(victim);
-        cluster.flipValues(victim, 0);
-        cluster.awaitFence(victim);
+        cluster.fence(victim);
         script.core.stall(victim, "apply", 20 * SECOND); // so its own index stays small
         script.put(script.leader(), "q".repeat(60_000), "");
         script.run(SECOND); // a fetch that began before that has failed
@@ -110,8 +104,7 @@ class ReopeningTest {
         script.put(script.leader(), "p".repeat(20_000), ""); // beside this, a stand-in's empty index is negligible
         script.run(10 * SECOND); // all have agreed
         Host host = script.follower();
-        long bytes =
-                (long) (indexes * script.member(host).published().kv().index().heapBytes());
+        long bytes = (long) (indexes * script.published(host).kv().index().heapBytes());
         MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 1 << 30, bytes);
         host.bounds(Bounds.WIDE.with(limits));
         host.stop();

@@ -1,12 +1,12 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.DamagedCluster.isFenced;
+import static io.binnacle.sim.DamagedCluster.isReplaced;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.io.sim.DiskFault;
@@ -51,13 +51,13 @@ class RepairTest {
         start(3, 5);
         Host leader = script.leader();
         Host victim = script.follower();
-        long id = script.member(victim).id();
-        long term = script.member(victim).raft().leadership().term();
+        long id = script.id(victim);
+        long term = script.leadership(victim).term();
         cluster.flipValues(victim, 0);
         assertThat(script.api.value(victim, "k0")).isNotEqualTo(DamagedCluster.VALUE);
 
         long deadline = script.world.now() + 10 * SECOND;
-        while (!DamagedCluster.exists(victim, DamagedCluster.KEPT) || DamagedCluster.isFenced(victim)) {
+        while (!isReplaced(victim) || isFenced(victim)) {
             assertThat(script.api.tryPut(leader, "load", "")).isInstanceOf(Rpc.Answered.class);
             assertThat(script.world.now()).as("the time of the repair").isLessThan(deadline);
             script.run(SECOND / 50);
@@ -65,8 +65,8 @@ class RepairTest {
 
         cluster.awaitRepair(victim);
         assertThat(victim.lives()).isOne();
-        assertThat(script.member(victim).id()).isEqualTo(id);
-        assertThat(script.member(victim).raft().leadership().term()).isEqualTo(term);
+        assertThat(script.id(victim)).isEqualTo(id);
+        assertThat(script.leadership(victim).term()).isEqualTo(term);
         assertThat(script.core.actions(victim)).containsExactly("unfence");
         cluster.assertUntouched(script.others(victim));
     }
@@ -75,18 +75,14 @@ class RepairTest {
     void anOutvotedLeaderHandsOverKeepsVotingAndRemembersItsVerdict() throws Exception {
         start(3, NO_SNAPSHOTS);
         Host victim = script.leader();
-        DamagedCluster.blockFetches(victim);
-        cluster.flipValues(victim, 0);
-
-        cluster.awaitFence(victim);
+        cluster.fence(victim);
         cluster.assertRefuses(victim);
         Host leader = script.leaderOtherThan(victim);
         cluster.assertUntouched(script.others(victim));
 
         Host third = script.others(victim, leader).getFirst();
         third.stop();
-        victim.kill(true);
-        script.start(victim);
+        script.restart(victim, true);
         script.compact(leader, script.put(leader, "other", "v")); // with the victim's vote
         script.run(MANY_ROUNDS);
         cluster.assertRefuses(victim);
@@ -100,9 +96,7 @@ class RepairTest {
     void aFencedLeaderSendsNoSnapshot() throws Exception {
         start(3, 5);
         Host victim = script.leader();
-        DamagedCluster.blockFetches(victim);
-        cluster.flipValues(victim, 0);
-        cluster.awaitFence(victim);
+        cluster.fence(victim);
         Host sound = script.leaderOtherThan(victim);
         Host behind = script.others(victim, sound).getFirst();
         behind.stop();
@@ -110,9 +104,7 @@ class RepairTest {
         sound.stop();
 
         script.start(behind);
-        script.until(
-                "the victim leads",
-                () -> script.member(victim).raft().leadership().local());
+        script.until("the victim leads", () -> script.leadership(victim).local());
         script.run(MANY_ROUNDS);
 
         assertThat(script.net.snapshots()).as("snapshots sent").isZero();
@@ -147,15 +139,14 @@ class RepairTest {
                         .setTarget(Compare.CompareTarget.VALUE)
                         .setResult(ahead ? Compare.CompareResult.NOT_EQUAL : Compare.CompareResult.EQUAL)
                         .setValue(Script.utf8(DamagedCluster.VALUE)))
-                .addSuccess(RequestOp.newBuilder()
-                        .setRequestPut(PutRequest.newBuilder().setKey(Script.utf8("other"))))
+                .addSuccess(ApiCalls.putOp("other", ""))
                 .build();
         long revision = script.must(script.leader(), "KV/Txn", txn, TxnResponse.parser())
                 .getHeader()
                 .getRevision();
         script.compact(script.leader(), revision);
         script.run(SECOND / 10);
-        assertThat(script.member(victim).published().kv().revision()).isEqualTo(ahead ? revision + 1 : revision - 1);
+        assertThat(script.published(victim).kv().revision()).isEqualTo(ahead ? revision + 1 : revision - 1);
 
         cluster.awaitRepair(victim);
         cluster.assertUntouched(script.others(victim));
@@ -176,9 +167,7 @@ class RepairTest {
         script.puts(sound, "other", 3);
         script.run(MANY_ROUNDS);
         assertThat(script.member(victim).health().standsIn()).isTrue();
-        assertThat(DamagedCluster.exists(victim, DamagedCluster.KEPT))
-                .as("replaced on one member's word")
-                .isFalse();
+        assertThat(isReplaced(victim)).as("replaced on one member's word").isFalse();
         cluster.assertRefuses(victim);
 
         script.start(third);
@@ -225,7 +214,7 @@ class RepairTest {
         third.stop();
 
         script.start(victim);
-        script.until("it has the leader's database", () -> DamagedCluster.exists(victim, DamagedCluster.KEPT));
+        script.until("it has the leader's database", () -> isReplaced(victim));
         script.run(MANY_ROUNDS);
         cluster.assertRefuses(victim);
 
@@ -237,9 +226,7 @@ class RepairTest {
     void aFetchedDatabaseWaitsForTheLog() throws IOException {
         start(3, NO_SNAPSHOTS);
         Host victim = script.follower();
-        DamagedCluster.blockFetches(victim);
-        cluster.flipValues(victim, 0);
-        cluster.awaitFence(victim);
+        cluster.fence(victim);
         script.core.stall(victim, "consensus", MANY_ROUNDS);
         script.puts(script.leader(), "other", 5);
 
@@ -266,9 +253,7 @@ class RepairTest {
         });
 
         script.until("it has tried thrice", () -> spoilt[0] == 3);
-        assertThat(DamagedCluster.exists(victim, DamagedCluster.KEPT))
-                .as("took a wrong database")
-                .isFalse();
+        assertThat(isReplaced(victim)).as("took a wrong database").isFalse();
 
         victim.disk().faults(operation -> null);
         cluster.awaitRepair(victim);
@@ -285,11 +270,8 @@ class RepairTest {
 
         script.start(second);
 
-        script.until(
-                "both have other databases",
-                () -> DamagedCluster.exists(first, DamagedCluster.KEPT)
-                        && DamagedCluster.exists(second, DamagedCluster.KEPT));
-        script.until("both serve", () -> !DamagedCluster.isFenced(first) && !DamagedCluster.isFenced(second));
+        script.until("both have other databases", () -> isReplaced(first) && isReplaced(second));
+        script.until("both serve", () -> !isFenced(first) && !isFenced(second));
         cluster.awaitRepair(second);
         cluster.assertUntouched(script.hosts.subList(2, 5));
     }
@@ -320,8 +302,7 @@ class RepairTest {
         script.start(receiver);
         script.awaitReady();
         assertThat(script.api.value(receiver, "k0")).isNotEqualTo(DamagedCluster.VALUE);
-        receiver.kill(true);
-        script.start(receiver);
+        script.restart(receiver, true);
         script.run(MANY_ROUNDS);
 
         cluster.assertUntouched(List.of(sound));
@@ -373,14 +354,13 @@ class RepairTest {
         start(3, NO_SNAPSHOTS, host -> host.raisesAlarms(true));
         Host leader = script.leader();
         Host victim = script.follower();
-        long id = script.member(victim).id();
+        long id = script.id(victim);
         victim.stop();
         cluster.flipValues(victim, 0);
         script.start(victim);
 
         script.until(
-                "an alarm is raised",
-                () -> script.member(leader).published().alarms().corrupt());
+                "an alarm is raised", () -> script.published(leader).alarms().corrupt());
         script.run(4 * SECOND);
         assertThat(script.core.alarms(leader))
                 .extracting(AlarmMember::getMemberID)
@@ -423,9 +403,7 @@ class RepairTest {
             });
             script.until(
                     "the power fails or the repair ends",
-                    () -> left[0] < 0
-                            || (DamagedCluster.exists(victim, DamagedCluster.KEPT)
-                                    && !DamagedCluster.isFenced(victim)));
+                    () -> left[0] < 0 || (isReplaced(victim) && !isFenced(victim)));
             if (left[0] >= 0) {
                 assertThat(step).as("the steps of a repair").isGreaterThan(15);
                 return;

@@ -52,8 +52,7 @@ class RestoredClusterTest {
         script.start(old);
         script.run(20 * SECOND);
         Host restarted = script.leader();
-        restarted.kill(true);
-        script.start(restarted);
+        script.restart(restarted, true);
         script.run(20 * SECOND);
 
         assertThat(script.deaths).isEmpty();
@@ -82,8 +81,7 @@ class RestoredClusterTest {
     }
 
     private void restore(Host host) throws IOException {
-        host.kill(false);
-        host.replaceDisk();
+        script.wipe(host);
         host.raisesAlarms(false); // as by default: etcd's checks would stop all writes on an old member's hash
         saved.getFirst().restore(host.disk(), "m" + host.number(), Script.naming(script.hosts), script.token);
         script.start(host);

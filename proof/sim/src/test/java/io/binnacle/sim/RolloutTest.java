@@ -18,14 +18,9 @@ class RolloutTest {
         set.rolls = true;
     }
 
-    private void scale(int replicas) throws IOException {
-        set.scale(replicas);
-        set.expectWhole();
-    }
-
     @Test
     void aPodThatStaysOutlastsThoseThatLeave() throws IOException {
-        scale(3);
+        set.resize(3);
         set.script.lead(set.pod(2));
         set.startsPerPull = 1;
         set.image++;
@@ -36,7 +31,7 @@ class RolloutTest {
 
     @Test
     void aStopWaitsForAPodThatIsDown() throws IOException {
-        scale(3);
+        set.resize(3);
         set.pending.add(0);
         set.kill(set.pod(0));
         int lives = set.pod(2).lives();
@@ -50,7 +45,7 @@ class RolloutTest {
 
     @Test
     void podsThatAllStopDoNotWaitForEachOther() throws IOException {
-        scale(3);
+        set.resize(3);
         set.pending.addAll(List.of(0, 1, 2));
         set.kill(set.pod(0));
         set.hosts.forEach(set::delete);
@@ -70,18 +65,18 @@ class RolloutTest {
     }
 
     private void changeScheme(int replicas, String scheme) throws IOException {
-        scale(replicas);
+        set.resize(replicas);
         set.scheme = scheme;
         set.pass(60 * SECOND);
         assertThat(set.pod(replicas - 1).waitsFor()).as("the advice").contains(Remedy.CHANGE_PEER_TLS);
         set.expectService();
-        scale(1);
-        scale(replicas);
+        set.resize(1);
+        set.resize(replicas);
     }
 
     @Test
     void withAPasswordAndWithoutTlsAPodTakesThePlaceThatRootAdds() throws IOException {
-        scale(3);
+        set.resize(3);
         set.script.core.enableAuth();
         set.loseVolume(set.pod(1));
         set.pass(30 * SECOND);
@@ -91,7 +86,7 @@ class RolloutTest {
 
     @Test
     void aSilentLearnerGivesWayToAnotherPod() throws IOException {
-        scale(1);
+        set.resize(1);
         set.scale(2);
         for (int step = 0; step < 240 && set.ids().size() == 1; step++) set.pass(SECOND / 4);
         assertThat(set.ids()).hasSize(2);
@@ -106,7 +101,7 @@ class RolloutTest {
 
     @Test
     void copiesOfTheVolumesStayOutWhileAPodIsDown() throws IOException {
-        scale(3);
+        set.resize(3);
         set.copyVolumes();
         set.startsPerPull = 1;
         set.kill(set.pod(2));
@@ -115,10 +110,10 @@ class RolloutTest {
 
     @Test
     void aCopyOfAClusterOfOneServesAndGrows() throws IOException {
-        scale(2);
-        scale(1);
+        set.resize(2);
+        set.resize(1);
         set.pause();
         set.namespace = "staging";
-        scale(3);
+        set.resize(3);
     }
 }

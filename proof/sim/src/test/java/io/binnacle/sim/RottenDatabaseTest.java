@@ -56,7 +56,7 @@ class RottenDatabaseTest {
                     Bounds.WIDE,
                     host -> host.autopilot(new AutopilotSettings(Mode.OFF, Script.SECOND)));
             Host victim = script.follower();
-            long id = script.member(victim).id();
+            long id = script.id(victim);
             String context =
                     "seed " + seed + ", byte " + (received ? rotReceived(script, victim) : rotOwn(script, victim));
             Host other = script.leaderOtherThan(victim);
@@ -151,9 +151,7 @@ class RottenDatabaseTest {
 
     /** Returns null if the member stops in the meantime. */
     private static @Nullable Integer hash(Script script, Host host) {
-        script.until(
-                "it serves or ends",
-                () -> host.life() == null || script.member(host).health().isReady());
+        script.until("it serves or ends", () -> host.life() == null || script.isReady(host));
         if (host.life() == null) return null;
         Rpc.Answer<HashKVResponse> answer =
                 script.ask(host, "Maintenance/HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.parser());

@@ -14,6 +14,9 @@ import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.base.Check;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
@@ -35,6 +38,7 @@ import io.binnacle.sim.world.World;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -228,6 +232,18 @@ final class Script implements LifeWatcher {
                 new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000)));
     }
 
+    /** Kills a host's process, with or without a power cut, and starts another. */
+    void restart(Host host, boolean power) {
+        host.kill(power);
+        start(host);
+    }
+
+    /** Kills a host's process, and empties its disk. */
+    void wipe(Host host) throws IOException {
+        host.kill(false);
+        host.replaceDisk();
+    }
+
     /** Ends the checks of each step. They assume one history, and a restore begins a second under the same ids. */
     void forkHistory() {
         forked = true;
@@ -235,11 +251,15 @@ final class Script implements LifeWatcher {
     }
 
     void awaitReady() {
-        until(
-                "all members serve",
-                () -> hosts.stream()
-                        .allMatch(host ->
-                                host.life() != null && member(host).health().isReady()));
+        until("all members serve", () -> hosts.stream().allMatch(host -> host.life() != null && isReady(host)));
+    }
+
+    void awaitReady(Host host) {
+        until("host " + host.number() + " serves", () -> isReady(host));
+    }
+
+    boolean isReady(Host host) {
+        return member(host).health().isReady();
     }
 
     void run(long nanos) {
@@ -275,6 +295,22 @@ final class Script implements LifeWatcher {
         return life.member();
     }
 
+    long id(Host host) {
+        return member(host).id();
+    }
+
+    Leadership leadership(Host host) {
+        return member(host).raft().leadership();
+    }
+
+    Published published(Host host) {
+        return member(host).published();
+    }
+
+    List<Member> members(Host host) {
+        return member(host).membership().members();
+    }
+
     /**
      * Waits until a running member considers itself the leader, and returns the host of the one with the highest term.
      */
@@ -285,50 +321,40 @@ final class Script implements LifeWatcher {
 
     /** Waits for a new leader after the given one has stepped down or been cut off from the others. */
     Host leaderOtherThan(Host old) {
-        until("another leads", () -> {
-            Host now = leading();
-            return now != null && now != old;
-        });
+        until("another leads", () -> leading() != null && leading() != old);
         return leader();
     }
 
     @Nullable
     Host leading() {
-        Host leader = null;
-        long term = 0;
-        for (Host host : hosts) {
-            Life life = host.life();
-            if (life == null || !life.member().raft().leadership().local()) continue;
-            if (life.member().raft().leadership().term() <= term) continue;
-            term = life.member().raft().leadership().term();
-            leader = host;
-        }
-        return leader;
+        return running().stream()
+                .filter(host -> leadership(host).local())
+                .max(Comparator.comparingLong(host -> leadership(host).term()))
+                .orElse(null);
     }
 
     /** Transfers leadership to a host. */
     void lead(Host host) {
-        if (leader() != host) {
-            member(leader()).raft().transferLeadership(member(host).id());
-        }
+        if (leader() != host) member(leader()).raft().transferLeadership(id(host));
         until("host " + host.number() + " leads", () -> leading() == host);
     }
 
     Host follower() {
-        Host leader = leader();
-        return hosts.stream()
-                .filter(host -> host != leader && host.life() != null)
+        return others(leader()).stream()
+                .filter(host -> host.life() != null)
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Isolates a host from the other members, or reconnects it. */
     void isolate(Host host, boolean cut) {
-        for (Host other : hosts) {
-            if (other == host) continue;
-            net.cut(host, other, cut);
-            net.cut(other, host, cut);
-        }
+        for (Host other : others(host)) cut(host, other, cut);
+    }
+
+    /** Cuts or restores both directions between two hosts. */
+    void cut(Host one, Host other, boolean cut) {
+        net.cut(one, other, cut);
+        net.cut(other, one, cut);
     }
 
     /** Gives the clients a user's certificate. Call it before the first request. */
@@ -358,18 +384,12 @@ final class Script implements LifeWatcher {
         throw new AssertionError(method + " on host " + host.number() + ": " + last);
     }
 
+    /** Sends a request, to a whole path or to a method of {@code etcdserverpb} such as {@code KV/Put}. */
     <T extends Message> Pending<T> send(
             Host host, String method, Message request, Parser<T> parser, long timeoutNanos) {
         Pending<T> pending = new Pending<>();
-        new Rpc(world)
-                .unary(
-                        host,
-                        links.client(1, host),
-                        "/etcdserverpb." + method,
-                        request,
-                        parser,
-                        timeoutNanos,
-                        answer -> pending.answer = answer);
+        String path = method.startsWith("/") ? method : "/etcdserverpb." + method;
+        new Rpc(world).unary(host, link(1, host), path, request, parser, timeoutNanos, got -> pending.answer = got);
         return pending;
     }
 
@@ -420,19 +440,14 @@ final class Script implements LifeWatcher {
     /** Asserts that all members reach the same entries, revision and keys. */
     void converged() {
         awaitReady();
-        until(
-                "all have applied the same",
-                () -> hosts.stream()
-                                .map(host -> member(host).published().appliedIndex())
-                                .distinct()
-                                .count()
-                        == 1);
+        untilAll(
+                "all have applied the same", each -> each.published().appliedIndex() == core.applied(hosts.getFirst()));
         List<String> hashes = new ArrayList<>();
         for (Host host : hosts) {
             HashKVResponse hash =
                     must(host, "Maintenance/HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.parser());
             hashes.add("revision " + hash.getHashRevision() + " hash " + hash.getHash() + " auth "
-                    + member(host).published().auth().revision());
+                    + published(host).auth().revision());
         }
         assertThat(hashes.stream().distinct()).as("%s", hashes).hasSize(1);
     }

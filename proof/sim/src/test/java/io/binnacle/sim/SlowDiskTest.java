@@ -92,14 +92,14 @@ class SlowDiskTest {
         slow(leader, SLOW);
         write(follower, 6 * SECOND);
         Host next = script.leader();
-        long term = script.member(next).raft().leadership().term();
+        long term = script.leadership(next).term();
         assertThat(next).isNotEqualTo(leader);
 
         write(follower, 10 * SECOND);
         for (Host host : script.hosts) slow(host, host.equals(next) ? 2 * SLOW : SLOW);
         write(follower, 10 * SECOND);
 
-        assertThat(script.member(next).raft().leadership().term()).isEqualTo(term);
+        assertThat(script.leadership(next).term()).isEqualTo(term);
         assertThat(script.core.actions(leader)).containsExactly("hand-over-slow");
         assertThat(script.core.actions(next)).isEmpty();
     }
@@ -229,7 +229,7 @@ class SlowDiskTest {
         script.run(SECOND);
         delay(follower, LOG, 20 * SECOND);
 
-        script.member(leader).raft().transferLeadership(script.member(follower).id());
+        script.member(leader).raft().transferLeadership(script.id(follower));
         script.run(5 * SECOND);
 
         assertThat(watch.end).asString().contains("no leader");
@@ -274,8 +274,7 @@ class SlowDiskTest {
         Host unreached = script.others(leader).getLast();
         slow(leader, 20 * MILLI);
         script.run(SECOND);
-        script.net.cut(leader, unreached, true);
-        script.net.cut(unreached, leader, true);
+        script.cut(leader, unreached, true);
         delay(leader, LOG, 60 * SECOND);
 
         script.api.sendPut(heir, "k", "v", SECOND);

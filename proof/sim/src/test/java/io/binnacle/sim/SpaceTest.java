@@ -229,7 +229,7 @@ final class SpaceTest {
     @Test
     void anAlarmRaisedByHandStaysAndSoDoesAnothersUntilThatIsRemoved() throws Exception {
         Host learner = script.grow(true);
-        long other = script.member(learner).id();
+        long other = script.id(learner);
         learner.stop();
         for (long id : new long[] {member().id(), other}) {
             AlarmRequest raise = ApiCalls.raising(AlarmType.NOSPACE, id).build();

@@ -21,9 +21,11 @@ class StatefulSetTest {
 
     StatefulSetTest() throws IOException {}
 
-    private void scale(int replicas) throws IOException {
-        set.scale(replicas);
-        set.expectWhole();
+    /** Backs up three pods, and restores so many from that. */
+    private void restoreThreeAs(int replicas) throws IOException {
+        set.resize(3);
+        set.restore("monday");
+        set.resize(replicas);
     }
 
     private void expectWait(int ordinal, String reason) throws IOException {
@@ -53,7 +55,7 @@ class StatefulSetTest {
     @Test
     void theClusterScalesOnOldVolumesWithTheLeaderAmongThoseThatGo() throws IOException {
         for (int replicas : new int[] {1, 3, 5, 3, 1, 5, 1}) {
-            scale(replicas);
+            set.resize(replicas);
             set.script.lead(set.pod(replicas - 1));
         }
         for (Host host : set.hosts) assertThat(leftovers(host)).as("old data").isEmpty();
@@ -61,31 +63,31 @@ class StatefulSetTest {
 
     @Test
     void neitherASignalNorAScaleToZeroRemovesAMember() throws IOException {
-        scale(3);
+        set.resize(3);
         List<Long> ids = set.ids();
         set.apiDownUntil = set.now() + 30 * SECOND;
         set.delete(set.pod(2));
         set.expectWhole();
         set.scale(0);
         set.pass(20 * SECOND);
-        scale(3);
+        set.resize(3);
         assertThat(set.ids()).isEqualTo(ids);
     }
 
     @Test
     void podsThatCouldNotLeaveAreAskedBack() throws IOException {
-        scale(3);
+        set.resize(3);
         set.kill(set.pod(1));
         set.kill(set.pod(2));
         set.scale(1);
         expectWait(0, "Scale up to 3");
-        scale(3);
-        scale(1);
+        set.resize(3);
+        set.resize(1);
     }
 
     @Test
     void aLeaverKeepsVotingWhileAPodThatStaysIsDown() throws IOException {
-        scale(3);
+        set.resize(3);
         set.pending.add(1);
         set.loseVolume(set.pod(1));
         set.scale(2);
@@ -101,7 +103,7 @@ class StatefulSetTest {
 
     @Test
     void twoLostVolumesOfThreeServeNoEmptyStoreEvenAtOneReplica() throws IOException {
-        scale(3);
+        set.resize(3);
         set.loseVolume(set.pod(0));
         set.loseVolume(set.pod(1));
         expectWait(0, "etcd-2 has data, but no leader");
@@ -113,9 +115,7 @@ class StatefulSetTest {
 
     @Test
     void aRestoreHappensOnceEvenIfItsPodLosesItsVolume() throws IOException {
-        scale(3);
-        set.restore("monday");
-        scale(3);
+        restoreThreeAs(3);
         set.hosts.forEach(set::kill);
         set.pending.addAll(List.of(1, 2));
         set.loseVolume(set.pod(0));
@@ -126,7 +126,7 @@ class StatefulSetTest {
 
     @Test
     void aRestoreThatIsSetOnARunningClusterWaitsAndCanBeTakenBack() throws IOException {
-        scale(3);
+        set.resize(3);
         List<Long> ids = set.ids();
         set.restoreId = "monday";
         set.delete(set.pod(2));
@@ -139,10 +139,10 @@ class StatefulSetTest {
 
     @Test
     void theVolumesOfAnEarlierClusterAreKeptAndDoNotServe() throws IOException {
-        scale(3);
+        set.resize(3);
         set.abandon();
         set.loseVolume(set.pod(0));
-        scale(1);
+        set.resize(1);
         set.scale(3);
         expectWait(1, "may be the right one");
         assertThat(set.ready()).containsExactly(set.pod(0));
@@ -151,11 +151,11 @@ class StatefulSetTest {
 
     @Test
     void ordinalZeroHoldsAnEarlierClusterEvenBeforeItServes() throws IOException {
-        scale(5);
+        set.resize(5);
         set.abandon();
         set.loseVolume(set.pod(0));
         set.loseVolume(set.pod(1));
-        scale(2);
+        set.resize(2);
         set.pending.add(1);
         set.kill(set.pod(1));
         set.pass(10 * SECOND);
@@ -165,9 +165,7 @@ class StatefulSetTest {
 
     @Test
     void aRestoreThatRunsAgainNeverReplacesLaterWritesEvenAtOneReplica() throws IOException {
-        scale(3);
-        set.restore("monday");
-        scale(3);
+        restoreThreeAs(3);
         set.loseVolume(set.pod(0));
         set.loseVolume(set.pod(1));
         expectWait(0, "etcd-2 has data, but no leader");
@@ -178,9 +176,7 @@ class StatefulSetTest {
 
     @Test
     void aRestoreThatRunsAgainRemembersTheClusterThatDidNotAdmitIt() throws IOException {
-        scale(3);
-        set.restore("monday");
-        scale(3);
+        restoreThreeAs(3);
         set.losesJoinRequests = true;
         set.loseVolume(set.pod(0));
         expectWait(0, "the leader does not admit it");
@@ -188,14 +184,12 @@ class StatefulSetTest {
         set.hosts.forEach(set::kill);
         expectWait(0, "those writes would be lost");
         set.losesJoinRequests = false;
-        scale(3);
+        set.resize(3);
     }
 
     @Test
     void aRestoredPodThatTheOldClusterHasOvertakenDoesNotStart() throws IOException {
-        scale(3);
-        set.restore("monday");
-        scale(3);
+        restoreThreeAs(3);
         set.restoreId = "tuesday";
         set.delete(set.pod(0));
         expectWait(0, "those writes would be lost");
@@ -208,12 +202,10 @@ class StatefulSetTest {
 
     @Test
     void aRollbackToAnEarlierIdRestoresNothing() throws IOException {
-        scale(3);
-        set.restore("monday");
-        scale(3);
+        restoreThreeAs(3);
         set.restore("tuesday");
         set.loseVolume(set.pod(0));
-        scale(3);
+        set.resize(3);
         set.restoreId = "monday";
         set.hosts.forEach(set::kill);
         set.expectWhole();
@@ -233,18 +225,18 @@ class StatefulSetTest {
 
     @Test
     void aLonePodThatHasTurnedOnTlsCanBeJoined() throws IOException {
-        scale(1);
+        set.resize(1);
         set.scheme = "https";
         set.kill(set.pod(0));
-        scale(3);
+        set.resize(3);
     }
 
     @Test
     void anEarlierClusterStopsServingOnceItReachesOrdinalZero() throws IOException {
-        scale(3);
+        set.resize(3);
         set.abandon();
         set.loseVolume(set.pod(0));
-        scale(1);
+        set.resize(1);
         set.script.isolate(set.pod(0), true);
         set.scale(3);
         set.maySplit = true;
@@ -255,9 +247,7 @@ class StatefulSetTest {
 
     @Test
     void volumesFromBeforeARestoreGiveWayToAnOrdinalZeroThatStartsLater() throws IOException {
-        scale(3);
-        set.restore("monday");
-        scale(1);
+        restoreThreeAs(1);
         set.restoreId = "";
         set.maySplit = true;
         set.pending.add(0);
@@ -271,9 +261,7 @@ class StatefulSetTest {
 
     @Test
     void volumesFromBeforeARestoreAreToldByItsIdOrElseByOrdinalZero() throws IOException {
-        scale(3);
-        set.restore("monday");
-        scale(1);
+        restoreThreeAs(1);
         set.script.isolate(set.pod(0), true);
         set.scale(3);
         expectWait(1, "etcd-0 does not answer");

@@ -36,8 +36,7 @@ class TornCommitTest {
         script.put(leader, "lock", "three of five");
         script.run(3 * SECOND);
         CoreCalls.Write minority = script.core.put(voter, "lock", "two of five");
-        script.net.cut(voter, torn, false);
-        script.net.cut(torn, voter, false);
+        script.cut(voter, torn, false);
         script.until("the write has an answer", minority::done);
 
         assertThat(raft(torn).term())
@@ -56,7 +55,7 @@ class TornCommitTest {
             script.core.change(leader, ConfChangeType.ADD_LEARNER_NODE, number, CoreCalls.learner(number, number));
             Host joined = script.join();
             script.isolate(absent, true);
-            script.until("it serves", script.member(joined).health()::isReady);
+            script.awaitReady(joined);
             script.core.awaitMatch(number);
             script.core.change(leader, ConfChangeType.ADD_NODE, number, CoreCalls.promotion(number));
         }
@@ -67,16 +66,14 @@ class TornCommitTest {
     private void tearCatchingUp(Host host, long index) {
         Host leader = script.leader();
         DiskFaults.failSyncs(host, DiskFaults.LOG, new DiskFault.PowerLoss());
-        script.net.cut(leader, host, false);
-        script.net.cut(host, leader, false);
+        script.cut(leader, host, false);
         script.end(host);
         script.isolate(host, true);
         SimDisk unsynced = host.image();
         for (int cut = 0; cut < POWER_CUTS_MAX; cut++) { // each keeps other sectors
             host.kill(false);
             host.replaceDisk(unsynced.fork(new SplittableRandom(cut)));
-            host.kill(true);
-            script.start(host);
+            script.restart(host, true);
             if (raft(host).lastIndex() >= index
                     && raft(host).committed() < raft(leader).committed()) return;
         }

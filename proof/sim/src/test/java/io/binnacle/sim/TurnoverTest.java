@@ -32,7 +32,7 @@ class TurnoverTest {
     private final Script script = cluster.script;
     private final Host a = script.host(1);
     private final Host c = script.host(3);
-    private final long old = cluster.id(c);
+    private final long old = script.id(c);
 
     TurnoverTest() throws IOException {}
 
@@ -171,7 +171,7 @@ class TurnoverTest {
         script.start(c);
 
         script.until("it is listed there", () -> listed().equals(List.of(ELSEWHERE)));
-        assertThat(script.member(c).health().isReady()).isFalse();
+        assertThat(script.isReady(c)).isFalse();
         script.net.heal();
         script.converged();
         cluster.assertNothingChanges();

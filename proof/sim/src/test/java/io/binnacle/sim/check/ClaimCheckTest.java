@@ -1,10 +1,7 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.binnacle.sim.client.Claim;
 import io.binnacle.sim.client.LeaseLog;
-import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,8 +14,8 @@ final class ClaimCheckTest {
     private final List<Claim> log = new ArrayList<>();
     private final LeaseLog leases = new LeaseLog();
 
-    private void check() {
-        ClaimCheck.check(story.history, log, leases, 0.04);
+    private void finds(String what) {
+        Story.finds(() -> ClaimCheck.check(story.history, log, leases, 0.04), what);
     }
 
     /** A client joins a queue with a 5 s lease that is granted immediately. */
@@ -39,9 +36,7 @@ final class ClaimCheckTest {
         enters("lock/b", 2);
         claims("lock", "lock/b", 2, 4, 2 * SECOND);
 
-        assertThatThrownBy(this::check)
-                .isInstanceOf(Violation.class)
-                .hasMessageContaining("two holders overlap for 2800 ms");
+        finds("two holders overlap for 2800 ms");
     }
 
     @Test
@@ -50,7 +45,7 @@ final class ClaimCheckTest {
         enters("lock/b", 2);
         claims("lock", "lock/b", 2, 3, SECOND);
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("not the oldest");
+        finds("not the oldest");
     }
 
     @Test
@@ -61,6 +56,6 @@ final class ClaimCheckTest {
         story.happens(Story.delete("lead/a", ""));
         claims("lead", "lead/b", 2, 0, 6 * SECOND);
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("not the oldest");
+        finds("not the oldest");
     }
 }

@@ -3,7 +3,6 @@ package io.binnacle.sim.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
@@ -12,7 +11,6 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.rpc.Code;
-import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Violation;
 import java.util.List;
@@ -21,6 +19,10 @@ import org.junit.jupiter.api.Test;
 
 final class KvCheckTest {
 
+    private static final String NO_LEASE = "etcdserver: requested lease not found";
+    private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
+    private static final String FUTURE = "etcdserver: mvcc: required revision is a future revision";
+
     private final Story story = new Story();
 
     private KeyValue pair(String key, long revision) {
@@ -28,7 +30,7 @@ final class KvCheckTest {
     }
 
     private void finds(String what) {
-        assertThatThrownBy(story::check).isInstanceOf(Violation.class).hasMessageContaining(what);
+        Story.finds(story::check, what);
     }
 
     @Test
@@ -119,9 +121,7 @@ final class KvCheckTest {
 
     @Test
     void aRefusedWriteMustNotHappen() {
-        Operation refused = new Operation(1, Story.put("a", "1"), 0);
-        refused.failed(new Status(Code.NOT_FOUND, "etcdserver: requested lease not found"), 5);
-        story.operations.add(refused);
+        story.failed(Story.put("a", "1"), Code.NOT_FOUND, NO_LEASE, 0, 5);
         story.happens(Story.put("a", "1"));
 
         finds("no request accounts");
@@ -154,22 +154,15 @@ final class KvCheckTest {
 
     @Test
     void anEventWithAWrongVersionOrPreviousPairIsFound() {
-        KvHistory history = new KvHistory();
-        KeyValue first = KeyValue.newBuilder()
-                .setKey(Story.bytes("a"))
-                .setModRevision(2)
-                .setCreateRevision(2)
-                .setVersion(2)
-                .build();
-        assertThatThrownBy(() -> history.append(
-                        2, List.of(Event.newBuilder().setKv(first).build())))
-                .isInstanceOf(Violation.class);
-        KeyValue good = first.toBuilder().setVersion(1).build();
-        history.append(2, List.of(Event.newBuilder().setKv(good).build()));
-        KeyValue second = good.toBuilder().setModRevision(3).setVersion(2).build();
-        assertThatThrownBy(() -> history.append(
-                        3, List.of(Event.newBuilder().setKv(second).build())))
-                .isInstanceOf(Violation.class);
+        var pair = KeyValue.newBuilder().setKey(Story.bytes("a")).setCreateRevision(2);
+        Story.finds(() -> append(pair.setModRevision(2).setVersion(2)), "inconsistent");
+        append(pair.setVersion(1));
+        Story.finds(() -> append(pair.setModRevision(3).setVersion(2)), "inconsistent");
+    }
+
+    private void append(KeyValue.Builder pair) {
+        story.history.append(
+                pair.getModRevision(), List.of(Event.newBuilder().setKv(pair).build()));
     }
 
     @Test
@@ -177,9 +170,7 @@ final class KvCheckTest {
         story.done(Story.put("a", "1"), 0, 10);
         story.done(Story.put("a", "2"), 11, 20);
         RangeRequest old = Story.get("a").toBuilder().setRevision(2).build();
-        Operation refused = new Operation(1, old, 30);
-        refused.failed(new Status(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted"), 40);
-        story.operations.add(refused);
+        story.failed(old, Code.OUT_OF_RANGE, COMPACTED, 30, 40);
         finds("no client requested a compaction");
 
         Operation compaction =
@@ -192,25 +183,19 @@ final class KvCheckTest {
         finds("was compacted before");
     }
 
-    private void refused(Message request, Code code, String why, long called, long returned) {
-        Operation refused = new Operation(1, request, called);
-        refused.failed(new Status(code, why), returned);
-        story.operations.add(refused);
-    }
-
     @Test
     void aRefusalThatTheRequestGivesNoReasonForIsFound() {
-        refused(Story.put("a", "1"), Code.INVALID_ARGUMENT, "etcdserver: key is not provided", 0, 5);
+        story.failed(Story.put("a", "1"), Code.INVALID_ARGUMENT, "etcdserver: key is not provided", 0, 5);
 
         finds("without cause");
     }
 
     @Test
     void aPutWithoutALeaseCannotLackIt() {
-        refused(Story.put("a", "1", 7), Code.NOT_FOUND, "etcdserver: requested lease not found", 0, 5);
+        story.failed(Story.put("a", "1", 7), Code.NOT_FOUND, NO_LEASE, 0, 5);
         story.check();
 
-        refused(Story.put("a", "1"), Code.NOT_FOUND, "etcdserver: requested lease not found", 6, 10);
+        story.failed(Story.put("a", "1"), Code.NOT_FOUND, NO_LEASE, 6, 10);
         finds("without cause");
     }
 
@@ -218,16 +203,23 @@ final class KvCheckTest {
     void aRevisionThatWasSeenLiesInNobodysFuture() {
         story.done(Story.put("a", "1"), 0, 10);
         RangeRequest read = Story.get("a").toBuilder().setRevision(2).build();
-        refused(read, Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision", 5, 20);
-        refused(
-                read.toBuilder().setSerializable(true).build(),
-                Code.OUT_OF_RANGE,
-                "etcdserver: mvcc: required revision is a future revision",
-                11,
-                20);
+        story.failed(read, Code.OUT_OF_RANGE, FUTURE, 5, 20);
+        story.failed(read.toBuilder().setSerializable(true).build(), Code.OUT_OF_RANGE, FUTURE, 11, 20);
         story.check();
 
-        refused(read, Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision", 11, 20);
+        story.failed(read, Code.OUT_OF_RANGE, FUTURE, 11, 20);
         finds("without cause");
+    }
+
+    @Test
+    void aReadOfTheCurrentStateIsCompactedOnlyIfItIsAStreamThatWasOvertaken() {
+        Operation read = story.failed(RangeRequest.getDefaultInstance(), Code.OUT_OF_RANGE, COMPACTED, 10, 30);
+        story.unknown(CompactionRequest.newBuilder().setRevision(5).build(), 20);
+
+        assertThatThrownBy(() -> Compactions.check(story.operations)).isInstanceOf(Violation.class);
+        read.streamedFrom(5);
+        assertThatThrownBy(() -> Compactions.check(story.operations)).isInstanceOf(Violation.class);
+        read.streamedFrom(4);
+        Compactions.check(story.operations);
     }
 }

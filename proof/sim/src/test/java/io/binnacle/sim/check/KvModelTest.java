@@ -11,7 +11,6 @@ import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.mvccpb.KeyValue;
@@ -88,16 +87,8 @@ final class KvModelTest {
     @Test
     void aPutKeepsWhatItIgnoresAndIsRefusedWithAllOfItsTransactionWhereThereIsNothing() {
         story.happens(Story.put("a", "1", 7));
-        story.happens(PutRequest.newBuilder()
-                .setKey(Story.bytes("a"))
-                .setIgnoreValue(true)
-                .setLease(8)
-                .build());
-        story.happens(PutRequest.newBuilder()
-                .setKey(Story.bytes("a"))
-                .setIgnoreLease(true)
-                .setValue(Story.bytes("2"))
-                .build());
+        story.happens(Story.put("a", "", 8).toBuilder().setIgnoreValue(true).build());
+        story.happens(Story.put("a", "2").toBuilder().setIgnoreLease(true).build());
 
         KeyValue pair = story.history.state(4).get("a");
         assertThat(pair)
@@ -105,13 +96,10 @@ final class KvModelTest {
                 .returns(Story.bytes("2"), KeyValue::getValue)
                 .returns(8L, KeyValue::getLease);
 
-        TxnRequest both = TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestPut(Story.put("b", "1")))
-                .addSuccess(RequestOp.newBuilder()
-                        .setRequestPut(
-                                PutRequest.newBuilder().setKey(Story.bytes("c")).setIgnoreValue(true)))
-                .build();
-        KvModel.Effect refused = KvModel.judge(both, story.history, 4);
+        var both = TxnRequest.newBuilder();
+        both.addSuccessBuilder().setRequestPut(Story.put("b", "1"));
+        both.addSuccessBuilder().setRequestPut(Story.put("c", "").toBuilder().setIgnoreValue(true));
+        KvModel.Effect refused = KvModel.judge(both.build(), story.history, 4);
         assertThat(refused.response()).isNull();
         assertThat(refused.events()).isEmpty();
         assertThat(story.history.look(4)).containsOnlyKeys("a");

@@ -1,9 +1,6 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.binnacle.sim.client.LeaseLog;
-import io.binnacle.sim.world.Violation;
 import org.junit.jupiter.api.Test;
 
 final class LeaseCheckTest {
@@ -12,8 +9,8 @@ final class LeaseCheckTest {
 
     private final LeaseLog log = new LeaseLog();
 
-    private void check() {
-        LeaseCheck.check(log, 0.04);
+    private void finds(String what) {
+        Story.finds(() -> LeaseCheck.check(log, 0.04), what);
     }
 
     @Test
@@ -21,7 +18,7 @@ final class LeaseCheckTest {
         log.add(new LeaseLog.Promised(1, SECOND, 2));
         log.add(new LeaseLog.Gone(1, 3 * SECOND - SECOND / 5, "time-to-live"));
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("too early");
+        finds("too early");
     }
 
     @Test
@@ -30,7 +27,7 @@ final class LeaseCheckTest {
         log.add(new LeaseLog.Gone(1, 3 * SECOND, "time-to-live"));
         log.add(new LeaseLog.There(1, 4 * SECOND));
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("reappeared");
+        finds("reappeared");
     }
 
     @Test
@@ -39,7 +36,7 @@ final class LeaseCheckTest {
         log.add(new LeaseLog.Gone(1, 3 * SECOND, "its keys were deleted"));
         log.add(new LeaseLog.Promised(1, 4 * SECOND, 2));
 
-        assertThatThrownBy(this::check).isInstanceOf(Violation.class).hasMessageContaining("kept alive");
+        finds("kept alive");
     }
 
     @Test
@@ -51,8 +48,6 @@ final class LeaseCheckTest {
 
         log.add(new LeaseLog.There(1, 6 * SECOND + 1));
         LeaseCheck.checkEnds(log, 0, SECOND + 1, SECOND); // passes if a new leader reset the lease
-        assertThatThrownBy(() -> LeaseCheck.checkEnds(log, 0, 0, SECOND))
-                .isInstanceOf(Violation.class)
-                .hasMessageContaining("should have expired");
+        Story.finds(() -> LeaseCheck.checkEnds(log, 0, 0, SECOND), "should have expired");
     }
 }

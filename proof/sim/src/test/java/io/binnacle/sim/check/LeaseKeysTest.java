@@ -1,9 +1,6 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.binnacle.sim.client.LeaseLog;
-import io.binnacle.sim.world.Violation;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -19,9 +16,7 @@ class LeaseKeysTest {
     }
 
     private void finds(boolean whole) {
-        assertThatThrownBy(() -> check(whole))
-                .isInstanceOf(Violation.class)
-                .hasMessageContaining("attached to lease 7");
+        Story.finds(() -> check(whole), "attached to lease 7");
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.binnacle.sim.check;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
@@ -15,6 +15,7 @@ import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.WatchLog;
+import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -72,26 +73,28 @@ final class Story {
     /** Records that a client received the given response. */
     void answered(Message request, Message response, long revision, long called, long returned) {
         Operation operation = new Operation(1, request, called);
-        ResponseHeader header =
-                ResponseHeader.newBuilder().setRevision(revision).build();
-        operation.done(
-                switch (response) {
-                    case PutResponse put -> put.toBuilder().setHeader(header).build();
-                    case RangeResponse range ->
-                        range.toBuilder().setHeader(header).build();
-                    case DeleteRangeResponse deleted ->
-                        deleted.toBuilder().setHeader(header).build();
-                    default -> throw new IllegalArgumentException("no answer: " + response);
-                },
-                returned);
+        var header = response.getDescriptorForType().findFieldByName("header");
+        var value = ResponseHeader.newBuilder().setRevision(revision).build();
+        operation.done(response.toBuilder().setField(header, value).build(), returned);
         operations.add(operation);
     }
 
     /** Records a request whose outcome the client never learned. */
     void unknown(Message request, long called) {
+        failed(request, Code.UNAVAILABLE, "gone", called, called + 1);
+    }
+
+    /** Records that a client received an error. */
+    Operation failed(Message request, Code code, String why, long called, long returned) {
         Operation operation = new Operation(1, request, called);
-        operation.failed(new Status(Code.UNAVAILABLE, "gone"), called + 1);
+        operation.failed(new Status(code, why), returned);
         operations.add(operation);
+        return operation;
+    }
+
+    /** Asserts that a check fails with this text. */
+    static void finds(Runnable check, String what) {
+        assertThatThrownBy(check::run).isInstanceOf(Violation.class).hasMessageContaining(what);
     }
 
     /** A range response containing the given pairs. */

@@ -1,11 +1,8 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest.FilterType;
 import io.binnacle.sim.client.WatchLog;
-import io.binnacle.sim.world.Violation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +32,7 @@ final class WatchCheckTest {
     }
 
     private void finds(String what) {
-        assertThatThrownBy(this::passes).isInstanceOf(Violation.class).hasMessageContaining(what);
+        Story.finds(this::passes, what);
     }
 
     @Test

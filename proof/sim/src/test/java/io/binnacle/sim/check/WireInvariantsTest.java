@@ -1,13 +1,10 @@
 package io.binnacle.sim.check;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import io.binnacle.base.Bytes;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
-import io.binnacle.sim.world.Violation;
 import org.junit.jupiter.api.Test;
 
 final class WireInvariantsTest {
@@ -21,9 +18,7 @@ final class WireInvariantsTest {
     }
 
     private void finds(Message message, String what) {
-        assertThatThrownBy(() -> invariants.sent(message))
-                .isInstanceOf(Violation.class)
-                .hasMessageContaining(what);
+        Story.finds(() -> invariants.sent(message), what);
     }
 
     @Test

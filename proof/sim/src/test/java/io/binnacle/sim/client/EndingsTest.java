@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
+import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
+import io.binnacle.sim.world.LifeWatcher;
+import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
 import java.io.IOException;
@@ -15,7 +19,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EndingsTest {
 
     private static void ends(Code code, String text) throws IOException {
-        Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.KV/Put", new Status(code, text));
+        ends("KV/Put", code, text);
+    }
+
+    /** Judges the status from a host that has never run a process. */
+    private static void ends(String method, Code code, String text) throws IOException {
+        World world = new World(1, null);
+        LifeWatcher nobody = new LifeWatcher() {
+            @Override
+            public void notStarted(Host host, Exception why) {}
+
+            @Override
+            public void died(Life life, Throwable why) {}
+        };
+        Host host = new Host(world, 1, new PeerNet(world, nobody), nobody);
+        Endings.judge(world, host, "/etcdserverpb." + method, new Status(code, text));
     }
 
     @ParameterizedTest
@@ -41,19 +59,13 @@ class EndingsTest {
 
     @Test
     void whatCanAlwaysBeDoneIsNeverRefused() {
-        Status refused = new Status(Code.FAILED_PRECONDITION, "etcdserver: lease already exists");
-
-        assertThatThrownBy(() ->
-                        Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.Lease/LeaseGrant", refused))
+        assertThatThrownBy(() -> ends("Lease/LeaseGrant", Code.FAILED_PRECONDITION, "etcdserver: lease already exists"))
                 .isInstanceOf(Violation.class);
     }
 
     @Test
     void aClusterMayLearnOfUsersWhileAnythingIsUnderWay() {
-        Status refused = new Status(Code.INVALID_ARGUMENT, "etcdserver: user name is empty");
-
-        assertThatCode(() ->
-                        Endings.judge(new World(1, null), Silence.host(), "/etcdserverpb.Lease/LeaseRevoke", refused))
+        assertThatCode(() -> ends("Lease/LeaseRevoke", Code.INVALID_ARGUMENT, "etcdserver: user name is empty"))
                 .doesNotThrowAnyException();
     }
 }
