@@ -45,9 +45,7 @@ class AmnesiaTest {
         Host wiped = script.hosts.get(number);
         script.lead(wiped);
         String id = Member.hex(script.id(wiped));
-        script.wipe(wiped);
-
-        startAlone(wiped);
+        wipeAndStartAlone(wiped);
         var member = script.member(wiped);
 
         assertThat(script.end(wiped)).contains("calls it as a peer", "binnacle member replace " + id);
@@ -66,8 +64,7 @@ class AmnesiaTest {
         Host wiped = script.hosts.get(number);
         script.damaged.add(wiped);
         script.isolate(wiped, true);
-        script.wipe(wiped);
-        startAlone(wiped);
+        wipeAndStartAlone(wiped);
         script.put(wiped, "k", "alone");
         wiped.kill(true);
         startAlone(wiped);
@@ -82,8 +79,7 @@ class AmnesiaTest {
     @Test
     void aWipedFounderThatCrashesBeforeItsFirstCommitListensAgain() throws IOException {
         script.isolate(a, true);
-        script.wipe(a);
-        startAlone(a);
+        wipeAndStartAlone(a);
         script.run(SECOND / 50);
         a.kill(false);
         script.isolate(a, false);
@@ -108,8 +104,7 @@ class AmnesiaTest {
     void aCallerThatCannotBeAskedDoesNotHideOneThatCan() throws IOException {
         script.net.cut(b, a, true);
         script.net.cut(c, b, true);
-        script.wipe(b);
-        startAlone(b);
+        wipeAndStartAlone(b);
         var member = script.member(b);
         script.run(SECOND / 2);
 
@@ -123,8 +118,7 @@ class AmnesiaTest {
     void aCallerThatRefusesQuestionsDoesNotHideOneThatAnswersSlowly() throws IOException {
         script.net.overrides.response = (urls, path) ->
                 urls.contains(Setups.peerUrl(c.number())) ? new PeerAnswer.Failed("connection refused") : null;
-        script.wipe(b);
-        startAlone(b);
+        wipeAndStartAlone(b);
         var member = script.member(b);
         script.run(1); // both peers have dialled
 
@@ -138,8 +132,7 @@ class AmnesiaTest {
     void aWipedFounderWaitsForACallerOfItsOwnClusterThatItCannotAsk() throws IOException {
         script.net.cut(a, b, true);
         script.net.cut(a, c, true);
-        script.wipe(a);
-        startAlone(a);
+        wipeAndStartAlone(a);
         script.run(30 * SECOND);
         assertThat(script.member(a).health().waitsFor()).contains("calls it as a peer", "however long");
     }
@@ -292,9 +285,7 @@ class AmnesiaTest {
         script.api.addMember(c, a.number(), false);
         script.start(a, Script.naming(script.hosts), true);
         script.converged();
-        script.wipe(b);
-
-        startAlone(b);
+        wipeAndStartAlone(b);
 
         assertThat(script.end(b)).contains("calls it as a peer");
     }
@@ -414,6 +405,11 @@ class AmnesiaTest {
         host.kill(false);
         host.disk().renewFiles();
         script.start(host);
+    }
+
+    private void wipeAndStartAlone(Host host) throws IOException {
+        script.wipe(host);
+        startAlone(host);
     }
 
     private void startAlone(Host host) {

@@ -7,7 +7,6 @@ import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
-import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.List;
@@ -17,11 +16,12 @@ final class AutopilotCluster {
 
     static final long PATIENCE_NANOS = 20 * SECOND;
     static final AutopilotSettings FULL = new AutopilotSettings(Mode.FULL, PATIENCE_NANOS);
+    static final AutopilotSettings OFF = new AutopilotSettings(Mode.OFF, SECOND);
 
     final Script script;
 
     AutopilotCluster(int members) throws IOException {
-        script = new Script(Seed.value(), members, 10_000, Bounds.WIDE, host -> host.autopilot(FULL));
+        script = new Script(Seed.value(), members, 10_000, host -> host.autopilot(FULL));
         script.put(script.host(1), "k", "kept");
         script.lead(script.host(1));
         script.run(SECOND);

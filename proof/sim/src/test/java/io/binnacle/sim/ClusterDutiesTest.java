@@ -11,8 +11,6 @@ import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.autopilot.AutopilotSettings;
-import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.member.peer.PeerAnswer;
@@ -43,7 +41,7 @@ class ClusterDutiesTest {
         script.net.overrides.response = (urls, path) -> path.equals("/version") ? versions.get(urls.getFirst()) : null;
         script.found(3, host -> {
             host.raisesAlarms(checksKeys, checksCompactions);
-            host.autopilot(new AutopilotSettings(Mode.OFF, SECOND));
+            host.autopilot(AutopilotCluster.OFF);
         });
     }
 
@@ -56,14 +54,16 @@ class ClusterDutiesTest {
         return String.valueOf(member.membership().clusterVersion());
     }
 
+    private static String storage(LocalMember member) {
+        return member.database().storageVersion().toString();
+    }
+
     private void awaitVersion(String version) {
         script.untilAll("version " + version, member -> version(member).equals(version));
     }
 
     private void awaitStorage(String version) {
-        script.untilAll(
-                "storage " + version,
-                member -> member.database().storageVersion().toString().equals(version));
+        script.untilAll("storage " + version, member -> storage(member).equals(version));
     }
 
     private void beginDowngrade() {
@@ -165,8 +165,7 @@ class ClusterDutiesTest {
 
         script.restart(ends, false);
         script.until(
-                "the storage version falls",
-                () -> script.member(ends).database().storageVersion().toString().equals("3.6.0"));
+                "the storage version falls", () -> storage(script.member(ends)).equals("3.6.0"));
 
         assertThat(WalReading.validSnapshots(
                                 ends.disk(), script.member(ends).setup().log().walDir())
@@ -196,8 +195,7 @@ class ClusterDutiesTest {
 
     @Test
     void aFollowerMayLagBehindTheCompactionOfAnEmptiedStore() throws IOException {
-        script.found(3);
-        Host leader = script.leader();
+        Host leader = script.found(3);
         script.compact(leader, script.put(leader, "k", "v"));
         long emptied = script.api.delete(leader, "k", "");
         script.converged();

@@ -10,7 +10,6 @@ import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.DatabaseDamage;
-import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import java.io.IOException;
@@ -35,7 +34,7 @@ final class DamagedCluster {
     }
 
     DamagedCluster(long seed, int members, long snapshotCount, Script.Preparation more) throws IOException {
-        script = new Script(seed, members, snapshotCount, Bounds.WIDE, host -> {
+        script = new Script(seed, members, snapshotCount, host -> {
             host.autopilot(new AutopilotSettings(Mode.SELF, Script.SECOND));
             host.raisesAlarms(false);
             more.prepare(host);

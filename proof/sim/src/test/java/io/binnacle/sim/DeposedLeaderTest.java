@@ -30,9 +30,8 @@ class DeposedLeaderTest {
     private final long term;
 
     DeposedLeaderTest() throws IOException {
-        script.found(3);
+        old = script.found(3);
         script.core.settle();
-        old = script.leader();
         term = script.leadership(old).term();
     }
 

@@ -48,11 +48,6 @@ class EveryCallTest {
         public void refused(Refusal why) {
             answers++;
         }
-
-        @Override
-        public String toString() {
-            return what;
-        }
     }
 
     @Test
@@ -70,9 +65,7 @@ class EveryCallTest {
         script.until("all are answered", () -> calls.stream().allMatch(call -> call.answers > 0));
         script.run(8 * SECOND); // completed calls are retained until their deadline at most
 
-        assertThat(calls)
-                .as("seed %d", seed)
-                .allSatisfy(call -> assertThat(call.answers).as(call.what).isEqualTo(1));
+        assertEachWasAnsweredOnce();
         for (Host host : script.running()) {
             assertThat(script.member(host).agents().waiting())
                     .as("seed %d: kept by %s", seed, "m" + host.number())
@@ -95,15 +88,18 @@ class EveryCallTest {
             LocalMember member = script.member(stops);
             stops.stop();
 
-            assertThat(calls)
-                    .as("seed %d, round %d", seed, round)
-                    .allSatisfy(call -> assertThat(call.answers).as(call.what).isEqualTo(1));
+            assertEachWasAnsweredOnce();
             assertThat(member.agents().waiting())
                     .as("seed %d, round %d", seed, round)
                     .isZero();
             heal();
             script.leader();
         }
+    }
+
+    private void assertEachWasAnsweredOnce() {
+        for (Called call : calls)
+            assertThat(call.answers).as("seed %d: %s", seed, call.what).isOne();
     }
 
     private void trouble() {

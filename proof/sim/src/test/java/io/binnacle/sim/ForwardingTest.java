@@ -1,5 +1,6 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,27 +10,28 @@ import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.raft.MessageType;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Forwarded proposals never keep votes, heartbeats and appends from a member. */
+/** Forwarded proposals fit the leader's inbox, and never keep votes, heartbeats and appends from a member. */
 class ForwardingTest {
 
     private static final int INBOX_BYTES = 32 << 10;
+    private static final int WINDOW_BYTES = 64 << 10;
 
     private final Script script = Script.strict(Seed.value());
 
     @Test
     void aMemberWhoseInboxIsFullOfProposalsTakesPartInAnElection() throws Exception {
-        var limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, INBOX_BYTES, 5000, 1 << 30, 1 << 30);
-        script.found(2, host -> host.bounds(Bounds.WIDE.with(limits)));
+        found(2, INBOX_BYTES);
         Host old = script.leader();
         Host follower = script.follower();
         script.net.overrides.drops = message -> message.to() == script.id(old) && message.type() != MessageType.PROP;
         script.until("it steps down", () -> script.leading() == null);
         CoreCalls.Write large = script.core.put(follower, "large", "x".repeat(2 * INBOX_BYTES));
-        script.run(100 * Script.MILLI);
+        script.run(100 * MILLI);
 
         script.net.overrides.drops = _ -> false;
         script.run(5 * SECOND);
@@ -51,5 +53,59 @@ class ForwardingTest {
         script.core.putAll(follower, 30, "x".repeat(100_000));
 
         assertThat(sizes).hasSize(3).allMatch(size -> size < (1 << 20) + 101_000);
+    }
+
+    @Test
+    void aLeaderThatPausesLosesNoPutOfABurstThroughAllFollowers() throws IOException {
+        found(5, WINDOW_BYTES);
+        Host leader = script.leader();
+        leader.pause(300 * MILLI);
+        List<CoreCalls.Write> puts = new ArrayList<>();
+        for (int put = 0; put < 20; put++) {
+            for (Host follower : script.others(leader)) puts.add(script.core.put(follower, "k", "x".repeat(5000)));
+            script.run(MILLI);
+        }
+
+        script.until("all puts are answered", () -> puts.stream().allMatch(CoreCalls.Write::done));
+
+        assertThat(puts).as("the puts").allMatch(CoreCalls.Write::succeeded);
+    }
+
+    @Test
+    void aLostProposalHoldsUpTheNextForAnElectionTimeoutAtMost() throws IOException {
+        found(3, WINDOW_BYTES);
+        Host follower = script.follower();
+        loseALargePut(follower);
+
+        CoreCalls.Write next = script.core.put(follower, "next", "v");
+        script.run(SECOND + 200 * MILLI);
+
+        assertThat(next.succeeded()).as("the next put").isTrue();
+    }
+
+    @Test
+    void aProposalThatWasLostInAnEarlierTermHoldsUpNothing() throws IOException {
+        found(3, WINDOW_BYTES);
+        Host follower = script.follower();
+        loseALargePut(follower);
+        script.lead(script.others(follower, script.leader()).getFirst());
+
+        CoreCalls.Write next = script.core.put(follower, "next", "v");
+        script.run(200 * MILLI);
+
+        assertThat(next.succeeded()).as("the next put").isTrue();
+    }
+
+    private void found(int members, int inboxBytes) throws IOException {
+        var limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, inboxBytes, 5000, 1 << 30, 1 << 30);
+        script.found(members, host -> host.bounds(Bounds.WIDE.with(limits)));
+        script.run(SECOND);
+    }
+
+    private void loseALargePut(Host follower) {
+        script.net.overrides.drops = message -> message.type() == MessageType.PROP;
+        script.core.put(follower, "lost", "x".repeat(WINDOW_BYTES));
+        script.run(50 * MILLI);
+        script.net.overrides.drops = _ -> false;
     }
 }

@@ -79,9 +79,8 @@ class GroupTest {
     /** Such a leader's messages still arrive, so anything the others forward to it is lost until it times out. */
     @Test
     void aMemberThatStartsUnderALeaderThatHearsNobodyServesAsSoonAsThereIsAnother() throws Exception {
-        script.found(3);
+        Host deaf = script.found(3);
         script.core.settle();
-        Host deaf = script.leader();
         Host starts = script.follower();
         starts.kill(false);
         for (Host other : script.others(deaf)) script.net.cut(other, deaf, true);
@@ -114,9 +113,8 @@ class GroupTest {
 
     @Test
     void aCandidateAsksForVotesOnlyOnceItsOwnIsDurable() throws Exception {
-        script.found(3);
+        Host leader = script.found(3);
         script.core.settle();
-        Host leader = script.leader();
         List<Message> voteRequests = new ArrayList<>();
         script.net.overrides.drops = message -> message.type() == MessageType.VOTE && voteRequests.add(message);
 

@@ -76,8 +76,7 @@ class KeptLogTest {
 
     @Test
     void aTransferEndsWithTheTermOfItsSender() throws Exception {
-        script.found(3);
-        Host leader = script.leader();
+        Host leader = script.found(3);
         Host away = leaveBehind();
         SnapshotSource slow = startAndHoldSnapshot(away);
 
@@ -90,8 +89,7 @@ class KeptLogTest {
     @Test
     void aMemberThatLoadsForLongStoresAllEntriesAndKeepsOnlyThoseThatFitItsMemory() throws Exception {
         script.keepLog(50, 20, 40_000);
-        script.found(3);
-        Host leader = script.leader();
+        Host leader = script.found(3);
         Host away = leaveBehind();
         startAndHoldSnapshot(away);
         script.core.stall(away, "apply", 20 * SECOND);
@@ -111,8 +109,7 @@ class KeptLogTest {
     @Test
     void entriesStayInMemoryOnlyWhileAFollowerLacksThem() throws Exception {
         script.keepLog(10_000, 5000, 256 << 20);
-        script.found(3);
-        Host leader = script.leader();
+        Host leader = script.found(3);
         List<Host> followers = script.others(leader);
         Host away = followers.getFirst();
         Host other = followers.getLast();

@@ -65,9 +65,8 @@ class LearnersTest {
     @Test
     void aMemberThatAppliesTheAdditionAfterASnapshotWithThePromotionCountsItsVote() throws Exception {
         script.keepLog(10, 5, 1 << 20);
-        script.found(3);
+        Host leader = script.found(3);
         script.core.settle();
-        Host leader = script.leader();
         Host slow = script.follower();
         RaftNode raft = script.core.raft(slow);
         script.core.stall(slow, "apply", 600 * SECOND);

@@ -25,9 +25,8 @@ class LinearizableReadsTest {
     @Test
     void aVoterThatIsLeftOfTwoReadsWhatTheOtherHadAcknowledged() throws Exception {
         script.net.overrides.latencyNanos = 5 * MILLI;
-        script.found(2);
+        Host leaves = script.found(2);
         script.core.settle();
-        Host leaves = script.leader();
         Host stays = script.others(leaves).getFirst();
         long id = script.id(leaves);
 
@@ -59,8 +58,7 @@ class LinearizableReadsTest {
 
     @Test
     void aVoterThatPromotesALearnerReadsWhatThatOneHasAcknowledged() throws Exception {
-        script.found(1);
-        Host alone = script.leader();
+        Host alone = script.found(1);
         long id = 0x2222;
 
         script.core.change(alone, ConfChangeType.ADD_LEARNER_NODE, id, CoreCalls.learner(id, 2));

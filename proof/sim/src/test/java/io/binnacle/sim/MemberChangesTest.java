@@ -41,7 +41,6 @@ class MemberChangesTest {
     @Test
     void allOfManyAtATimeAreMadeWhicheverMemberIsAsked() throws Exception {
         script.found(3);
-        script.leader();
 
         for (Host host : script.running()) {
             for (int at = 0; at < 8; at++) update(host, HOUR_NANOS);
@@ -129,16 +128,14 @@ class MemberChangesTest {
     }
 
     private Host loneSurvivor() throws Exception {
-        script.found(3);
-        Host survivor = script.leader();
+        Host survivor = script.found(3);
         for (Host host : script.others(survivor)) host.kill(false);
         script.until("it sees no leader", () -> script.leadership(survivor).leader() == 0);
         return survivor;
     }
 
     private Host leaderThatIsCutOff() throws Exception {
-        script.found(3);
-        Host leader = script.leader();
+        Host leader = script.found(3);
         script.core.settle();
         script.isolate(leader, true);
         return leader;

@@ -53,8 +53,7 @@ class PendingSnapshotTest {
     @Test
     void aLeaderThatInstallsASnapshotHandsOverThoughItsQuorumNeedsOneToo() throws Exception {
         script.keepLog(10, 5, 64 << 10);
-        script.found(5);
-        Host leader = script.leader();
+        Host leader = script.found(5);
         List<Host> others = script.others(leader);
         Host installing = others.get(0);
         Host behind = others.get(1);
@@ -128,8 +127,7 @@ class PendingSnapshotTest {
     @Test
     void aNewMemberThatLeadsBeforeItHasAnyStateLeavesTheClusterVersionAlone() throws Exception {
         script.keepLog(10, 5, 64 << 10);
-        script.found(3);
-        Host old = script.leader();
+        Host old = script.found(3);
         script.core.putAll(old, 100, "v");
         script.run(6 * SECOND);
         var version = script.member(old).membership().clusterVersion();
@@ -148,8 +146,7 @@ class PendingSnapshotTest {
     @Test
     void aFollowerWhoseApplyIsAheadOfItsLogFinishesABatchAfterReceivingASnapshot() throws Exception {
         script.keepLog(10, 5, 1 << 20);
-        script.found(3);
-        Host leader = script.leader();
+        Host leader = script.found(3);
         Host slow = script.follower();
         DiskFaults.delay(slow, DiskFaults.LOG, 20 * MILLI);
         while (!script.member(slow).agents().logIsAside()) script.put(slow, "k", "v");
@@ -177,8 +174,7 @@ class PendingSnapshotTest {
     @Test
     void theCoreTakesItsMembersFromADatabaseThatIsAheadOfItsSnapshot() throws Exception {
         script.keepLog(10, 5, 1 << 20);
-        script.found(3);
-        Host leader = script.leader();
+        Host leader = script.found(3);
         Host behind = script.follower();
         script.core.change(leader, ConfChangeType.ADD_LEARNER_NODE, 4, CoreCalls.learner(4, 4));
         script.isolate(behind, true);

@@ -72,9 +72,8 @@ class RemovedLeaderTest {
     void theOtherOfTwoLearnsOfTheCommitFromARemovedMemberThatReturnsWithALongerLog() throws Exception {
         Script script = Script.strict(Seed.value());
         script.net.overrides.latencyNanos = 5 * MILLI;
-        script.found(2);
+        Host leaves = script.found(2);
         script.core.settle();
-        Host leaves = script.leader();
         Host stays = script.follower();
         script.put(leaves, "k", "acknowledged");
         RaftNode old = script.core.raft(leaves);
@@ -124,8 +123,7 @@ class RemovedLeaderTest {
     void theRemainingMemberLeadsAloneOnceEitherHasAppliedTheRemoval(boolean seenByTheRemoved) throws Exception {
         for (long seed = 1; seed <= 10; seed++) {
             Script script = Script.strict(seed);
-            script.found(2);
-            Host stays = script.leader();
+            Host stays = script.found(2);
             Host leaves = script.follower();
             long id = script.id(leaves);
             LocalMember witness = script.member(seenByTheRemoved ? leaves : stays);

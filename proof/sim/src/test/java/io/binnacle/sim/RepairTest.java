@@ -1,5 +1,6 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.AutopilotCluster.OFF;
 import static io.binnacle.sim.DamagedCluster.isFenced;
 import static io.binnacle.sim.DamagedCluster.isReplaced;
 import static io.binnacle.sim.Script.SECOND;
@@ -11,8 +12,6 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
-import io.binnacle.member.autopilot.AutopilotSettings;
-import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.client.Rpc;
@@ -25,21 +24,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member with a damaged database repairs itself, and only if a majority shows what is right. */
+@SuppressWarnings("NullAway.Init") // each test starts its own cluster
 class RepairTest {
 
     private static final long NO_SNAPSHOTS = 10_000;
     private static final long MANY_ROUNDS = 20 * SECOND;
-    private static final AutopilotSettings OFF = new AutopilotSettings(Mode.OFF, SECOND);
 
-    @SuppressWarnings("NullAway.Init") // each test starts its own
     private DamagedCluster cluster;
-
-    @SuppressWarnings("NullAway.Init") // the same
     private Script script;
+
+    private Host leader;
+
+    /** A follower, unless the test chooses the leader. */
+    private Host victim;
 
     private void start(int members, long snapshotCount, Script.Preparation more) throws IOException {
         cluster = new DamagedCluster(1, members, snapshotCount, more);
         script = cluster.script;
+        leader = script.leader();
+        victim = script.follower();
     }
 
     private void start(int members, long snapshotCount) throws IOException {
@@ -49,8 +52,6 @@ class RepairTest {
     @Test
     void anOutvotedFollowerRepairsItselfInItsProcessWhileEveryWriteSucceeds() throws IOException {
         start(3, 5);
-        Host leader = script.leader();
-        Host victim = script.follower();
         long id = script.id(victim);
         long term = script.leadership(victim).term();
         cluster.flipValues(victim, 0);
@@ -74,10 +75,10 @@ class RepairTest {
     @Test
     void anOutvotedLeaderHandsOverKeepsVotingAndRemembersItsVerdict() throws Exception {
         start(3, NO_SNAPSHOTS);
-        Host victim = script.leader();
+        victim = leader;
         cluster.fence(victim);
         cluster.assertRefuses(victim);
-        Host leader = script.leaderOtherThan(victim);
+        leader = script.leaderOtherThan(victim);
         cluster.assertUntouched(script.others(victim));
 
         Host third = script.others(victim, leader).getFirst();
@@ -95,7 +96,7 @@ class RepairTest {
     @Test
     void aFencedLeaderSendsNoSnapshot() throws Exception {
         start(3, 5);
-        Host victim = script.leader();
+        victim = leader;
         cluster.fence(victim);
         Host sound = script.leaderOtherThan(victim);
         Host behind = script.others(victim, sound).getFirst();
@@ -121,7 +122,7 @@ class RepairTest {
         start(3, NO_SNAPSHOTS);
         script.compact(script.leader(), script.put(script.leader(), "other", "v"));
         script.run(SECOND);
-        Host victim = script.follower();
+
         cluster.flipValues(victim, 0);
 
         cluster.awaitRepair(victim);
@@ -131,7 +132,6 @@ class RepairTest {
     @ValueSource(booleans = {false, true})
     void aMemberThatATransactionHasTakenToAnotherRevisionIsOutvoted(boolean ahead) throws IOException {
         start(3, NO_SNAPSHOTS);
-        Host victim = script.follower();
         cluster.flipValues(victim, 0);
         TxnRequest txn = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
@@ -156,7 +156,7 @@ class RepairTest {
     @ValueSource(longs = {5, NO_SNAPSHOTS})
     void aMemberThatCannotLoadItsDatabaseVotesUntilAMajorityGivesItAnother(long snapshotCount) throws Exception {
         start(3, snapshotCount);
-        Host victim = script.leader();
+        victim = leader;
         Host sound = script.others(victim).getFirst();
         Host third = script.others(victim).getLast();
         third.stop();
@@ -179,7 +179,7 @@ class RepairTest {
     @ValueSource(booleans = {false, true})
     void aPageThatBreaksUnderARunningMemberIsRepairedInItsProcess(boolean leads) throws IOException {
         start(3, 5);
-        Host victim = leads ? script.leader() : script.follower();
+        if (leads) victim = leader;
         script.damaged.add(victim);
         for (long at = 2 * 4096 + 8; at < victim.disk().size(DatabaseDamage.DATABASE); at += 4096) {
             victim.disk().flipBit(DatabaseDamage.DATABASE, at, 7);
@@ -193,7 +193,6 @@ class RepairTest {
     @Test
     void aMissingDatabaseIsFetched() throws Exception {
         start(3, 5);
-        Host victim = script.follower();
         victim.stop();
         victim.disk().delete(DatabaseDamage.DATABASE);
 
@@ -205,8 +204,6 @@ class RepairTest {
     @Test
     void aStandInThatIsFarBehindServesTheLeadersDatabaseOnlyOnceTheOthersConfirmIt() throws Exception {
         start(3, 5);
-        Host leader = script.leader();
-        Host victim = script.follower();
         Host third = script.others(victim, leader).getFirst();
         victim.stop();
         cluster.breakPage(victim);
@@ -225,7 +222,6 @@ class RepairTest {
     @Test
     void aFetchedDatabaseWaitsForTheLog() throws IOException {
         start(3, NO_SNAPSHOTS);
-        Host victim = script.follower();
         cluster.fence(victim);
         script.core.stall(victim, "consensus", MANY_ROUNDS);
         script.puts(script.leader(), "other", 5);
@@ -241,7 +237,6 @@ class RepairTest {
     @Test
     void aDatabaseThatChangesOnItsWayIsNotTaken() throws IOException {
         start(3, NO_SNAPSHOTS);
-        Host victim = script.follower();
         cluster.flipValues(victim, 0);
         int[] spoilt = {0};
         victim.disk().faults(operation -> {
@@ -291,7 +286,6 @@ class RepairTest {
     @Test
     void damageThatALeaderHasPassedOnDoesNotOutvoteTheSoundMember() throws Exception {
         start(3, 5);
-        Host leader = script.leader();
         Host receiver = script.others(leader).getFirst();
         Host sound = script.others(leader).getLast();
         receiver.stop();
@@ -312,7 +306,6 @@ class RepairTest {
     @Test
     void aLeadersCopyCountsOnceTheOthersHaveConfirmedIt() throws Exception {
         start(3, 5);
-        Host leader = script.leader();
         Host receiver = script.follower();
         receiver.stop();
         script.puts(leader, "other", 30);
@@ -352,8 +345,6 @@ class RepairTest {
     @Test
     void anAlarmThatWasAskedForIsRaisedAndThenClearedByTheRepair() throws Exception {
         start(3, NO_SNAPSHOTS, host -> host.raisesAlarms(true));
-        Host leader = script.leader();
-        Host victim = script.follower();
         long id = script.id(victim);
         victim.stop();
         cluster.flipValues(victim, 0);
@@ -375,7 +366,7 @@ class RepairTest {
     void aMemberThatIsAloneOrHasNoAutopilotEndsAsEtcdDoes() throws Exception {
         for (int members : List.of(1, 3)) {
             start(members, 5);
-            Host victim = script.leader();
+            victim = leader;
             victim.stop();
             if (members > 1) victim.autopilot(OFF);
             cluster.breakPage(victim);
@@ -391,7 +382,6 @@ class RepairTest {
     void thePowerMayFailAtEveryStepOfARepair() throws Exception {
         for (int step = 0; ; step++) {
             start(3, 5);
-            Host victim = script.follower();
             cluster.flipValues(victim, 0);
             MemberSetup setup = script.member(victim).setup();
             int before = step;

@@ -9,12 +9,9 @@ import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
-import io.binnacle.member.autopilot.AutopilotSettings;
-import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.DatabaseDamage;
-import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,12 +46,8 @@ class RottenDatabaseTest {
         int count = Seed.count(12);
         // goes on until both outcomes have occurred, wherever the seeds begin
         for (long seed = first; seed - first < (ended == 0 || named == 0 ? SEEDS_MAX : count); seed++) {
-            Script script = new Script(
-                    seed,
-                    3,
-                    received ? KEYS / 4 : 10_000,
-                    Bounds.WIDE,
-                    host -> host.autopilot(new AutopilotSettings(Mode.OFF, Script.SECOND)));
+            Script script =
+                    new Script(seed, 3, received ? KEYS / 4 : 10_000, host -> host.autopilot(AutopilotCluster.OFF));
             Host victim = script.follower();
             long id = script.id(victim);
             String context =
@@ -99,7 +92,7 @@ class RottenDatabaseTest {
                                 ? new DiskFault.IoError()
                                 : null);
         script.start(behind);
-        script.until("the leader ends", () -> script.deaths.containsKey(leader));
+        script.end(leader);
         assertThat(script.deaths.get(leader)).hasMessageContaining("Input/output error");
         assertThat(script.api.value(behind, "k0")).isEqualTo(VALUE);
     }

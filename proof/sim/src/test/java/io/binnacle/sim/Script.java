@@ -20,6 +20,7 @@ import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
+import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.Loyalty;
 import io.binnacle.sim.check.StateCheck;
@@ -98,12 +99,7 @@ final class Script implements LifeWatcher {
 
     /** Starts a cluster with the given number of members and the given number of entries between snapshots. */
     Script(long seed, int members, long snapshotCount) throws IOException {
-        this(seed, members, snapshotCount, Bounds.WIDE);
-    }
-
-    /** Starts a cluster with different limits for the first member. */
-    Script(long seed, int members, long snapshotCount, Bounds ofFirst) throws IOException {
-        this(seed, members, snapshotCount, ofFirst, _ -> {});
+        this(seed, members, snapshotCount, _ -> {});
     }
 
     /** Fills a host's disk before its first start. */
@@ -112,13 +108,10 @@ final class Script implements LifeWatcher {
     }
 
     /** Starts a cluster on prepared disks. */
-    Script(long seed, int members, long snapshotCount, Bounds ofFirst, Preparation preparation) throws IOException {
+    Script(long seed, int members, long snapshotCount, Preparation preparation) throws IOException {
         this(seed);
         keepLog(snapshotCount, 5, 64 << 10);
-        found(members, host -> {
-            if (host.number() == 1) host.bounds(ofFirst);
-            preparation.prepare(host);
-        });
+        found(members, preparation);
     }
 
     /** A script with no hosts yet, for tests that must act at an exact moment. It checks the condition of a wait after
@@ -141,8 +134,10 @@ final class Script implements LifeWatcher {
         log = new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, memoryBytesMax);
     }
 
-    void found(int members) throws IOException {
+    /** Starts the founding members, and returns the leader once they serve. */
+    Host found(int members) throws IOException {
         found(members, _ -> {});
+        return leader();
     }
 
     /** Starts the founding members, and waits until they serve. */
@@ -430,7 +425,7 @@ final class Script implements LifeWatcher {
     }
 
     Watching watch(Host host, int client, WatchCreateRequest... creates) {
-        return new Watching(this, host, client, creates);
+        return new Watching(this, host, client, Metadata.EMPTY, creates);
     }
 
     static ByteString utf8(String text) {

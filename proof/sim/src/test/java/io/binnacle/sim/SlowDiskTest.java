@@ -14,7 +14,6 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.client.Rpc;
-import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,8 +28,7 @@ class SlowDiskTest {
 
     private static final long SLOW = 200 * MILLI;
 
-    private final Script script =
-            new Script(Seed.value(), 3, 10_000, Bounds.WIDE, host -> host.autopilot(AutopilotCluster.FULL));
+    private final Script script = new Script(Seed.value(), 3, 10_000, host -> host.autopilot(AutopilotCluster.FULL));
     private final Host leader = script.leader();
     private final Host follower = script.follower();
 

@@ -13,7 +13,6 @@ import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.binnacle.api.etcdserverpb.AuthUserDeleteRequest;
 import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
@@ -36,14 +35,12 @@ class WatchRightsTest {
     WatchRightsTest() throws IOException {
         for (String name : new String[] {"root", "ann", "bob"}) {
             script.core.addUser(name);
-            script.core.commit(
-                    Kind.AUTH_ROLE_GRANT_PERMISSION,
-                    AuthRoleGrantPermissionRequest.newBuilder()
-                            .setName(name)
-                            .setPerm(Permission.newBuilder()
-                                    .setPermType(Permission.Type.READ)
-                                    .setKey(utf8("a"))
-                                    .setRangeEnd(utf8("b"))));
+            var grant = AuthRoleGrantPermissionRequest.newBuilder().setName(name);
+            grant.getPermBuilder()
+                    .setPermType(Permission.Type.READ)
+                    .setKey(utf8("a"))
+                    .setRangeEnd(utf8("b"));
+            script.core.commit(Kind.AUTH_ROLE_GRANT_PERMISSION, grant);
         }
     }
 
@@ -60,14 +57,9 @@ class WatchRightsTest {
     }
 
     private Watching watch(int client, Metadata headers) {
-        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder().setKey(utf8("a"));
-        Watching watching = new Watching(
-                script,
-                host,
-                client,
-                headers,
-                create.setRangeEnd(utf8("b")).build(),
-                create.clearRangeEnd().build());
+        var key = Watching.from("a", 0);
+        var range = key.toBuilder().setRangeEnd(utf8("b")).build();
+        Watching watching = new Watching(script, host, client, headers, range, key);
         assertThat(watching.cancelled()).isEmpty();
         return watching;
     }

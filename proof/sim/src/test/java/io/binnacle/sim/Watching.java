@@ -13,6 +13,7 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Replies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One watch stream in a scripted test, with all the responses it received. */
@@ -27,20 +28,14 @@ final class Watching implements Replies {
     @Nullable
     Status end;
 
-    Watching(Script script, Host host, int client, WatchCreateRequest... creates) {
-        this(script, host, client, Metadata.EMPTY, creates);
-    }
-
     Watching(Script script, Host host, int client, Metadata headers, WatchCreateRequest... creates) {
         call = host.call(script.link(client, host), "/etcdserverpb.Watch/Watch", headers, Long.MAX_VALUE, this);
         for (WatchCreateRequest create : creates) {
             send(WatchRequest.newBuilder().setCreateRequest(create).build());
         }
-        script.until("all watchers are made", () -> end != null || created() == creates.length);
-    }
-
-    private long created() {
-        return heard.stream().filter(WatchResponse::getCreated).count();
+        script.until(
+                "all watchers are made",
+                () -> end != null || those(WatchResponse::getCreated).size() == creates.length);
     }
 
     private void send(WatchRequest request) {
@@ -66,9 +61,7 @@ final class Watching implements Replies {
     }
 
     List<Event> events() {
-        List<Event> events = new ArrayList<>();
-        for (WatchResponse response : heard) events.addAll(response.getEventsList());
-        return events;
+        return heard.stream().flatMap(one -> one.getEventsList().stream()).toList();
     }
 
     /** The revisions of all events, in arrival order. */
@@ -78,13 +71,15 @@ final class Watching implements Replies {
 
     /** The responses that carry no events and neither create nor cancel a watcher. */
     List<WatchResponse> progress() {
-        return heard.stream()
-                .filter(one -> one.getEventsCount() == 0 && !one.getCreated() && !one.getCanceled())
-                .toList();
+        return those(one -> one.getEventsCount() == 0 && !one.getCreated() && !one.getCanceled());
     }
 
     List<WatchResponse> cancelled() {
-        return heard.stream().filter(WatchResponse::getCanceled).toList();
+        return those(WatchResponse::getCanceled);
+    }
+
+    List<WatchResponse> those(Predicate<WatchResponse> wanted) {
+        return heard.stream().filter(wanted).toList();
     }
 
     static WatchCreateRequest from(String key, long revision) {

@@ -7,7 +7,6 @@ import io.binnacle.sim.world.Violation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KvHistory {
 
-    private record Version(long revision, @Nullable KeyValue pair) {}
-
     private final List<List<Event>> changes = new ArrayList<>();
-    private final TreeMap<String, List<Version>> keys = new TreeMap<>();
+    /** The pairs of each key by revision; null for a deletion. */
+    private final TreeMap<String, TreeMap<Long, @Nullable KeyValue>> keys = new TreeMap<>();
     /** The most recently viewed state and its revision. */
     private final TreeMap<String, KeyValue> looked = new TreeMap<>();
 
@@ -73,8 +71,8 @@ public final class KvHistory {
         } else if (before == null) {
             wrong(revision, event, before);
         }
-        keys.computeIfAbsent(key, _ -> new ArrayList<>())
-                .add(new Version(revision, event.getType() == Event.EventType.PUT ? after : null));
+        keys.computeIfAbsent(key, _ -> new TreeMap<>())
+                .put(revision, event.getType() == Event.EventType.PUT ? after : null);
     }
 
     private static void wrong(long revision, Event event, @Nullable KeyValue before) {
@@ -85,25 +83,16 @@ public final class KvHistory {
 
     /** The key-value pair at a revision; null if the key did not exist. */
     public @Nullable KeyValue at(String key, long revision) {
-        List<Version> versions = keys.get(key);
-        if (versions == null) return null;
-        int low = 0;
-        int high = versions.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (versions.get(middle).revision() <= revision) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low == 0 ? null : versions.get(low - 1).pair();
+        var versions = keys.get(key);
+        var version = versions == null ? null : versions.floorEntry(revision);
+        return version == null ? null : version.getValue();
     }
 
     /** Whether a key has ever been attached to a lease. */
     boolean hadLease(String key, long lease) {
-        return keys.getOrDefault(key, List.of()).stream()
-                .anyMatch(version -> version.pair() != null && version.pair().getLease() == lease);
+        var versions = keys.get(key);
+        return versions != null
+                && versions.values().stream().anyMatch(pair -> pair != null && pair.getLease() == lease);
     }
 
     /**
@@ -132,9 +121,9 @@ public final class KvHistory {
     /** All pairs at a revision, by key, in a copy that the caller owns. */
     public NavigableMap<String, KeyValue> state(long revision) {
         TreeMap<String, KeyValue> state = new TreeMap<>();
-        for (Map.Entry<String, List<Version>> entry : keys.entrySet()) {
-            KeyValue pair = at(entry.getKey(), revision);
-            if (pair != null) state.put(entry.getKey(), pair);
+        for (String key : keys.keySet()) {
+            KeyValue pair = at(key, revision);
+            if (pair != null) state.put(key, pair);
         }
         return state;
     }

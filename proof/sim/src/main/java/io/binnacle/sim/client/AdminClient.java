@@ -2,13 +2,10 @@ package io.binnacle.sim.client;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
-import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.sim.world.Host;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /** Periodically compacts, defragments, saves snapshots and compares hashes. */
 final class AdminClient extends Client {
@@ -18,21 +15,12 @@ final class AdminClient extends Client {
     /** Placeholder host number for a hash that did not come from a host. */
     private static final int SAVED = 0;
 
-    /** The revision up to which the history is known, and so may be compacted. */
-    private final LongSupplier knownRevision;
-
-    private final HashBook hashes;
-    private final boolean lean;
-
-    AdminClient(Workload workload, LongSupplier knownRevision, HashBook hashes, boolean lean) {
+    AdminClient(Workload workload) {
         super(workload, "admin-client", TIMEOUT_NANOS);
-        this.knownRevision = knownRevision;
-        this.hashes = hashes;
-        this.lean = lean;
     }
 
     void next() {
-        long pauseNanosMax = lean && !records.calm() ? 3 * PAUSE_NANOS_MAX : PAUSE_NANOS_MAX;
+        long pauseNanosMax = workload.lean && !records.calm() ? 3 * PAUSE_NANOS_MAX : PAUSE_NANOS_MAX;
         after(pauseNanosMax, this::act);
     }
 
@@ -43,12 +31,12 @@ final class AdminClient extends Client {
             case 3 -> defragment(host);
             case 4 -> snapshot(host);
             default ->
-                hash(host, random.nextBoolean() ? 0 : Math.max(1, knownRevision.getAsLong() - random.nextInt(20)));
+                hash(host, random.nextBoolean() ? 0 : Math.max(1, workload.knownRevision() - random.nextInt(20)));
         }
     }
 
     private void compact(Host host) {
-        long revision = knownRevision.getAsLong() - random.nextInt(30);
+        long revision = workload.knownRevision() - random.nextInt(30);
         if (revision < 2) {
             next();
             return;
@@ -66,8 +54,7 @@ final class AdminClient extends Client {
     }
 
     private void defragment(Host host) {
-        var request = DefragmentRequest.getDefaultInstance();
-        ask(host, "Maintenance/Defragment", request, DefragmentResponse.parser(), done -> {
+        defragment(host, done -> {
             if (done != null) records.completed(ClientKind.UPKEEP);
             next();
         });
@@ -80,7 +67,7 @@ final class AdminClient extends Client {
             if (operation.ended(answer, world.now())) records.completed(ClientKind.UPKEEP);
             if (operation.outcome() == Operation.Outcome.REFUSED) records.add(operation);
             if (operation.response() instanceof HashKVResponse hash && !world.isCorrupted())
-                hashes.add(host.number(), hash);
+                workload.hashes().add(host.number(), hash);
             next();
         });
     }
@@ -88,7 +75,7 @@ final class AdminClient extends Client {
     /** Saves a snapshot, then asks a member for its hash at the same revision. */
     private void snapshot(Host host) {
         Consumer<Backup> saved = backup -> {
-            if (!world.isCorrupted()) hashes.add(SAVED, backup.hash());
+            if (!world.isCorrupted()) workload.hashes().add(SAVED, backup.hash());
             records.completed(ClientKind.UPKEEP);
             hash(anybody(), backup.revision());
         };

@@ -83,15 +83,18 @@ public record Backup(Bytes database, HashKVResponse hash) {
                     "a snapshot stream completed with OK after " + saved.length + " bytes, without its digest");
         }
         Bytes database = Bytes.of(saved).slice(0, length);
-        if (!Arrays.equals(sha256(database.toByteArray()), Arrays.copyOfRange(saved, length, saved.length))) {
-            throw new Violation("snapshot", "a saved snapshot does not match its digest");
-        }
         try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(database.toByteArray());
+            if (!Arrays.equals(digest, Arrays.copyOfRange(saved, length, saved.length))) {
+                throw new Violation("snapshot", "a saved snapshot does not match its digest");
+            }
             SimDisk disk = new SimDisk(new SplittableRandom(1));
             write(disk, database);
             return new Backup(database, hash(disk));
         } catch (IOException | UncheckedIOException | BoltException | IllegalStateException unusable) {
             throw new Violation("snapshot", "a saved snapshot cannot be used: " + unusable.getMessage(), unusable);
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("this JDK has no SHA-256", missing);
         }
     }
 
@@ -157,14 +160,6 @@ public record Backup(Bytes database, HashKVResponse hash) {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while nobody else holds the file", interrupted);
-        }
-    }
-
-    private static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this JDK has no SHA-256", missing);
         }
     }
 }

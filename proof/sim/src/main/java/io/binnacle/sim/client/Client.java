@@ -2,6 +2,8 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.binnacle.api.etcdserverpb.DefragmentRequest;
+import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
@@ -18,6 +20,7 @@ abstract class Client {
 
     static final long SECOND = 1_000_000_000L;
 
+    final Workload workload;
     final World world;
     final Addresses addresses;
     final Records records;
@@ -30,6 +33,7 @@ abstract class Client {
 
     /** Takes the workload's next number, which together with {@code name} selects the client's random stream. */
     Client(Workload workload, String name, long timeoutNanos) {
+        this.workload = workload;
         this.world = workload.world;
         this.addresses = workload.addresses;
         this.records = workload.records();
@@ -72,6 +76,10 @@ abstract class Client {
         call(host, method, request, parser, answer -> {
             then.of(answer instanceof Rpc.Answered<T>(T response) ? response : null);
         });
+    }
+
+    final void defragment(Host host, Heard<DefragmentResponse> then) {
+        ask(host, "Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser(), then);
     }
 
     /** Calls a method of the KV service, and records it as an operation that the history must explain. */

@@ -8,7 +8,6 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RangeStreamResponse;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import java.util.function.Function;
 
 /** Reads and writes keys, one operation at a time. Stays with a host as long as it responds. */
 final class KvClient extends Client {
@@ -45,24 +44,20 @@ final class KvClient extends Client {
         int reads = dice - mixture.puts();
         int deletes = reads - mixture.reads();
         if (reads < 0) {
-            send("Put", requests.put(), PutResponse.parser(), put -> put);
+            send("Put", requests.put(), PutResponse.parser());
         } else if (deletes < 0 && reads % 4 > 0) {
-            send("Range", requests.range(false), RangeResponse.parser(), range -> range);
+            send("Range", requests.range(false), RangeResponse.parser());
         } else if (deletes < 0) {
-            send(
-                    "RangeStream",
-                    requests.range(true),
-                    RangeStreamResponse.parser(),
-                    RangeStreamResponse::getRangeResponse);
+            send("RangeStream", requests.range(true), RangeStreamResponse.parser());
         } else if (deletes < mixture.deletes()) {
-            send("DeleteRange", requests.delete(), DeleteRangeResponse.parser(), delete -> delete);
+            send("DeleteRange", requests.delete(), DeleteRangeResponse.parser());
         } else {
-            send("Txn", requests.txn(lastModRevision), TxnResponse.parser(), txn -> txn);
+            send("Txn", requests.txn(lastModRevision), TxnResponse.parser());
         }
     }
 
     /** Sends a request and records the contents of the response. */
-    private <T extends Message> void send(String method, Message request, Parser<T> parser, Function<T, Message> held) {
+    private <T extends Message> void send(String method, Message request, Parser<T> parser) {
         Operation operation = new Operation(number, request, world.now());
         if (method.equals("RangeStream") && request instanceof RangeRequest range && range.getRevision() == 0) {
             operation.streamedFrom(range.getSerializable() ? 1 : records.seenRevision());
@@ -70,19 +65,10 @@ final class KvClient extends Client {
         records.add(operation);
         long timeout = random.nextLong(TIMEOUT_NANOS_MIN, TIMEOUT_NANOS_MAX);
         callPath(current(), "/etcdserverpb.KV/" + method, request, parser, timeout, answer -> {
-            switch (answer) {
-                case Rpc.Answered<T>(T answered) -> {
-                    Message response = held.apply(answered);
-                    operation.done(response, world.now());
-                    records.completed(operation);
-                    if (response instanceof RangeResponse range && range.getKvsCount() > 0) {
-                        lastModRevision = range.getKvs(range.getKvsCount() - 1).getModRevision();
-                    }
-                }
-                case Rpc.Failed<T>(var status) -> {
-                    operation.failed(status, world.now());
-                    if (operation.outcome() == Operation.Outcome.UNKNOWN) at++;
-                }
+            if (operation.ended(answer, world.now())) records.completed(operation);
+            if (operation.outcome() == Operation.Outcome.UNKNOWN) at++;
+            if (operation.response() instanceof RangeResponse range && range.getKvsCount() > 0) {
+                lastModRevision = range.getKvsList().getLast().getModRevision();
             }
             next();
         });

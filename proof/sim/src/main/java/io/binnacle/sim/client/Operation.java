@@ -1,6 +1,7 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
+import io.binnacle.api.etcdserverpb.RangeStreamResponse;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.Set;
@@ -54,7 +55,7 @@ public final class Operation {
     /** Records a successful response. */
     public void done(Message answer, long nanos) {
         outcome = Outcome.DONE;
-        response = answer;
+        response = answer instanceof RangeStreamResponse streamed ? streamed.getRangeResponse() : answer;
         returnedNanos = nanos;
     }
 

@@ -80,51 +80,40 @@ final class RightsClient extends Client {
     }
 
     private void grant() {
-        if (records.stopping()) return;
-        Permission permission = Permission.newBuilder()
+        var request = AuthRoleGrantPermissionRequest.newBuilder().setName(ROLE);
+        request.getPermBuilder()
                 .setPermType(Permission.Type.READWRITE)
                 .setKey(FROM)
-                .setRangeEnd(TO)
-                .build();
-        must(
-                "RoleGrantPermission",
-                AuthRoleGrantPermissionRequest.newBuilder()
-                        .setName(ROLE)
-                        .setPerm(permission)
-                        .build(),
-                AuthRoleGrantPermissionResponse.parser(),
-                () -> lasts(true, this::revoke));
+                .setRangeEnd(TO);
+        change("RoleGrantPermission", request, AuthRoleGrantPermissionResponse.parser(), true);
     }
 
     private void revoke() {
-        if (records.stopping()) return;
-        AuthRoleRevokePermissionRequest request = AuthRoleRevokePermissionRequest.newBuilder()
-                .setRole(ROLE)
-                .setKey(FROM)
-                .setRangeEnd(TO)
-                .build();
-        must(
-                "RoleRevokePermission",
-                request,
-                AuthRoleRevokePermissionResponse.parser(),
-                () -> lasts(false, this::grant));
+        var request = AuthRoleRevokePermissionRequest.newBuilder().setRole(ROLE);
+        request.setKey(FROM).setRangeEnd(TO);
+        change("RoleRevokePermission", request, AuthRoleRevokePermissionResponse.parser(), false);
+    }
+
+    private <T extends Message> void change(String method, Message.Builder request, Parser<T> parser, boolean gives) {
+        if (!records.stopping()) must(method, request.build(), parser, () -> lasts(gives));
     }
 
     /** Leaves the permission unchanged for a while. A read finds the revision at which that period starts. */
-    private void lasts(boolean had, Runnable then) {
+    private void lasts(boolean had) {
         long from = world.now();
         RangeRequest read =
                 RangeRequest.newBuilder().setKey(FROM).setCountOnly(true).build();
         ask(anybody(), "KV/Range", read, RangeResponse.parser(), found -> {
             if (found == null) {
-                if (!records.stopping()) world.after(SECOND / 10, () -> lasts(had, then));
+                if (!records.stopping()) world.after(SECOND / 10, () -> lasts(had));
                 return;
             }
             long revision = found.getHeader().getRevision();
             world.after(SECOND / 5 + random.nextLong(3 * SECOND), () -> {
                 var period = new RightsPeriod(had, from, world.now(), revision, records.seenRevision());
                 if (from > doubtUntilNanos) records.rights().add(period);
-                then.run();
+                Runnable next = had ? this::revoke : this::grant;
+                next.run();
             });
         });
     }

@@ -6,8 +6,6 @@ import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
-import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -16,7 +14,6 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Fills the database until the cluster rejects writes, then frees space as etcd's manual describes: delete, compact,
@@ -34,17 +31,14 @@ final class SpaceClient extends Client {
      */
     private static final int ROUNDS_MAX = 10;
 
-    /** The revision up to which the history is known, and so may be compacted. */
-    private final LongSupplier knownRevision;
     /** Whether a disarm request with an unknown outcome may still be in flight. */
     private boolean stray;
 
     private int values;
     private int rounds;
 
-    SpaceClient(Workload workload, LongSupplier knownRevision) {
+    SpaceClient(Workload workload) {
         super(workload, "space-client", TIMEOUT_NANOS);
-        this.knownRevision = knownRevision;
     }
 
     void next() {
@@ -73,10 +67,7 @@ final class SpaceClient extends Client {
     }
 
     private void alarms(Consumer<AlarmResponse> then) {
-        AlarmRequest request = AlarmRequest.newBuilder()
-                .setAction(AlarmRequest.AlarmAction.GET)
-                .build();
-        ask(anybody(), "Maintenance/Alarm", request, AlarmResponse.parser(), alarms -> {
+        ask(anybody(), "Maintenance/Alarm", AlarmRequest.getDefaultInstance(), AlarmResponse.parser(), alarms -> {
             if (alarms == null) {
                 later(() -> alarms(then));
             } else {
@@ -112,7 +103,7 @@ final class SpaceClient extends Client {
     }
 
     private void compact(long knownNanos, long from) {
-        long revision = knownRevision.getAsLong();
+        long revision = workload.knownRevision();
         if (revision < from) {
             later(() -> compact(knownNanos, from));
             return;
@@ -135,20 +126,11 @@ final class SpaceClient extends Client {
         Host host = remaining.poll();
         if (host == null) {
             if (!stray) records.spaces().add(new SpaceLog.Full(knownNanos, world.now()));
-            disarm();
+            // All current alarms. A member that raises a new one is still out of space.
+            alarms(raised -> disarm(new ArrayDeque<>(raised.getAlarmsList())));
             return;
         }
-        ask(
-                host,
-                "Maintenance/Defragment",
-                DefragmentRequest.getDefaultInstance(),
-                DefragmentResponse.parser(),
-                _ -> later(() -> defragment(knownNanos, remaining)));
-    }
-
-    /** Disarms all current alarms. A member that raises a new one is still out of space. */
-    private void disarm() {
-        alarms(raised -> disarm(new ArrayDeque<>(raised.getAlarmsList())));
+        defragment(host, _ -> later(() -> defragment(knownNanos, remaining)));
     }
 
     private void disarm(ArrayDeque<AlarmMember> remaining) {

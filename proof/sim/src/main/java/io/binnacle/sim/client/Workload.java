@@ -31,7 +31,7 @@ public final class Workload {
     private final Records records = new Records();
     private final HashBook hashes = new HashBook();
     private final List<WatchLog> auditors = new ArrayList<>();
-    private final boolean lean;
+    final boolean lean;
     private final boolean fillsUp;
     private final boolean first;
     private int clients;
@@ -86,8 +86,8 @@ public final class Workload {
             for (int client = 0; client < GUESTS; client++) new GuestClient(this).next();
             world.after(1 + random.nextLong(5_000_000_000L), new RightsClient(this)::begin);
         }
-        if (fillsUp) new SpaceClient(this, this::knownRevision).next();
-        new AdminClient(this, this::knownRevision, hashes, lean).next();
+        if (fillsUp) new SpaceClient(this).next();
+        new AdminClient(this).next();
     }
 
     /** Makes one put as a new client, and passes on its revision, or 0 if that is not known. */
@@ -123,7 +123,7 @@ public final class Workload {
         return fillsUp;
     }
 
-    /** The last revision up to which both auditors have seen everything. */
+    /** The last revision up to which both auditors have seen everything, and which so may be compacted. */
     public long knownRevision() {
         long known = Long.MAX_VALUE;
         for (WatchLog log : auditors) known = Math.min(known, log.nextRevision() - 1);

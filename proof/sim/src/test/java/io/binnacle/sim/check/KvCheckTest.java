@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.rpc.Code;
@@ -221,5 +222,26 @@ final class KvCheckTest {
         assertThatThrownBy(() -> Compactions.check(story.operations)).isInstanceOf(Violation.class);
         read.streamedFrom(4);
         Compactions.check(story.operations);
+    }
+
+    @Test
+    void aPutKeepsWhatItIgnoresAndIsRefusedWithAllOfItsTransactionWhereThereIsNothing() {
+        story.happens(Story.put("a", "1", 7));
+        story.happens(Story.put("a", "", 8).toBuilder().setIgnoreValue(true).build());
+        story.happens(Story.put("a", "2").toBuilder().setIgnoreLease(true).build());
+
+        KeyValue pair = story.history.state(4).get("a");
+        assertThat(pair)
+                .isNotNull()
+                .returns(Story.bytes("2"), KeyValue::getValue)
+                .returns(8L, KeyValue::getLease);
+
+        var both = TxnRequest.newBuilder();
+        both.addSuccessBuilder().setRequestPut(Story.put("b", "1"));
+        both.addSuccessBuilder().setRequestPut(Story.put("c", "").toBuilder().setIgnoreValue(true));
+        KvModel.Effect refused = KvModel.judge(both.build(), story.history, 4);
+        assertThat(refused.response()).isNull();
+        assertThat(refused.events()).isEmpty();
+        assertThat(story.history.look(4)).containsOnlyKeys("a");
     }
 }

@@ -1,6 +1,8 @@
 package io.binnacle.sim.check;
 
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.sim.client.LeaseLog;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -60,5 +62,16 @@ class LeaseKeysTest {
         story.unknown(Story.put("b", "1", LEASE), 20);
         story.happens(Story.put("b", "1", LEASE));
         finds(false);
+    }
+
+    @Test
+    void aKeyThatALeaseNeverHadIsFound() {
+        story.happens(Story.put("a", "1", 7));
+        story.happens(Story.put("a", "1"));
+        var old = LeaseTimeToLiveResponse.newBuilder().setID(7).addKeys(Story.bytes("a"));
+        LeaseKeys.checkTold(story.history, List.of(old.build()));
+
+        Story.finds(
+                () -> LeaseKeys.checkTold(story.history, List.of(old.setID(8).build())), "never had");
     }
 }
