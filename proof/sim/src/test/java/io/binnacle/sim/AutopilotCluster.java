@@ -49,11 +49,6 @@ final class AutopilotCluster {
         return script.api.addMember(script.leader(), host.number(), true);
     }
 
-    /** An operator removes a member. */
-    void remove(long id) {
-        script.api.removeMember(script.leader(), id);
-    }
-
     /** Returns the id that the host's member had. */
     long wipe(Host host) throws IOException {
         long id = script.id(host);

@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /** A scripted cluster with some keys in its databases, and the means to damage them. Members compare every 5 s. */
 final class DamagedCluster {
@@ -33,11 +34,11 @@ final class DamagedCluster {
         this(seed, members, snapshotCount, host -> {});
     }
 
-    DamagedCluster(long seed, int members, long snapshotCount, Script.Preparation more) throws IOException {
+    DamagedCluster(long seed, int members, long snapshotCount, Consumer<Host> more) throws IOException {
         script = new Script(seed, members, snapshotCount, host -> {
             host.autopilot(new AutopilotSettings(Mode.SELF, Script.SECOND));
             host.raisesAlarms(false);
-            more.prepare(host);
+            more.accept(host);
         });
         for (int key = 0; key < KEYS; key++) script.put(script.leader(), "k" + key, VALUE);
         script.run(Script.SECOND); // the files have them

@@ -3,8 +3,12 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Seed;
+import io.binnacle.io.sim.DiskFault;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.confchange.ConfChangeType;
@@ -95,5 +99,61 @@ class FailoverTest {
             trio.run(2 * SECOND);
             assertThat(trio.deaths).isEmpty();
         }
+    }
+
+    /** Such a leader's messages still arrive, so anything the others forward to it is lost until it times out. */
+    @Test
+    void aMemberThatStartsUnderALeaderThatHearsNobodyServesAsSoonAsThereIsAnother() throws Exception {
+        Host deaf = script.found(3);
+        script.core.settle();
+        Host starts = script.follower();
+        starts.kill(false);
+        for (Host other : script.others(deaf)) script.net.cut(other, deaf, true);
+
+        script.start(starts);
+        script.leaderOtherThan(deaf);
+        long beganNanos = script.world.now();
+        script.awaitReady(starts);
+
+        assertThat(script.world.now() - beganNanos)
+                .as("seed %d", SEED)
+                .isLessThan(script.member(starts).setup().timing().electionNanos());
+    }
+
+    @Test
+    void aCandidateAsksForVotesOnlyOnceItsOwnIsDurable() throws Exception {
+        Host leader = script.found(3);
+        script.core.settle();
+        List<Message> voteRequests = new ArrayList<>();
+        script.net.overrides.drops = message -> message.type() == MessageType.VOTE && voteRequests.add(message);
+
+        for (Host follower : script.others(leader))
+            DiskFaults.failSyncs(follower, DiskFaults.LOG, new DiskFault.IoError());
+        script.isolate(leader, true);
+
+        assertThatThrownBy(() -> script.run(10 * SECOND))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("has crashed")
+                .hasStackTraceContaining("Input/output error");
+        assertThat(voteRequests).isEmpty();
+    }
+
+    @Test
+    void withoutALeaderProposalsWaitForOneAndSayWhatHappenedWhenNoneComes() throws Exception {
+        script.found(3);
+        Host survivor = script.follower();
+        for (Host host : script.others(survivor)) host.kill(false);
+        script.until("it sees no leader", () -> script.leadership(survivor).leader() == 0);
+
+        CoreCalls.Write vain = script.core.put(survivor, "a", "1");
+        CoreCalls.Read read = script.core.read(survivor, "a");
+        script.until("its time is over", () -> vain.done() && read.done);
+        assertThat(vain.outcome).isEqualTo(new Outcome.Refused(Refusal.DEADLINE_EXCEEDED));
+        assertThat(read.refusal).isEqualTo(Refusal.TIMEOUT);
+
+        CoreCalls.Write patient = script.core.put(survivor, "b", "2");
+        script.startAll();
+        script.until("it is answered", patient::done);
+        assertThat(patient.succeeded()).isTrue();
     }
 }

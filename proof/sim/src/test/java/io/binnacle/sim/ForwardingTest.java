@@ -25,8 +25,7 @@ class ForwardingTest {
 
     @Test
     void aMemberWhoseInboxIsFullOfProposalsTakesPartInAnElection() throws Exception {
-        found(2, INBOX_BYTES);
-        Host old = script.leader();
+        Host old = found(2, INBOX_BYTES);
         Host follower = script.follower();
         script.net.overrides.drops = message -> message.to() == script.id(old) && message.type() != MessageType.PROP;
         script.until("it steps down", () -> script.leading() == null);
@@ -57,8 +56,7 @@ class ForwardingTest {
 
     @Test
     void aLeaderThatPausesLosesNoPutOfABurstThroughAllFollowers() throws IOException {
-        found(5, WINDOW_BYTES);
-        Host leader = script.leader();
+        Host leader = found(5, WINDOW_BYTES);
         leader.pause(300 * MILLI);
         List<CoreCalls.Write> puts = new ArrayList<>();
         for (int put = 0; put < 20; put++) {
@@ -96,10 +94,11 @@ class ForwardingTest {
         assertThat(next.succeeded()).as("the next put").isTrue();
     }
 
-    private void found(int members, int inboxBytes) throws IOException {
+    private Host found(int members, int inboxBytes) throws IOException {
         var limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, inboxBytes, 5000, 1 << 30, 1 << 30);
         script.found(members, host -> host.bounds(Bounds.WIDE.with(limits)));
         script.run(SECOND);
+        return script.leader();
     }
 
     private void loseALargePut(Host follower) {

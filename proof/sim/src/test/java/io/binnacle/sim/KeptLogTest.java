@@ -5,12 +5,15 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.member.log.KeptLog;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.transport.SnapshotSource;
+import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
@@ -41,13 +44,12 @@ class KeptLogTest {
             write(leader, 10);
             script.run(900 * MILLI);
         }
-        script.core.settle();
+        assertEqual();
 
         assertThat(Check.present(away.life()).snapshotsInstalled())
                 .as("snapshots taken")
                 .isEqualTo(1);
         assertThat(script.net.snapshots()).isEqualTo(1);
-        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
     }
 
     @Test
@@ -69,9 +71,8 @@ class KeptLogTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("exceeded the size of a new snapshot");
         script.net.overrides.releaseSnapshots();
-        script.core.settle();
+        assertEqual();
         assertThat(Check.present(away.life()).snapshotsInstalled()).isEqualTo(1);
-        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
     }
 
     @Test
@@ -102,8 +103,7 @@ class KeptLogTest {
         assertThat(script.core.applied(away)).isLessThan(script.core.applied(leader) - 600);
         assertThat(ConsensusProbe.logBytesInMemory(script.member(away))).isBetween(30_000L, 40_000L);
         script.run(20 * SECOND);
-        script.core.settle();
-        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
+        assertEqual();
     }
 
     @Test
@@ -125,9 +125,84 @@ class KeptLogTest {
         leader.kill(false);
         script.start(away);
         assertThat(script.leader()).isSameAs(other);
-        script.core.settle();
-        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(other));
+        assertEqual();
+
         assertThat(script.net.snapshots()).isZero();
+    }
+
+    @Test
+    void aFollowerThatWasAwayForLongTakesASnapshotWhileItsReadersFinishOnWhatTheyHold() throws Exception {
+        script.found(3);
+        Host away = script.follower();
+        script.core.putAll(away, 10, "v");
+        script.core.settle();
+        Published held = script.member(away).database().hold();
+        script.isolate(away, true);
+
+        Host leader = script.leader();
+        for (int round = 0; round < 30; round++) script.core.putAll(leader, 10, "r" + round);
+        script.net.heal();
+        script.until("it has caught up", () -> script.core.applied(away) >= script.core.applied(leader));
+        script.core.settle();
+
+        assertThat(script.net.snapshots()).isPositive();
+        assertThat(Check.present(away.life()).snapshotsInstalled()).isPositive();
+        assertEqual();
+        assertThat(script.core.value(away, "k3")).isEqualTo("r29-3");
+        var pair = KvExecutor.pair(held.kv(), Bytes.utf8("k3"), held.kv().revision());
+        assertThat(Check.present(pair).value().toUtf8()).isEqualTo("v-3");
+        held.kv().release();
+
+        script.core.putAll(away, 10, "v"); // and it continues from there
+        script.core.settle();
+        script.core.powerCycle(away);
+        assertEqual();
+    }
+
+    /** The attributes that the member publishes may come back to it only as part of the database it receives. */
+    @Test
+    void aMemberThatWasAwayForLongServesAsSoonAsItHasTheDatabase() throws Exception {
+        script.found(3);
+        for (int round = 0; round < 30; round++) {
+            Host away = script.follower();
+            away.kill(false);
+            for (int at = 0; at < 20; at++) script.core.putAll(script.leader(), 10, "r" + round);
+            script.run(31 * SECOND); // outlasts retention of the previous round's log
+            script.core.putAll(script.leader(), 10, "last");
+            long beganNanos = script.world.now();
+            script.start(away);
+
+            script.awaitReady(away);
+
+            assertThat(script.world.now() - beganNanos)
+                    .as("seed %d, round %d", Seed.value(), round)
+                    .isLessThan(script.member(away).setup().timing().requestTimeoutNanos() / 2);
+        }
+        assertThat(script.net.snapshots()).isGreaterThan(10);
+    }
+
+    @Test
+    void aFollowerIsFedFromTheLogsFilesWhereMemoryHasNoMoreOfIt() throws Exception {
+        script.keepLog(100_000, 50_000, 4_000);
+        script.found(3);
+        Host away = script.follower();
+        away.kill(false);
+
+        Host leader = script.leader();
+        for (int round = 0; round < 20; round++) script.core.putAll(leader, 20, "-".repeat(100) + round);
+        script.start(away);
+        script.core.settle();
+
+        assertThat(script.net.snapshots()).isZero();
+        assertEqual();
+    }
+
+    /** Waits until all have settled, and compares their keys and members. */
+    private void assertEqual() {
+        script.core.settle();
+        List<Host> hosts = script.running();
+        assertThat(hosts).map(script.core::hash).containsOnly(script.core.hash(hosts.getFirst()));
+        assertThat(hosts).map(script::members).allMatch(script.members(hosts.getFirst())::equals);
     }
 
     /** Kills a follower, and writes until it needs a snapshot. */
@@ -170,7 +245,7 @@ class KeptLogTest {
         script.keepLog(50, 20, 40_000);
         script.found(3, host -> host.bounds(Bounds.WIDE.with(limits)));
         Host leader = script.leader();
-        Host away = script.others(leader).getFirst();
+        Host away = script.follower();
         script.core.putAll(leader, 10, "before");
         script.core.settle();
         away.stop();
@@ -179,10 +254,9 @@ class KeptLogTest {
         script.start(away);
         Life started = away.life();
         script.until("it has caught up", () -> away.isUp() && script.core.applied(away) >= script.core.applied(leader));
-        script.core.settle();
+        assertEqual();
 
         assertThat(away.life() != started).as("opened again").isEqualTo(reopens);
         assertThat(script.net.snapshots()).isEqualTo(1);
-        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
     }
 }

@@ -148,8 +148,7 @@ class MemberChangesTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void ofThreeAdditionsToThreeMembersTheLastIsRefusedAtOnce(boolean throughLeader) throws Exception {
-        found(3);
-        Host leader = script.leader();
+        Host leader = found(3);
         for (int at = 0; at < 3; at++)
             add(throughLeader ? leader : script.others(leader).get(at % 2), 4 + at);
 
@@ -160,8 +159,7 @@ class MemberChangesTest {
 
     @Test
     void removalsOfLivingMembersStopBeforeTheDeadAreHalf() throws Exception {
-        found(5);
-        Host leader = script.leader();
+        Host leader = found(5);
         List<Host> others = script.others(leader);
         others.getLast().kill(false);
         script.run(6 * SECOND);
@@ -175,8 +173,7 @@ class MemberChangesTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void ofTwoMembersThatAreRemovedAtOnceOneStaysAndServes(boolean eachRemovesItself) throws Exception {
-        found(2);
-        Host leader = script.leader();
+        Host leader = found(2);
         Host other = script.follower();
         calls.add(script.api.sendRemove(eachRemovesItself ? other : leader, other));
         calls.add(script.api.sendRemove(leader, leader));
@@ -189,8 +186,7 @@ class MemberChangesTest {
 
     @Test
     void aSoleMemberTakesNoUselessAddressOnceAnotherHasBeenAdded() throws Exception {
-        found(1);
-        Host sole = script.leader();
+        Host sole = found(1);
         script.core.stall(sole, "apply", 100 * MILLI);
         script.core.proposeChange(sole, ConfChangeType.ADD_LEARNER_NODE, 2, CoreCalls.learner(2, 2));
         calls.add(script.api.sendUpdate(sole, script.id(sole), "nowhere"));
@@ -200,8 +196,7 @@ class MemberChangesTest {
 
     @Test
     void theLastVoterStaysEvenIfItsRemovalIsInTheLog() throws Exception {
-        found(1);
-        Host sole = script.leader();
+        Host sole = found(1);
 
         script.core.appendOwnRemoval(sole);
         script.run(5 * SECOND);
@@ -211,8 +206,7 @@ class MemberChangesTest {
 
     @Test
     void aForwardedChangeIsNotMadeAfterItsSenderHasGivenUp() throws Exception {
-        found(3);
-        Host leader = script.leader();
+        Host leader = found(3);
         script.core.stall(leader, "apply", 20 * SECOND);
         script.core.update(leader, 30 * SECOND, _ -> {});
         script.run(SECOND);
@@ -227,8 +221,7 @@ class MemberChangesTest {
 
     @Test
     void aLeaderThatHasJustConnectedTakesWhatAFollowerHasAllowed() throws Exception {
-        found(5);
-        Host leader = script.leader();
+        Host leader = found(5);
         Host asked = script.others(leader).getFirst();
         for (Host each : script.others(leader, asked)) {
             script.net.cut(leader, each, false); // reconnects
@@ -240,10 +233,11 @@ class MemberChangesTest {
     }
 
     /** Starts members that have been connected for long enough, on a network where each change takes a while. */
-    private void found(int members) throws IOException {
+    private Host found(int members) throws IOException {
         script.net.overrides.latencyNanos = 10 * MILLI;
         script.found(members);
         script.run(6 * SECOND);
+        return script.leader();
     }
 
     private void add(Host through, int number) {

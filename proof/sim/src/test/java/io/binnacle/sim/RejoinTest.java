@@ -179,7 +179,7 @@ class RejoinTest {
     @ParameterizedTest
     @ValueSource(strings = {"new", "existing"})
     void aMemberThatWasRemovedAndEmptiedStaysOut(String flags) throws IOException {
-        cluster.remove(cluster.wipe(c));
+        script.api.removeMember(a, cluster.wipe(c));
 
         start(c, flags);
 
@@ -197,7 +197,7 @@ class RejoinTest {
         });
         script.start(c);
         script.until("it has noted the removal", () -> c.pausedUntilNanos() > 0);
-        cluster.remove(old);
+        script.api.removeMember(script.leader(), old);
 
         assertThat(script.end(c)).contains("has removed it");
         script.start(c);
@@ -230,7 +230,7 @@ class RejoinTest {
         script.api.addMember(a, added.number(), false);
         start(added, "existing");
         script.run(6 * SECOND);
-        cluster.remove(script.id(c));
+        script.api.removeMember(script.leader(), script.id(c));
         script.end(c);
         script.hosts.remove(c);
 
@@ -269,7 +269,7 @@ class RejoinTest {
     @Test
     void aLearnerThatAnOperatorHasAddedInItsPlaceIsTakenOverWithTheOldFlags() throws IOException {
         long old = damage(c);
-        cluster.remove(old);
+        script.api.removeMember(script.leader(), old);
         long added = cluster.addLearner(c);
 
         script.start(c);

@@ -17,12 +17,13 @@ class RepairConditionsTest {
 
     private final DamagedCluster cluster = new DamagedCluster(Seed.value(), 3, 10_000);
     private final Script script = cluster.script;
+    private final Host victim = script.follower();
 
     RepairConditionsTest() throws IOException {}
 
     @Test
     void aDifferenceThatIsOlderThanAnyAgreementIsLeftToAPerson() throws Exception {
-        Host victim = takeOver();
+        takeOver();
         cluster.flipValues(victim, 0);
 
         script.run(MANY_ROUNDS);
@@ -32,7 +33,7 @@ class RepairConditionsTest {
 
     @Test
     void aDirectoryThatWasTakenOverIsRepairedOnceAllHaveAgreed() throws Exception {
-        Host victim = takeOver();
+        takeOver();
         script.run(MANY_ROUNDS);
 
         cluster.flipValues(victim, 0);
@@ -44,7 +45,6 @@ class RepairConditionsTest {
     void aLargeStoreThatDoesNotChangeIsScannedSeldom() {
         for (int key = 0; key < 30; key++) script.put(script.leader(), "large" + key, "y".repeat(200_000));
         script.run(MANY_ROUNDS);
-        Host victim = script.follower();
         cluster.flipValues(victim, 0);
 
         script.run(MANY_ROUNDS);
@@ -53,18 +53,15 @@ class RepairConditionsTest {
         cluster.awaitRepair(victim);
     }
 
-    /** Restarts a follower without our own file, as on a directory that etcd has left. */
-    private Host takeOver() throws Exception {
-        Host host = script.follower();
-        host.stop();
-        host.disk().delete(Path.of("/d/data/member/guard.json"));
-        script.start(host);
-        return host;
+    /** Restarts the victim without our own file, as on a directory that etcd has left. */
+    private void takeOver() throws Exception {
+        victim.stop();
+        victim.disk().delete(Path.of("/d/data/member/guard.json"));
+        script.start(victim);
     }
 
     @Test
     void aMemberServesOnUntilItsDiskHasRoomForAnotherDatabase() {
-        Host victim = script.follower();
         victim.disk().reportUsable(1000);
         cluster.flipValues(victim, 0);
         script.run(MANY_ROUNDS);

@@ -19,6 +19,7 @@ import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,11 +39,11 @@ class RepairTest {
     /** A follower, unless the test chooses the leader. */
     private Host victim;
 
-    private void start(int members, long snapshotCount, Script.Preparation more) throws IOException {
+    private void start(int members, long snapshotCount, Consumer<Host> more) throws IOException {
         cluster = new DamagedCluster(1, members, snapshotCount, more);
         script = cluster.script;
         leader = script.leader();
-        victim = script.follower();
+        victim = members == 1 ? leader : script.follower();
     }
 
     private void start(int members, long snapshotCount) throws IOException {

@@ -47,6 +47,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -102,13 +103,8 @@ final class Script implements LifeWatcher {
         this(seed, members, snapshotCount, _ -> {});
     }
 
-    /** Fills a host's disk before its first start. */
-    interface Preparation {
-        void prepare(Host host) throws IOException;
-    }
-
-    /** Starts a cluster on prepared disks. */
-    Script(long seed, int members, long snapshotCount, Preparation preparation) throws IOException {
+    /** Starts a cluster on hosts that are prepared first. */
+    Script(long seed, int members, long snapshotCount, Consumer<Host> preparation) throws IOException {
         this(seed);
         keepLog(snapshotCount, 5, 64 << 10);
         found(members, preparation);
@@ -141,9 +137,9 @@ final class Script implements LifeWatcher {
     }
 
     /** Starts the founding members, and waits until they serve. */
-    void found(int members, Preparation preparation) throws IOException {
+    void found(int members, Consumer<Host> preparation) throws IOException {
         for (int made = 0; made < members; made++) newHost().bounds(Bounds.WIDE);
-        for (Host host : hosts) preparation.prepare(host);
+        hosts.forEach(preparation);
         hosts.forEach(this::start);
         awaitReady();
     }

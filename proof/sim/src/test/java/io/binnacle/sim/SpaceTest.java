@@ -37,13 +37,10 @@ final class SpaceTest {
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
     private static final String EVENTS = "/registry/events/";
 
-    private final Script script;
-    private final Host host;
+    private final Script script = new Script(Seed.value(), 1, 10_000);
+    private final Host host = script.host(1);
 
-    SpaceTest() throws Exception {
-        script = new Script(Seed.value(), 1, 10_000);
-        host = script.hosts.getFirst();
-    }
+    SpaceTest() throws Exception {}
 
     @Test
     void aPrefixThatGrowsIsRefusedAndNotTheLargestWhileTheRestGoesOn() throws Exception {

@@ -33,6 +33,7 @@ class TurnoverTest {
     private final Host a = script.host(1);
     private final Host c = script.host(3);
     private final long old = script.id(c);
+    private final Metadata headers = PeerGuard.headers(script.member(a).clusterId());
 
     TurnoverTest() throws IOException {}
 
@@ -111,7 +112,7 @@ class TurnoverTest {
 
         cluster.assertNothingChanges();
 
-        cluster.remove(learner);
+        script.api.removeMember(script.leader(), learner);
         cluster.awaitInPlaceOf(successor, old);
     }
 
@@ -183,9 +184,9 @@ class TurnoverTest {
             {"petition":"move","member":"%x","from":["%s"],"peerURLs":["%s"],"insists":true}\
             """.formatted(old, Setups.peerUrl(3), ELSEWHERE);
 
-        assertThat(post(PeerGuard.headers(clusterId()), request)).contains("its old address still answers");
+        assertThat(post(headers, request)).contains("its old address still answers");
         c.kill(false);
-        assertThat(post(PeerGuard.headers(clusterId()), request)).contains("does not answer at its new address");
+        assertThat(post(headers, request)).contains("does not answer at its new address");
     }
 
     @Test
@@ -197,7 +198,6 @@ class TurnoverTest {
 
     @Test
     void aRequestNeedsTheClustersIdAndAGoodAddress() {
-        Metadata headers = PeerGuard.headers(clusterId());
         String bad = "{\"petition\":\"move\",\"peerURLs\":[\"nowhere\"]}";
 
         assertThat(post(Metadata.EMPTY, bad)).startsWith("412");
@@ -243,16 +243,12 @@ class TurnoverTest {
                 .peerUrls();
     }
 
-    private long clusterId() {
-        return script.member(a).clusterId();
-    }
-
     /** Posts a request to the leader, and returns the status and the body of its response. */
-    private String post(Metadata headers, String body) {
+    private String post(Metadata sent, String body) {
         List<PeerAnswer> answers = new ArrayList<>();
         PeerCalls calls = script.net.calls(c, () -> false);
         List<String> urls = List.of(Setups.peerUrl(1));
-        calls.call(urls, "POST", MembershipRoute.PATH, headers, Bytes.utf8(body), 9 * SECOND, answers::add);
+        calls.call(urls, "POST", MembershipRoute.PATH, sent, Bytes.utf8(body), 9 * SECOND, answers::add);
         script.until("there is an answer", () -> !answers.isEmpty());
         PeerAnswer.Answered answer = (PeerAnswer.Answered) answers.getFirst();
         return answer.status() + " " + answer.body().toUtf8();

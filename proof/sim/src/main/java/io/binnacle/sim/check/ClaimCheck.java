@@ -3,7 +3,7 @@ package io.binnacle.sim.check;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.sim.client.Claim;
-import io.binnacle.sim.client.LeaseLog;
+import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.world.Violation;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,10 +26,10 @@ public final class ClaimCheck {
     private ClaimCheck() {}
 
     /** Checks all claims; {@code driftMax} is the fraction by which a clock may run fast. */
-    public static void check(KvHistory history, List<Claim> claims, LeaseLog leases, double driftMax) {
+    public static void check(KvHistory history, List<Claim> claims, List<LeaseFact> leases, double driftMax) {
         Map<Long, Long> leasesEnd = new HashMap<>();
-        for (LeaseLog.Fact fact : leases.facts()) {
-            if (!(fact instanceof LeaseLog.Promised promised)) continue;
+        for (LeaseFact fact : leases) {
+            if (!(fact instanceof LeaseFact.Promised promised)) continue;
             long until = promised.nanos() + (long) (promised.ttlSeconds() * 1e9 * (1 - driftMax));
             leasesEnd.merge(promised.lease(), until, Math::max);
         }

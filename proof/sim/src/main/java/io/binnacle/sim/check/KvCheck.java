@@ -14,7 +14,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.sim.client.LeaseLog;
+import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.Records;
 import io.binnacle.sim.world.Violation;
@@ -55,7 +55,7 @@ public final class KvCheck {
      * @param refused lease facts implied by rejections
      * @param authors the operation that produced each revision, where responses show it
      */
-    public record Findings(List<LeaseEnd> leaseEnds, List<LeaseLog.Gone> refused, Map<Long, Operation> authors) {}
+    public record Findings(List<LeaseEnd> leaseEnds, List<LeaseFact.Gone> refused, Map<Long, Operation> authors) {}
 
     private KvCheck(KvHistory history, List<Operation> operations, long[] seenNanos) {
         this.history = history;
@@ -86,7 +86,7 @@ public final class KvCheck {
         check.realTime();
         check.authorsOfTheRest((int) inherited + 1);
         Compactions.check(operations);
-        List<LeaseLog.Gone> refused = Refusals.check(history, operations, check.seenNanos, check.authors);
+        List<LeaseFact.Gone> refused = Refusals.check(history, operations, check.seenNanos, check.authors);
         return new Findings(check.leaseEnds, refused, check.authors);
     }
 

@@ -109,12 +109,7 @@ public final class KvHistory {
     private void set(long changed, long revision) {
         for (Event event : changes(changed)) {
             String key = name(event.getKv().getKey());
-            KeyValue pair = at(key, revision);
-            if (pair == null) {
-                looked.remove(key);
-            } else {
-                looked.put(key, pair);
-            }
+            looked.compute(key, (_, _) -> at(key, revision));
         }
     }
 

@@ -55,13 +55,7 @@ final class KvModel {
     }
 
     private void undo() {
-        for (Before change : before.reversed()) {
-            if (change.pair() == null) {
-                state.remove(change.key());
-            } else {
-                state.put(change.key(), change.pair());
-            }
-        }
+        for (Before change : before.reversed()) state.compute(change.key(), (_, _) -> change.pair());
     }
 
     private void set(String key, @Nullable KeyValue pair) {

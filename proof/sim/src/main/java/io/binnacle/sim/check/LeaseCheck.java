@@ -1,13 +1,12 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.sim.client.LeaseLog;
-import io.binnacle.sim.client.LeaseLog.Begun;
-import io.binnacle.sim.client.LeaseLog.EndAsked;
-import io.binnacle.sim.client.LeaseLog.Fact;
-import io.binnacle.sim.client.LeaseLog.Gone;
-import io.binnacle.sim.client.LeaseLog.Promised;
-import io.binnacle.sim.client.LeaseLog.Revoked;
-import io.binnacle.sim.client.LeaseLog.There;
+import io.binnacle.sim.client.LeaseFact;
+import io.binnacle.sim.client.LeaseFact.Begun;
+import io.binnacle.sim.client.LeaseFact.EndAsked;
+import io.binnacle.sim.client.LeaseFact.Gone;
+import io.binnacle.sim.client.LeaseFact.Promised;
+import io.binnacle.sim.client.LeaseFact.Revoked;
+import io.binnacle.sim.client.LeaseFact.There;
 import io.binnacle.sim.world.Violation;
 import java.util.HashMap;
 import java.util.List;
@@ -25,17 +24,16 @@ public final class LeaseCheck {
     private LeaseCheck() {}
 
     /** Checks all leases; {@code driftMax} is the fraction by which a clock may run fast. */
-    public static void check(LeaseLog log, double driftMax) {
-        for (Fact fact : log.facts()) {
+    public static void check(List<LeaseFact> log, double driftMax) {
+        for (LeaseFact fact : log) {
             if (!(fact instanceof Gone gone)) continue;
-            List<Fact> facts = log.facts().stream()
-                    .filter(other -> other.lease() == gone.lease())
-                    .toList();
-            for (Fact other : facts) judge(gone, other, facts, driftMax);
+            List<LeaseFact> facts =
+                    log.stream().filter(other -> other.lease() == gone.lease()).toList();
+            for (LeaseFact other : facts) judge(gone, other, facts, driftMax);
         }
     }
 
-    private static void judge(Gone gone, Fact other, List<Fact> facts, double driftMax) {
+    private static void judge(Gone gone, LeaseFact other, List<LeaseFact> facts, double driftMax) {
         switch (other) {
             case Promised promised -> {
                 if (promised.nanos() > gone.nanos()) {
@@ -62,14 +60,14 @@ public final class LeaseCheck {
      * timeouts after its last grant or keep-alive. If the period began later, its start counts instead, since a new
      * leader resets all leases.
      */
-    public static void checkEnds(LeaseLog log, double driftMax, long steadyNanos, long electionNanos) {
+    public static void checkEnds(List<LeaseFact> log, double driftMax, long steadyNanos, long electionNanos) {
         Map<Long, Long> ttls = new HashMap<>();
         Map<Long, Long> begun = new HashMap<>();
-        for (Fact fact : log.facts()) {
+        for (LeaseFact fact : log) {
             if (fact instanceof Promised promised) ttls.merge(promised.lease(), promised.ttlSeconds(), Math::max);
             if (fact instanceof Begun(long lease, long nanos)) begun.merge(lease, nanos, Math::max);
         }
-        for (Fact fact : log.facts()) {
+        for (LeaseFact fact : log) {
             if (!(fact instanceof There there)) continue;
             long ttlNanos = (long) (ttls.getOrDefault(there.lease(), 0L) * 1e9 * (1 + driftMax));
             long until = Math.max(steadyNanos, begun.getOrDefault(there.lease(), 0L)) + ttlNanos + 2 * electionNanos;
@@ -81,7 +79,7 @@ public final class LeaseCheck {
         }
     }
 
-    private static boolean endAsked(List<Fact> facts, long beforeNanos) {
+    private static boolean endAsked(List<LeaseFact> facts, long beforeNanos) {
         return facts.stream().anyMatch(fact -> fact instanceof EndAsked && fact.nanos() < beforeNanos);
     }
 }

@@ -6,7 +6,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.sim.client.LeaseLog;
+import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Violation;
 import java.util.HashMap;
@@ -25,18 +25,22 @@ final class LeaseKeys {
     private static final String NAME = "lease";
 
     /** When each lease was first known to be gone. */
-    private final Map<Long, LeaseLog.Gone> gone = new HashMap<>();
+    private final Map<Long, LeaseFact.Gone> gone = new HashMap<>();
 
-    private LeaseKeys(LeaseLog log) {
-        for (LeaseLog.Fact fact : log.facts()) {
-            if (!(fact instanceof LeaseLog.Gone one)) continue;
+    private LeaseKeys(List<LeaseFact> log) {
+        for (LeaseFact fact : log) {
+            if (!(fact instanceof LeaseFact.Gone one)) continue;
             gone.merge(one.lease(), one, (first, other) -> other.nanos() < first.nanos() ? other : first);
         }
     }
 
     /** Checks puts, reads and, if everyone had time to catch up, the final state. */
     static void check(
-            KvHistory history, List<Operation> operations, KvCheck.Findings findings, LeaseLog log, boolean whole) {
+            KvHistory history,
+            List<Operation> operations,
+            KvCheck.Findings findings,
+            List<LeaseFact> log,
+            boolean whole) {
         LeaseKeys keys = new LeaseKeys(log);
         Map<Long, Long> endedAt = new HashMap<>();
         findings.leaseEnds().forEach(end -> endedAt.put(end.lease(), end.revision()));
@@ -62,10 +66,10 @@ final class LeaseKeys {
     }
 
     /** A revocation that deleted keys must name the revision that did so. */
-    private static void checkRevocations(LeaseLog log, Map<Long, Long> endedAt) {
-        for (LeaseLog.Fact fact : log.facts()) {
+    private static void checkRevocations(List<LeaseFact> log, Map<Long, Long> endedAt) {
+        for (LeaseFact fact : log) {
             Long end = endedAt.get(fact.lease());
-            if (end != null && fact instanceof LeaseLog.Revoked revoked && revoked.revision() != end) {
+            if (end != null && fact instanceof LeaseFact.Revoked revoked && revoked.revision() != end) {
                 throw new Violation(NAME, "the lease's keys were deleted at revision " + end + ": " + revoked);
             }
         }
@@ -90,7 +94,7 @@ final class LeaseKeys {
     }
 
     private void judge(KeyValue pair, long nanos, @Nullable Operation operation) {
-        LeaseLog.Gone end = gone.get(pair.getLease());
+        LeaseFact.Gone end = gone.get(pair.getLease());
         if (end != null && end.nanos() < nanos) wrong(pair, "which was gone: " + end, operation);
     }
 

@@ -8,7 +8,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.rpc.Status;
-import io.binnacle.sim.client.LeaseLog;
+import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
@@ -41,9 +41,9 @@ final class Refusals {
      * @param authors the operation that produced each revision, where responses show it
      * @return the leases that rejections reported as gone
      */
-    static List<LeaseLog.Gone> check(
+    static List<LeaseFact.Gone> check(
             KvHistory history, List<Operation> operations, long[] seenNanos, Map<Long, Operation> authors) {
-        List<LeaseLog.Gone> gone = new ArrayList<>();
+        List<LeaseFact.Gone> gone = new ArrayList<>();
         for (Operation operation : operations) {
             Status status = operation.status();
             if (operation.outcome() != Operation.Outcome.REFUSED || status == null) continue;
@@ -53,7 +53,7 @@ final class Refusals {
                 case NO_LEASE -> {
                     Set<Long> leases = leases(operation.request());
                     if (leases.size() == 1) {
-                        gone.add(new LeaseLog.Gone(
+                        gone.add(new LeaseFact.Gone(
                                 leases.iterator().next(), operation.returnedNanos(), "a put was refused"));
                     }
                     yield !leases.isEmpty();

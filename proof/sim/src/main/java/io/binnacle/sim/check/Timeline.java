@@ -3,7 +3,7 @@ package io.binnacle.sim.check;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.mvcc.EventBatch;
-import io.binnacle.sim.client.LeaseLog;
+import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.Records;
 import io.binnacle.sim.client.WatchLog;
@@ -11,6 +11,7 @@ import io.binnacle.sim.client.Workload;
 import io.binnacle.sim.fault.Faults;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -102,14 +103,14 @@ public final class Timeline {
         return check(true, leases -> LeaseCheck.checkEnds(leases, Faults.driftMax(), steadyNanos, electionNanos));
     }
 
-    private KvHistory check(boolean whole, Consumer<LeaseLog> moreOfLeases) {
+    private KvHistory check(boolean whole, Consumer<List<LeaseFact>> moreOfLeases) {
         Records records = workload.records();
         boolean mayMiss = !retention.onlyClientsCompact() || lineage.ceiling() > 1;
         KvHistory history = lineage.history(workload.auditors().getFirst(), mayMiss, whole ? 1 : revision);
         long[] watched = watchedNanos(records, history);
         for (WatchLog log : records.watches()) WatchCheck.check(history, log, whole);
         KvCheck.Findings findings = KvCheck.check(history, lineage.inherited(history), records.operations(), watched);
-        LeaseLog leases = allOfLeases(records, findings, watched);
+        List<LeaseFact> leases = allOfLeases(records, findings, watched);
         LeaseCheck.check(leases, Faults.driftMax());
         moreOfLeases.accept(leases);
         LeaseKeys.check(history, records.operations(), findings, leases, whole);
@@ -134,14 +135,13 @@ public final class Timeline {
     }
 
     /** Adds to the lease log the refusals, and the deletions of keys, that reveal a lease's end early. */
-    private static LeaseLog allOfLeases(Records records, KvCheck.Findings findings, long[] watched) {
-        LeaseLog all = new LeaseLog();
-        records.leases().facts().forEach(all::add);
-        findings.refused().forEach(all::add);
+    private static List<LeaseFact> allOfLeases(Records records, KvCheck.Findings findings, long[] watched) {
+        List<LeaseFact> all = new ArrayList<>(records.leases());
+        all.addAll(findings.refused());
         for (KvCheck.LeaseEnd end : findings.leaseEnds()) {
             long nanos = watched[(int) end.revision()];
             if (nanos == Long.MAX_VALUE) continue;
-            all.add(new LeaseLog.Gone(end.lease(), nanos, "its keys were deleted at revision " + end.revision()));
+            all.add(new LeaseFact.Gone(end.lease(), nanos, "its keys were deleted at revision " + end.revision()));
         }
         return all;
     }

@@ -124,7 +124,7 @@ final class ClaimClient extends LeaseHolder {
 
     private void letGo(long lease) {
         renewed = 0;
-        records.leases().add(new LeaseLog.EndAsked(lease, world.now()));
+        records.leases().add(new LeaseFact.EndAsked(lease, world.now()));
         LeaseRevokeRequest request =
                 LeaseRevokeRequest.newBuilder().setID(lease).build();
         send("/etcdserverpb.Lease/LeaseRevoke", request, LeaseRevokeResponse.parser(), TIMEOUT_NANOS, revoked -> {

@@ -41,14 +41,14 @@ final class LeaseClient extends LeaseHolder {
     }
 
     private void revoke(long id) {
-        records.leases().add(new LeaseLog.EndAsked(id, world.now()));
+        records.leases().add(new LeaseFact.EndAsked(id, world.now()));
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
         call(current(), "Lease/LeaseRevoke", request, LeaseRevokeResponse.parser(), answer -> {
             switch (answer) {
                 case Rpc.Answered<LeaseRevokeResponse>(var revoked) -> {
                     records.completed(ClientKind.LEASES);
                     long revision = revoked.getHeader().getRevision();
-                    records.leases().add(new LeaseLog.Revoked(id, world.now(), revision));
+                    records.leases().add(new LeaseFact.Revoked(id, world.now(), revision));
                     gone(id, "revoke");
                 }
                 case Rpc.Failed<LeaseRevokeResponse>(var status)
@@ -65,7 +65,7 @@ final class LeaseClient extends LeaseHolder {
     private void look(long id) {
         long sent = world.now();
         askIfGone(id, left -> {
-            if (left != null) records.leases().add(new LeaseLog.There(id, sent));
+            if (left != null) records.leases().add(new LeaseFact.There(id, sent));
             world.after(200_000_000L + random.nextLong(800_000_000L), () -> look(id));
         });
     }

@@ -8,16 +8,15 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import java.util.function.BiConsumer;
 
 /** A client that holds one lease at a time, and logs what it learns of it. It stays with a host that responds. */
 abstract class LeaseHolder extends Client {
-    /** A callback for a lease that was granted. */
-    @FunctionalInterface
-    interface Granted {
-        void of(long id, long ttlSeconds);
-    }
 
     static final long TIMEOUT_NANOS = 3 * SECOND;
+
+    /** Above every seed's request timeout, which bounds how long a member forwards a keep-alive that was given up. */
+    private static final long FORWARDING_NANOS_MAX = 9 * SECOND;
 
     private int made;
 
@@ -41,21 +40,21 @@ abstract class LeaseHolder extends Client {
         });
     }
 
-    /** Asks for a lease of at least two seconds, and starts over if that fails. */
-    final void grant(int ttlSecondsMax, Granted then) {
+    /** Asks for a lease of at least two seconds, and passes on its id and its seconds, or starts over. */
+    final void grant(int ttlSecondsMax, BiConsumer<Long, Long> then) {
         long id = number * 100_000L + ++made;
         long sent = world.now();
         long ttlSeconds = 2L + random.nextInt(ttlSecondsMax - 1);
         var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(ttlSeconds);
         send("/etcdserverpb.Lease/LeaseGrant", request.build(), LeaseGrantResponse.parser(), TIMEOUT_NANOS, granted -> {
-            records.leases().add(new LeaseLog.Begun(id, world.now()));
+            records.leases().add(new LeaseFact.Begun(id, world.now()));
             if (granted == null) {
                 next();
                 return;
             }
-            records.leases().add(new LeaseLog.Promised(id, sent, granted.getTTL()));
+            records.leases().add(new LeaseFact.Promised(id, sent, granted.getTTL()));
             records.leaseLives(id, true);
-            then.of(id, granted.getTTL());
+            then.accept(id, granted.getTTL());
         });
     }
 
@@ -63,9 +62,10 @@ abstract class LeaseHolder extends Client {
         long sent = world.now();
         var request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
         send("/etcdserverpb.Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.parser(), timeoutNanos, kept -> {
-            records.leases().add(new LeaseLog.Begun(id, world.now()));
-            if (kept == null) records.leases().unanswered(id, sent);
-            if (kept != null && kept.getTTL() > 0) records.leases().add(new LeaseLog.Promised(id, sent, kept.getTTL()));
+            records.leases().add(new LeaseFact.Begun(id, world.now()));
+            if (kept == null) records.leases().add(new LeaseFact.Begun(id, sent + FORWARDING_NANOS_MAX));
+            if (kept != null && kept.getTTL() > 0)
+                records.leases().add(new LeaseFact.Promised(id, sent, kept.getTTL()));
             then.of(kept);
         });
     }
@@ -85,7 +85,7 @@ abstract class LeaseHolder extends Client {
 
     final void gone(long id, String how) {
         records.leaseLives(id, false);
-        records.leases().add(new LeaseLog.Gone(id, world.now(), how));
+        records.leases().add(new LeaseFact.Gone(id, world.now(), how));
         next();
     }
 }

@@ -17,7 +17,7 @@ public final class Records {
 
     private final List<Operation> operations = new ArrayList<>();
     private final List<WatchLog> watches = new ArrayList<>();
-    private final LeaseLog leases = new LeaseLog();
+    private final List<LeaseFact> leases = new ArrayList<>();
     private final List<LeaseTimeToLiveResponse> leaseKeys = new ArrayList<>();
     private final List<Claim> claims = new ArrayList<>();
     private final List<RightsPeriod> rights = new ArrayList<>();
@@ -38,8 +38,8 @@ public final class Records {
         return watches;
     }
 
-    /** The lease observations. */
-    public LeaseLog leases() {
+    /** The observations of leases, in the order they were made. */
+    public List<LeaseFact> leases() {
         return leases;
     }
 
@@ -65,9 +65,7 @@ public final class Records {
 
     /** The number of operations of any kind that got a response. */
     public int completedCount() {
-        int sum = 0;
-        for (int count : completed.values()) sum += count;
-        return sum;
+        return completed.values().stream().reduce(0, Integer::sum);
     }
 
     /** The number of operations by one kind of client that got a response. */

@@ -59,9 +59,9 @@ public final class Workload {
         Pace steady = Pace.steady(mixture.pauseNanosMax());
         ByteString all = ByteString.copyFrom(new byte[1]);
         var everything = WatchCreateRequest.newBuilder().setKey(all).setRangeEnd(all);
+        everything.setPrevKv(true);
         for (int auditor = 0; auditor < AUDITORS; auditor++) {
-            WatchLog log =
-                    new WatchLog("audit-" + auditor, everything.setPrevKv(true).build());
+            WatchLog log = new WatchLog("audit-" + auditor, everything.build());
             auditors.add(log);
             records.watches().add(log);
             new WatchClient(this, List.of(log), 0, true).open();

@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
 import io.binnacle.sim.client.Claim;
-import io.binnacle.sim.client.LeaseLog;
+import io.binnacle.sim.client.LeaseFact;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ final class ClaimCheckTest {
 
     private final Story story = new Story();
     private final List<Claim> log = new ArrayList<>();
-    private final LeaseLog leases = new LeaseLog();
+    private final List<LeaseFact> leases = new ArrayList<>();
 
     private void finds(String what) {
         Story.finds(() -> ClaimCheck.check(story.history, log, leases, 0.04), what);
@@ -20,7 +20,7 @@ final class ClaimCheckTest {
 
     /** A client joins a queue with a 5 s lease that is granted immediately. */
     private void enters(String key, long lease) {
-        leases.add(new LeaseLog.Promised(lease, 0, 5));
+        leases.add(new LeaseFact.Promised(lease, 0, 5));
         story.happens(Story.put(key, "", lease));
     }
 

@@ -1,7 +1,8 @@
 package io.binnacle.sim.check;
 
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.binnacle.sim.client.LeaseLog;
+import io.binnacle.sim.client.LeaseFact;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ class LeaseKeysTest {
     private static final long LEASE = 7;
 
     private final Story story = new Story();
-    private final LeaseLog log = new LeaseLog();
+    private final List<LeaseFact> log = new ArrayList<>();
 
     private void check(boolean whole) {
         LeaseKeys.check(story.history, story.operations, story.findings(), log, whole);
@@ -24,7 +25,7 @@ class LeaseKeysTest {
     @Test
     void aKeyThatIsLeftInTheEndThoughItsLeaseIsGoneIsFound() {
         story.done(Story.put("a", "1", LEASE), 0, 10);
-        log.add(new LeaseLog.Gone(LEASE, 20, "revoke"));
+        log.add(new LeaseFact.Gone(LEASE, 20, "revoke"));
         check(false);
 
         finds(true);
@@ -33,7 +34,7 @@ class LeaseKeysTest {
     @Test
     void aKeyThatIsReadAfterItsLeaseWasGoneIsFound() {
         story.done(Story.put("a", "1", LEASE), 0, 10);
-        log.add(new LeaseLog.Gone(LEASE, 20, "revoke"));
+        log.add(new LeaseFact.Gone(LEASE, 20, "revoke"));
         var pair = Objects.requireNonNull(story.history.at("a", 2));
         story.answered(Story.get("a"), Story.found(pair), 2, 15, 30);
         story.answered(Story.get("a").toBuilder().setSerializable(true).build(), Story.found(pair), 2, 21, 30);
@@ -45,7 +46,7 @@ class LeaseKeysTest {
 
     @Test
     void aPutWithALeaseThatWasGoneBeforeTheCallIsFound() {
-        log.add(new LeaseLog.Gone(LEASE, 20, "time-to-live"));
+        log.add(new LeaseFact.Gone(LEASE, 20, "time-to-live"));
         story.done(Story.put("a", "1", LEASE), 15, 30);
         check(false);
 

@@ -6,25 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.api.leasepb.Lease;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
+import io.binnacle.sim.client.Insistent;
 import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class WholeStateTest {
+/** The checks that need a running cluster find what is wrong with it. */
+class ClusterChecksTest {
 
-    private Script script;
-    private Host host;
+    private final Script script = new Script(1, 3, 10_000);
 
-    @BeforeEach
-    void aQuietCluster() throws IOException {
-        script = new Script(1, 3, 10_000);
+    private final Host host = script.follower();
+
+    ClusterChecksTest() throws IOException {
         script.puts(script.leader(), "k", 20);
         script.compact(script.leader(), 10);
-        host = script.follower();
         rest();
     }
 
@@ -71,5 +70,18 @@ class WholeStateTest {
         for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(DatabaseDamage.DATABASE, at + 8, 6);
 
         assertThatThrownBy(() -> WholeState.judge(host)).isInstanceOf(Violation.class);
+    }
+
+    @Test
+    void aMemberWithoutMostOfTheOthersIsFoundSilent() {
+        Host alone = script.leader();
+        script.isolate(alone, true);
+        Insistent client = new Insistent(script.world, alone, script.link(9, alone));
+        client.next();
+        script.run(8 * Script.SECOND);
+
+        assertThatThrownBy(() -> client.end(5 * Script.SECOND))
+                .isInstanceOf(Violation.class)
+                .hasMessageContaining("did not respond");
     }
 }
