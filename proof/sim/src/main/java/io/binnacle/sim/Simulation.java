@@ -222,7 +222,7 @@ final class Simulation implements Cluster.Owner {
         long endNanos = world.now() + CALM_NANOS;
         world.runUntil(endNanos);
         before.forEach((kind, count) -> {
-            long deadline = endNanos + CALM_NANOS;
+            long deadline = endNanos + CALM_NANOS * setups.electionFactor();
             while (records.completedCount(kind) - count < answersMin(kind)) {
                 // Freeing space in a full database is time-bounded; exceeding that bound is a separate violation.
                 if (records.spaces().isFull())

@@ -33,6 +33,22 @@ class DisasterTest {
     }
 
     @Test
+    void aFounderThatRestartsBeforeTheFirstElectionIsNotTakenForRestored() throws IOException {
+        Script script = new Script(Seed.value(), 3, 1);
+        Host wiped = script.follower();
+        script.converged();
+        script.hosts.forEach(host -> host.kill(false));
+        script.wipe(wiped);
+        script.start(wiped);
+        script.run(SECOND);
+        script.restart(wiped, false);
+
+        script.startAll();
+
+        assertThat(script.end(wiped)).contains("its log holds nothing from that time");
+    }
+
+    @Test
     void aStrangerAtTheLeadersAddressEndsNoLease() throws IOException {
         Script script = new Script(Seed.value(), 3, 10_000);
         Host leader = script.leader();

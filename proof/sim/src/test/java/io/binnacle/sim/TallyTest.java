@@ -20,7 +20,9 @@ class TallyTest {
     @Test
     void onlyALongRunMissesASituationOrFaultThatNeverOccurred() {
         Tally tally = new Tally();
-        Report most = seedWith(EnumSet.complementOf(EnumSet.of(Situation.STAND_IN)), EnumSet.complementOf(EnumSet.of(FaultKind.FORCE)));
+        Report most = seedWith(
+                EnumSet.complementOf(EnumSet.of(Situation.STAND_IN)),
+                EnumSet.complementOf(EnumSet.of(FaultKind.FORCE)));
         for (int seed = 1; seed < Tally.SEEDS_FOR_ALL_SITUATIONS; seed++) tally.add(most);
         assertThat(tally.missed()).isEmpty();
 

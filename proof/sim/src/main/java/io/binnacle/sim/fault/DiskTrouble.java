@@ -181,11 +181,15 @@ final class DiskTrouble implements DiskFault.Plan {
 
     /** Clears all faults except slowness. */
     void heal() {
-        cue = null;
+        disarm();
+        struck = null;
+    }
 
+    /** Like {@link #heal}, but a fault that has struck may still end the process. */
+    void disarm() {
+        cue = null;
         armed = Failure.NONE;
         syncHangs = false;
-        struck = null;
     }
 
     /** Whether a fault has been triggered since the last heal. */

@@ -163,7 +163,7 @@ public final class Faults {
         if (older != null) older.end();
         net.heal();
         for (Host host : cluster.hosts()) {
-            trouble(host).heal();
+            trouble(host).disarm();
             trouble(host).slow(false);
             host.resume();
             host.clock().drift(1);

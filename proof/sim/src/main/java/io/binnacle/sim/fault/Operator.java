@@ -61,10 +61,10 @@ final class Operator {
 
     /** Removes a member without cutting it off. */
     void removeConnected(Host host, long id, Runnable then) {
-        Runnable removed = () -> {
+        Runnable removed = () -> world.await(() -> maySwitchOff(id), () -> {
             cluster.retire(host);
             then.run();
-        };
+        });
         MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(id).build();
         ask("MemberRemove", request, MemberRemoveResponse.parser(), answer -> removed.run(), why -> {
             if (why.message().contains("member not found")) {
@@ -73,6 +73,15 @@ final class Operator {
                 later(() -> removeConnected(host, id, then));
             }
         });
+    }
+
+    /** The other of two may need a removed member to hear that the removal is committed, as with etcd. */
+    private boolean maySwitchOff(long id) {
+        Stream<Life> lives = cluster.hosts().stream().flatMap(host -> Stream.ofNullable(host.life()));
+        return cluster.hosts().size() > 2
+                || lives.map(Life::member)
+                        .anyMatch(
+                                other -> other.id() != id && other.membership().member(id) == null);
     }
 
     /** Removes a member, and adds a voter on a new machine in its place. */

@@ -87,6 +87,11 @@ public final class Setups {
         return tickNanos * electionTicks;
     }
 
+    /** How many times as long an election may take. Without pre-vote, a member that cannot win disturbs the others. */
+    public int electionFactor() {
+        return preVote ? 1 : 5;
+    }
+
     /** The first peer URL of the host with this number. */
     public static String peerUrl(int number) {
         return "http://10.0.0." + number + ":2380";

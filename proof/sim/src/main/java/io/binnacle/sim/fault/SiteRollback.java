@@ -35,6 +35,7 @@ final class SiteRollback {
     private final List<Host> hosts;
     private final boolean copies;
     private final Map<Host, SimDisk> images = new HashMap<>();
+    private boolean released;
 
     SiteRollback(Disaster disaster) {
         this.disaster = disaster;
@@ -58,7 +59,7 @@ final class SiteRollback {
             List<Host> present = hosts.subList(0, hosts.size() - absent);
             if (random.nextInt(4) == 0) present.forEach(this::signal);
             for (Host host : present) world.after(random.nextLong(4 * SECOND), () -> cluster.release(host));
-            if (random.nextBoolean()) world.after(random.nextLong(5, 15) * SECOND, () -> stopWaiting(present));
+            world.after((random.nextBoolean() ? random.nextLong(5, 15) : 120) * SECOND, () -> stopWaiting(present));
             world.await(() -> present.stream().allMatch(Host::votes), this::releaseAll);
         });
     }
@@ -98,11 +99,15 @@ final class SiteRollback {
     }
 
     private void releaseAll() {
+        released = true;
         hosts.forEach(cluster::release);
         world.await(cluster::allVote, disaster.done());
     }
 
+    /** Repeats itself, since a member that crashes before it has caught up waits again. */
     private void stopWaiting(List<Host> present) {
+        if (released) return;
+        world.after(5 * SECOND, () -> stopWaiting(present));
         for (Host host : present) {
             if (host.waitsFor().contains(new WaitSignal(host.disk(), Setups.DATA).command())) signal(host);
         }
@@ -111,7 +116,7 @@ final class SiteRollback {
     private void signal(Host host) {
         WaitSignal signal = new WaitSignal(host.disk(), Setups.DATA);
         world.note("host " + host.number() + " is told to stop waiting");
-        disaster.faults().trouble(host).heal();
+        disaster.faults().trouble(host).disarm();
         try {
             host.disk().rename(signal.draft(host.clock().wallMillis()), signal.path());
         } catch (IOException failed) {

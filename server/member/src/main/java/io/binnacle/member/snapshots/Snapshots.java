@@ -31,7 +31,6 @@ public final class Snapshots {
 
     /** {@code lastIndex} is the index of the latest snapshot. */
     public Snapshots(Backend backend, LogWriter logWriter, Waker waker, long everyEntries, long lastIndex) {
-
         this.backend = backend;
         this.logWriter = logWriter;
         this.waker = waker;
@@ -64,7 +63,8 @@ public final class Snapshots {
     /** Called between entries; nothing has been written since the last one. */
     public void maybeTrigger(AppliedPosition at) {
         long appliedIndex = at.index();
-        boolean due = forced || missed || appliedIndex - lastIndex > everyEntries;
+        // No leader writes in term 1, so a snapshot of that term is the mark of a restore.
+        boolean due = forced || missed || (appliedIndex - lastIndex > everyEntries && at.term() > 1);
         if (!due || underWay || held || (appliedIndex == lastIndex && !missed)) return;
         LOG.atInfo()
                 .addKeyValue("local-member-applied-index", appliedIndex)
