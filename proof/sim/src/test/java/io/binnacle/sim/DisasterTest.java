@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.sim.client.Backup;
+import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -14,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What seeds have found in and after disasters. */
+/** Forced starts, and what seeds have found in other disasters. */
 class DisasterTest {
 
     @Test
@@ -30,6 +34,58 @@ class DisasterTest {
                     .extracting(pair -> pair.getValue().toStringUtf8())
                     .containsExactly("v" + round);
         }
+    }
+
+    @Test
+    void aSoleVoterThatHasRefusedAnAdditionLosesNoAcknowledgedWrite() throws IOException {
+        Script script = new Script(Seed.value(), 1, 10_000);
+        Host host = script.host(1);
+        script.run(SECOND); // its database then lists it
+        var twin = MemberAddRequest.newBuilder().addPeerURLs(Setups.peerUrl(1)).build();
+        for (int round = 0; round < 5; round++) {
+            assertThat(script.ask(host, "Cluster/MemberAdd", twin, MemberAddResponse.parser()))
+                    .isInstanceOf(Rpc.Failed.class)
+                    .asString()
+                    .contains("Peer URLs already exists");
+            script.put(host, "k", "v" + round);
+            host.kill(true);
+
+            script.force(host);
+
+            assertThat(script.api.value(host, "k")).isEqualTo("v" + round);
+        }
+    }
+
+    @Test
+    void aForcedSurvivorKeepsTheCommittedEntriesThatItsDatabaseLacks() throws IOException {
+        Script script = new Script(Seed.value(), 3, 10_000);
+        Host survivor = script.leader();
+        script.run(SECOND);
+        long revision = script.put(survivor, "k", "v");
+        script.put(survivor, "next", "its entry stores the commit index");
+        script.hosts.forEach(host -> host.kill(false));
+        assertThat(Backup.hash(survivor.image()).getHashRevision()).isLessThan(revision);
+        script.forkHistory();
+
+        script.force(survivor);
+
+        assertThat(script.api.value(survivor, "k")).isEqualTo("v");
+    }
+
+    @Test
+    void aForcedLearnerBecomesTheVoterAndStartsAgainWithoutTheFlag() throws IOException {
+        Script script = new Script(Seed.value(), 1, 10_000);
+        Host learner = script.grow(true);
+        script.hosts.forEach(host -> host.kill(false));
+        script.forkHistory();
+
+        script.force(learner);
+
+        script.until("the learner votes", learner::votes);
+        script.put(learner, "k", "v");
+        learner.kill(true);
+        script.start(learner);
+        assertThat(script.api.value(learner, "k")).isEqualTo("v");
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.binnacle.sim;
 
 import static io.binnacle.sim.ApiCalls.putOp;
 import static io.binnacle.sim.Script.SECOND;
-import static io.binnacle.sim.Watching.from;
+import static io.binnacle.sim.Watching.since;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.TxnRequest;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class KnownWatchFaultsTest {
 
     private static WatchCreateRequest on(String key, long from) {
-        return from(key, from).toBuilder().setProgressNotify(true).build();
+        return since(key, from).toBuilder().setProgressNotify(true).build();
     }
 
     private static WatchCreateRequest onAll(long from) {
@@ -255,7 +255,7 @@ class KnownWatchFaultsTest {
         Script script = new Script(61, 1, 10_000);
         Host host = script.hosts.getFirst();
 
-        Watching watching = script.watch(host, 1, from("k", -1), from("k", 0), from("k", Long.MIN_VALUE));
+        Watching watching = script.watch(host, 1, since("k", -1), since("k", 0), since("k", Long.MIN_VALUE));
         long written = script.put(host, "k", "v");
 
         script.until("the event comes", () -> !watching.events().isEmpty());
@@ -271,7 +271,7 @@ class KnownWatchFaultsTest {
         Host host = script.hosts.getFirst();
         script.puts(host, "k", 10);
         script.compact(host, 8);
-        Watching watching = script.watch(host, 1, from("k", 2), from("k", 0));
+        Watching watching = script.watch(host, 1, since("k", 2), since("k", 0));
         script.until(
                 "the first is told of the compaction",
                 () -> watching.cancelled().size() == 1);
@@ -281,7 +281,7 @@ class KnownWatchFaultsTest {
         script.until("progress is reported", () -> !watching.progress().isEmpty());
         assertThat(watching.progress().getFirst().getHeader().getRevision())
                 .isEqualTo(script.get(host, "k").getHeader().getRevision());
-        Watching ended = script.watch(host, 2, from("k", 2));
+        Watching ended = script.watch(host, 2, since("k", 2));
         script.until("it is told of the compaction", () -> ended.cancelled().size() == 1);
         ended.askProgress();
         script.run(SECOND);
@@ -302,7 +302,7 @@ class KnownWatchFaultsTest {
         String token = script.core.logIn("root");
         long behind = script.published(script.leader()).appliedIndex()
                 - script.published(follower).appliedIndex();
-        Watching watching = new Watching(script, follower, 1, Metadata.of("token", token), from("k", 0));
+        Watching watching = new Watching(script, follower, 1, Metadata.of("token", token), since("k", 0));
 
         assertThat(behind).as("entries that the member has still to apply").isPositive();
         assertThat(watching.end).isNull();
@@ -310,7 +310,7 @@ class KnownWatchFaultsTest {
 
         long began = script.world.now();
         Watching stale =
-                new Watching(script, follower, 2, Metadata.of("token", "before-a-restore.1000000"), from("k", 0));
+                new Watching(script, follower, 2, Metadata.of("token", "before-a-restore.1000000"), since("k", 0));
         assertThat(stale.cancelled())
                 .singleElement()
                 .matches(refused -> refused.getCancelReason().contains("invalid auth token"));

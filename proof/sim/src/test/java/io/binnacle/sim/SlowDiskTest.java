@@ -283,7 +283,7 @@ class SlowDiskTest {
     }
 
     private Watching watchWithLeader(Host host) {
-        return new Watching(script, host, 1, Metadata.of("hasleader", "true"), Watching.from("k", 0));
+        return new Watching(script, host, 1, Metadata.of("hasleader", "true"), Watching.since("k", 0));
     }
 
     @ParameterizedTest

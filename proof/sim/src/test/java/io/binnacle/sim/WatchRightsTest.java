@@ -57,7 +57,7 @@ class WatchRightsTest {
     }
 
     private Watching watch(int client, Metadata headers) {
-        var key = Watching.from("a", 0);
+        var key = Watching.since("a", 0);
         var range = key.toBuilder().setRangeEnd(utf8("b")).build();
         Watching watching = new Watching(script, host, client, headers, range, key);
         assertThat(watching.cancelled()).isEmpty();

@@ -82,7 +82,7 @@ final class Watching implements Replies {
         return heard.stream().filter(wanted).toList();
     }
 
-    static WatchCreateRequest from(String key, long revision) {
+    static WatchCreateRequest since(String key, long revision) {
         return WatchCreateRequest.newBuilder()
                 .setKey(Script.utf8(key))
                 .setStartRevision(revision)

@@ -58,14 +58,15 @@ public final class Situations {
         }
     }
 
-    /** A logger for a process's core. Its lines are worded as etcd's, so they do not change. */
+    /** A logger for a core, whose level varies by host. Its lines are worded as etcd's, so they do not change. */
     public RaftLogger logger(Life life) {
+        int number = life.host().number();
         return new RaftLogger() {
             private boolean replacedInThisTerm;
 
             @Override
             public boolean takes(Level level) {
-                return level != Level.DEBUG || life.host().number() == 2; // one member builds its debug lines too
+                return level.compareTo(number == 2 ? Level.DEBUG : number == 5 ? Level.ERROR : Level.INFO) >= 0;
             }
 
             @Override

@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RangeStreamResponse;
 import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.rpc.Status;
 
 /** Reads and writes keys, one operation at a time. Stays with a host as long as it responds. */
 final class KvClient extends Client {
@@ -66,7 +67,9 @@ final class KvClient extends Client {
         long timeout = random.nextLong(TIMEOUT_NANOS_MIN, TIMEOUT_NANOS_MAX);
         callPath(current(), "/etcdserverpb.KV/" + method, request, parser, timeout, answer -> {
             if (operation.ended(answer, world.now())) records.completed(operation);
-            if (operation.outcome() == Operation.Outcome.UNKNOWN) at++;
+            boolean learner =
+                    answer instanceof Rpc.Failed<T>(Status why) && why.message().endsWith("for learner");
+            if (learner || operation.outcome() == Operation.Outcome.UNKNOWN) at++;
             if (operation.response() instanceof RangeResponse range && range.getKvsCount() > 0) {
                 lastModRevision = range.getKvsList().getLast().getModRevision();
             }
