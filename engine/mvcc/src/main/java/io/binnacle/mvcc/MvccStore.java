@@ -92,11 +92,15 @@ public final class MvccStore {
      * it after publishing the next view.
      */
     public MvccView view() {
-        Check.that(!open, "view requested inside a transaction");
-        MvccView view =
-                new MvccView(revision, compactRevision, index.view(), backend.view(), sortMemory, limits.wholeBytes());
+        MvccView view = privateView();
         compaction.published(view);
         return view;
+    }
+
+    /** Returns a view that is not meant to be published, and that the caller must release. */
+    public MvccView privateView() {
+        Check.that(!open, "view requested inside a transaction");
+        return new MvccView(revision, compactRevision, index.view(), backend.view(), sortMemory, limits.wholeBytes());
     }
 
     /**

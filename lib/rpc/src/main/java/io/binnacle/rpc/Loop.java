@@ -21,9 +21,11 @@ public interface Loop {
 
     /**
      * Whether the server's buffers have room for a message of this size. A sender that can wait should do so otherwise,
-     * since connections are closed when they overflow. Thread-safe.
+     * since connections are closed when they overflow. Call only on the loop.
+     *
+     * @param overdue whether the message has waited so long that it need not leave room for smaller ones
      */
-    default boolean hasRoomFor(long messageBytes) {
+    default boolean hasRoomFor(long messageBytes, boolean overdue) {
         return true;
     }
 

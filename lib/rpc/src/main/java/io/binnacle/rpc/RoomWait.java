@@ -3,8 +3,8 @@ package io.binnacle.rpc;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a stream wait until the server's buffers {@linkplain Loop#hasRoomFor have room} for its next message. Owned by
- * the call's loop.
+ * Lets a call wait until the server's buffers {@linkplain Loop#hasRoomFor have room} for its next message. Owned by the
+ * call's loop.
  */
 public final class RoomWait {
 
@@ -12,39 +12,41 @@ public final class RoomWait {
     private static final int WAITING_BYTES_MIN = 2048;
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    /** Other traffic could keep the buffers full for good. After this long, the message is sent all the same. */
-    private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    /** After this long a message is overdue, and no longer gives way to smaller ones. They could come for ever. */
+    private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Call call;
-    private final Runnable resume;
+    private Runnable resume = () -> {};
     private long wantedBytes;
     private boolean waiting;
     private boolean scheduled;
     /** Grows only during a wait, so a message that is never offered again does not use up the next one's time. */
     private long waitedNanos;
 
-    /** {@code resume} runs after {@link #admits} has refused, once it is worth asking again. */
-    public RoomWait(Call call, Runnable resume) {
+    public RoomWait(Call call) {
         this.call = call;
-        this.resume = resume;
     }
 
-    /** Whether a message of this size should be sent now. */
-    public boolean admits(long bytes) {
+    /**
+     * Whether a message of this size should be sent now. If not, {@code then} runs once it is worth asking again, or
+     * once the call has ended.
+     */
+    public boolean admits(long bytes, Runnable then) {
         if (bytes < WAITING_BYTES_MIN) return true;
         wantedBytes = bytes;
-        if (isDue()) {
-            waiting = false;
+        waiting = !isDue();
+        if (!waiting) {
             waitedNanos = 0;
             return true;
         }
-        waiting = true;
+        resume = then;
         if (!scheduled) lookLater();
         return false;
     }
 
+    /** A message that would only queue behind the call's earlier ones is never overdue. */
     private boolean isDue() {
-        return call.loop().hasRoomFor(wantedBytes) || waitedNanos > WAIT_NANOS_MAX;
+        return call.ended() || call.loop().hasRoomFor(wantedBytes, waitedNanos > OVERDUE_NANOS && call.writable());
     }
 
     private void lookLater() {
@@ -55,7 +57,6 @@ public final class RoomWait {
 
     private void look(long sinceNanos) {
         scheduled = false;
-        if (call.ended()) return;
         if (waiting) waitedNanos += call.loop().nanoTime() - sinceNanos;
         if (!waiting || isDue()) {
             resume.run();

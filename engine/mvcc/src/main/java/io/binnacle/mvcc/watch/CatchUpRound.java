@@ -1,5 +1,6 @@
 package io.binnacle.mvcc.watch;
 
+import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.index.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +20,22 @@ record CatchUpRound(List<Entry> entries, Consumer<Result> then) {
      *
      * @param watcher only passed back, since it is owned by its shard's loop
      * @param until the watcher has no use for this revision or later ones yet
+     * @param compacted the store's compact revision when the watcher was created
      */
-    record Entry(Watcher watcher, KeyRange range, int flavor, long next, long until) {}
+    record Entry(Watcher watcher, KeyRange range, int flavor, long next, long until, long compacted) {}
+
+    /** Whether an earlier view has events or previous pairs that a watcher is owed, and the newest has lost. */
+    boolean needs(MvccView earlier, MvccView newest) {
+        return entries.stream()
+                .anyMatch(entry -> entry.next() > entry.compacted()
+                        && entry.next() >= earlier.compactRevision()
+                        && entry.next() <= Math.min(earlier.revision(), newest.compactRevision()));
+    }
 
     /**
      * The result of a round.
      *
-     * @param revision the revision of the view that was read
+     * @param revision the store's revision at the time
      * @param served the outcome for each entry
      */
     record Result(long revision, List<Served> served) {}

@@ -19,7 +19,11 @@ import java.util.Map;
  */
 final class HistoryScan {
 
+    /** Half of what gRPC clients accept by default. */
+    private static final int RESPONSE_BYTES_MAX = 2 << 20;
+
     private final MvccView view;
+    private final MvccView newest;
     private final WatchSource source;
     private final WatchLimits limits;
     private final RangeIndex<Matched> index = new RangeIndex<>();
@@ -51,9 +55,10 @@ final class HistoryScan {
         }
     }
 
-    /** A scan of a view that the caller holds. */
-    HistoryScan(MvccView view, WatchSource source, WatchLimits limits) {
+    /** A scan of a view that may be earlier than the newest. The caller holds both. */
+    HistoryScan(MvccView view, MvccView newest, WatchSource source, WatchLimits limits) {
         this.view = view;
+        this.newest = newest;
         this.source = source;
         this.limits = limits;
     }
@@ -71,11 +76,11 @@ final class HistoryScan {
         if (lowest <= view.revision()) {
             view.backend().scan(Bucket.KEY, RevisionKey.put(lowest, 0), RevisionKey.put(reached, 0), this::record);
         }
-        return new CatchUpRound.Result(view.revision(), serve(round));
+        return new CatchUpRound.Result(newest.revision(), serve(round));
     }
 
     private boolean compacted(CatchUpRound.Entry entry) {
-        return entry.next() < view.compactRevision();
+        return entry.next() < Math.max(view.compactRevision(), entry.compacted());
     }
 
     private boolean record(Bytes revisionKey, Bytes record) {
@@ -99,7 +104,7 @@ final class HistoryScan {
     private List<CatchUpRound.Served> serve(CatchUpRound round) {
         List<CatchUpRound.Served> served = new ArrayList<>(round.entries().size());
         Map<Share, CatchUpRound.Found> shared = new HashMap<>();
-        Bytes header = source.header(view.revision()).encoded();
+        Bytes header = source.header(newest.revision()).encoded();
         try (PreviousPairs pairs = new PreviousPairs(view)) {
             for (CatchUpRound.Entry entry : round.entries()) served.add(serve(entry, shared, header, pairs));
         }
@@ -108,7 +113,7 @@ final class HistoryScan {
 
     private CatchUpRound.Served serve(
             CatchUpRound.Entry entry, Map<Share, CatchUpRound.Found> shared, Bytes header, PreviousPairs pairs) {
-        if (compacted(entry)) return new CatchUpRound.Compacted(entry, view.compactRevision());
+        if (compacted(entry)) return new CatchUpRound.Compacted(entry, newest.compactRevision());
         Share share = new Share(entry.range(), entry.flavor(), entry.next());
         try {
             return new CatchUpRound.Read(entry, shared.computeIfAbsent(share, of -> find(of, header, pairs)));
@@ -156,8 +161,8 @@ final class HistoryScan {
     }
 
     /**
-     * Builds responses with a limited number of revisions each. Every matching revision counts, even if its events are
-     * filtered out.
+     * Builds responses of limited size and with a limited number of revisions. Every matching revision counts, even if
+     * its events are filtered out. Only a single revision makes a response larger.
      */
     private final class Responses {
         private final Bytes header;
@@ -165,6 +170,7 @@ final class HistoryScan {
         private List<Bytes> fields = new ArrayList<>();
         private int revisions;
         private long first;
+        private long fieldBytes;
 
         Responses(Bytes header) {
             this.header = header;
@@ -175,16 +181,18 @@ final class HistoryScan {
          * limit.
          */
         boolean add(List<WatchEvent> events, int flavor, PreviousPairs pairs) {
-            if (revisions == limits.responseRevisions()) end();
-            int before = fields.size();
+            List<Bytes> own = new ArrayList<>(events.size());
+            long ownBytes = 0;
             long pairBytesMax = pairs.bytes() + limits.roundBytes();
             for (WatchEvent event : events) {
-                if (pairs.bytes() > pairBytesMax) {
-                    fields.subList(before, fields.size()).clear();
-                    return false;
-                }
-                if (event.passes(flavor)) fields.add(event.field(flavor, pairs));
+                if (pairs.bytes() > pairBytesMax) return false;
+                if (!event.passes(flavor)) continue;
+                own.add(event.field(flavor, pairs));
+                ownBytes += own.getLast().length();
             }
+            if (revisions == limits.responseRevisions() || fieldBytes + ownBytes > RESPONSE_BYTES_MAX) end();
+            fields.addAll(own);
+            fieldBytes += ownBytes;
             if (revisions++ == 0) first = events.getFirst().revision;
             return true;
         }
@@ -193,6 +201,7 @@ final class HistoryScan {
             if (!fields.isEmpty()) payloads.add(new Payload(first, header, fields));
             fields = new ArrayList<>();
             revisions = 0;
+            fieldBytes = 0;
         }
 
         List<Payload> all() {

@@ -68,7 +68,12 @@ final class LateWatchers {
             watcher.become(State.SCANNED);
             each.remove();
             entries.add(new CatchUpRound.Entry(
-                    watcher, watcher.group.range, watcher.flavor, watcher.next, watcher.next + watcher.stride));
+                    watcher,
+                    watcher.group.range,
+                    watcher.flavor,
+                    watcher.next,
+                    watcher.next + watcher.stride,
+                    watcher.compacted));
         }
         count = waiting.size() + entries.size();
         if (entries.isEmpty()) return;

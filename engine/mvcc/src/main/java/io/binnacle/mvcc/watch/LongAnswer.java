@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * A watcher's response for a {@link LongRevision}: a single message, or fragments if the client accepts them. It is
- * read from the store as the client consumes it, each chunk from the latest view, so a slow client pins neither memory
- * nor pages. Confined to the shard's loop.
+ * read from the store as the client consumes it, each chunk from the latest view that has the events, so a slow client
+ * pins no memory, and no pages for long. Confined to the shard's loop.
  */
 public final class LongAnswer {
 
@@ -20,6 +20,7 @@ public final class LongAnswer {
     final Watcher watcher;
     private final LongRevision events;
     private final WatchSource source;
+    private final EarlierViews earlier;
     private final long lengthBytes;
     private long given;
     private Bytes made;
@@ -27,7 +28,8 @@ public final class LongAnswer {
     private int sub;
     private boolean overtaken;
 
-    LongAnswer(Watcher watcher, LongRevision events, WatchSource source) {
+    LongAnswer(Watcher watcher, LongRevision events, WatchSource source, EarlierViews earlier) {
+        this.earlier = earlier;
         this.watcher = watcher;
         this.events = events;
         this.source = source;
@@ -106,7 +108,7 @@ public final class LongAnswer {
      */
     private List<Bytes> read(int bytesMax) {
         List<Bytes> fields = new ArrayList<>();
-        MvccView view = source.hold();
+        MvccView view = hold();
         try (PreviousPairs pairs = new PreviousPairs(view)) {
             int[] bytes = {0};
             overtaken = !events.isWithin(view);
@@ -129,5 +131,13 @@ public final class LongAnswer {
             view.release();
         }
         return fields;
+    }
+
+    private MvccView hold() {
+        MvccView newest = source.hold();
+        MvccView before = events.isWithin(newest) ? null : earlier.hold(events::isWithin);
+        if (before == null) return newest;
+        newest.release();
+        return before;
     }
 }

@@ -56,6 +56,7 @@ record LongRevision(long revision, int flavor, Bytes header, Runs places, long e
      * then their records.
      */
     boolean isWithin(MvccView view) {
-        return view.compactRevision() < revision || view.compactRevision() == compactRevision;
+        if (view.revision() < revision) return false;
+        return compactRevision < revision ? view.compactRevision() < revision : view.compactRevision() == revision;
     }
 }

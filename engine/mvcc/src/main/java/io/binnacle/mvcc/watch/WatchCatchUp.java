@@ -11,11 +11,13 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 
 /**
  * The agent that reads the history that watchers missed. Each shard has at most one round pending, and each iteration
- * runs one round. The first starts immediately. After each round the agent pauses for as long as the round took, so
- * catch-up never takes more than half a thread away from synced watchers, and watchers that arrive in the meantime
- * share one read.
+ * runs one round. The first starts immediately. After one round of each shard that had asked, the agent pauses for as
+ * long as they took, so catch-up never takes more than half a thread away from synced watchers, and watchers that arrive
+ * in the meantime share one read.
  */
 final class WatchCatchUp implements Agent {
+
+    final EarlierViews earlier;
 
     private final WatchSource source;
     private final WatchLimits limits;
@@ -23,10 +25,16 @@ final class WatchCatchUp implements Agent {
     private final Waker waker;
     private final Queue<CatchUpRound> inbox;
     private final ArrayDeque<CatchUpRound> waiting = new ArrayDeque<>();
-    private long notBefore;
+    /** How many of the waiting rounds run before the next pause. */
+    private int due;
+
+    private long begunNanos;
+    private long notBeforeNanos;
     private boolean paused;
+    private long expiryNanos = Long.MAX_VALUE;
 
     WatchCatchUp(WatchSource source, WatchLimits limits, Clock clock, Waker waker, int shards) {
+        this.earlier = new EarlierViews(clock);
         this.source = source;
         this.limits = limits;
         this.clock = clock;
@@ -40,6 +48,12 @@ final class WatchCatchUp implements Agent {
         waker.wake();
     }
 
+    /** Keeps the view from before a compaction for a while. */
+    void keep(MvccView view) {
+        earlier.keep(view);
+        waker.wake();
+    }
+
     @Override
     public String name() {
         return "watch";
@@ -47,34 +61,47 @@ final class WatchCatchUp implements Agent {
 
     @Override
     public int doWork() {
+        expiryNanos = earlier.expire();
         for (CatchUpRound round = inbox.poll(); round != null; round = inbox.poll()) waiting.add(round);
         if (waiting.isEmpty()) return 0;
-        long begun = clock.nanoTime();
-        if (paused && begun - notBefore < 0) return 0;
+        if (due == 0) {
+            begunNanos = clock.nanoTime();
+            if (paused && begunNanos - notBeforeNanos < 0) return 0;
+            due = waiting.size();
+        }
         run(waiting.remove());
-        long ended = clock.nanoTime();
-        notBefore = ended + Math.max(limits.pauseNanos(), ended - begun);
-        paused = true;
+        if (--due == 0) {
+            long ended = clock.nanoTime();
+            notBeforeNanos = ended + Math.max(limits.pauseNanos(), ended - begunNanos);
+            paused = true;
+        }
         return 1;
     }
 
     private void run(CatchUpRound round) {
-        MvccView view = source.hold();
+        MvccView newest = source.hold();
+        MvccView before = earlier.hold(view -> round.needs(view, newest));
         CatchUpRound.Result result;
         try {
-            result = new HistoryScan(view, source, limits).run(round);
+            result = new HistoryScan(before == null ? newest : before, newest, source, limits).run(round);
         } catch (RuntimeException unexpected) {
             if (StoreDamage.isFromStore(unexpected)) throw unexpected;
             // the shard must be notified, or it will never submit another round
             result = round.broken(unexpected);
         } finally {
-            view.release();
+            if (before != null) before.release();
+            newest.release();
         }
         round.then().accept(result);
     }
 
     @Override
     public long nextDeadlineNanos() {
-        return waiting.isEmpty() ? Long.MAX_VALUE : notBefore;
+        return waiting.isEmpty() ? expiryNanos : notBeforeNanos;
+    }
+
+    @Override
+    public void onClose() {
+        earlier.clear(true);
     }
 }

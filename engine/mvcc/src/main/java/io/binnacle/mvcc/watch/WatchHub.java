@@ -6,6 +6,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.mvcc.EventBatch;
+import io.binnacle.mvcc.MvccStore;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,11 +48,17 @@ public final class WatchHub {
         for (int shard = 0; shard < shards.size(); shard++) shards.get(shard).wake();
     }
 
+    /** Call on the apply thread before a compaction takes effect, so that it cancels no watcher that keeps up. */
+    public void compacting(MvccStore store) {
+        if (watchers() > 0) catchUp.keep(store.privateView());
+    }
+
     /**
      * Signals that the store was replaced by a newer one, from which watchers read the events they missed. Call on the
      * apply thread after publishing the new store's view.
      */
     public void replaced() {
+        catchUp.earlier.clear(false);
         for (WatchShard shard : shards) {
             shard.reset();
             shard.wake();

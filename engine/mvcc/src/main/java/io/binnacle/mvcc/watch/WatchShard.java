@@ -4,6 +4,7 @@ import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.base.Allowance;
 import io.binnacle.io.Clock;
+import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.watch.Watcher.State;
 import java.util.ArrayDeque;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * not handed over is therefore in the view the watcher starts from.
  */
 public final class WatchShard {
+
+    final EarlierViews earlier;
 
     private final WatchLoop loop;
     private final WatchSource source;
@@ -83,6 +86,7 @@ public final class WatchShard {
             WatchCounts counts,
             Allowance watcherBytes,
             Clock clock) {
+        this.earlier = catchUp.earlier;
         this.loop = loop;
         this.source = source;
         this.limits = limits;
@@ -383,6 +387,9 @@ public final class WatchShard {
     void begin(Watcher watcher) {
         if (watcher.is(State.ENDED)) return;
         if (watcher.start == 0 || watcher.start > watcher.seen) return; // synced: needs only future events
+        MvccView view = source.hold();
+        watcher.compacted = view.compactRevision();
+        view.release();
         late.add(watcher);
         late.startRound();
     }

@@ -371,7 +371,7 @@ public final class WatchStream {
         watcher.sent = true;
         try {
             if (!isAllowed(watcher)) return;
-            LongAnswer answer = new LongAnswer(watcher, events, shard.source());
+            LongAnswer answer = new LongAnswer(watcher, events, shard.source(), shard.earlier);
             if (!watcher.fragment && answer.lengthBytes() > limits.responseBytes()) {
                 cancel(watcher, TOO_LONG);
                 return;

@@ -30,6 +30,9 @@ final class Watcher {
     /** The start revision the client requested; 0 for new events only. */
     final long start;
 
+    /** The store's compact revision when it was created, if it began in the past. */
+    long compacted = -1;
+
     private State state = State.SYNCED;
     /**
      * The first revision the watcher may still receive; everything below was sent or does not apply. While the watcher

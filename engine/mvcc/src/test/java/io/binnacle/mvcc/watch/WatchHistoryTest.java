@@ -227,7 +227,10 @@ class WatchHistoryTest {
 
         private void compact() throws Exception {
             publish();
-            if (random.nextBoolean()) store.compact(store.revision() - random.nextInt(6));
+            if (random.nextBoolean()) {
+                hub.compacting(store);
+                store.compact(store.revision() - random.nextInt(6));
+            }
             for (int slice = random.nextInt(10); slice > 0; slice--) {
                 time.advance(20);
                 compactor.doWork();

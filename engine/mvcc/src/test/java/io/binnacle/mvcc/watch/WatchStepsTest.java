@@ -8,6 +8,7 @@ import io.binnacle.api.mvccpb.Event;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
+import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
@@ -63,6 +64,20 @@ class WatchStepsTest {
 
         void put(String key, String value) {
             write(txn -> txn.put(Bytes.utf8(key), Bytes.utf8(value), 0));
+        }
+
+        /** Compacts at the newest revision, and deletes what that has made unreachable. */
+        void compact() throws Exception {
+            hub.compacting(store);
+            store.compact(store.revision());
+            Agent compactor = store.compactor(clock, () -> {});
+            do {
+                source.publish(store.view());
+                time.advance(1_000_000L);
+                compactor.doWork();
+                if (store.maintain() > 0) backend.entryApplied(store.revision(), 0);
+            } while (store.scanDue() || store.maintenanceDue());
+            source.publish(store.view());
         }
 
         /** Runs the next task and returns whether there was one. */
@@ -153,7 +168,7 @@ class WatchStepsTest {
     private static int mostAtOnce(Bed bed, Client client, WatchStream stream) throws Exception {
         int most = 0;
         for (int idle = 0; idle < 2; idle++) {
-            bed.time.advance(1_000_000_000L);
+            bed.time.advance(100_000_000L);
             if (bed.hub.catchUp().doWork() > 0) idle = -1;
             for (int before = client.events; bed.turn(); before = client.events) {
                 most = Math.max(most, client.events - before);
@@ -205,6 +220,68 @@ class WatchStepsTest {
             assertThat(event.getKv().getKey().toStringUtf8()).isEqualTo("k%05d".formatted(key));
             assertThat(event.getPrevKv().getValue().toStringUtf8()).isEqualTo(previous ? "value " + key : "");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void compactionsRightAfterALargeDeletionCancelOnlyWatchersThatCameLater(boolean fragment) throws Exception {
+        Bed bed = new Bed();
+        putMany(bed);
+        Client client = new Client();
+        WatchStream stream = bed.open(client);
+        stream.request(all(0, true, fragment));
+        bed.write(txn -> txn.deleteRange(KeyRange.of(Bytes.utf8("k"), Bytes.utf8("l"))));
+        long deletion = bed.source.revision();
+        for (int round = 0; round < 3; round++) {
+            bed.put("k", "v" + round);
+            bed.compact();
+        }
+        Client later = new Client();
+        bed.open(later).request(all(deletion, true, fragment));
+
+        mostAtOnce(bed, client, stream);
+
+        assertThat(client.heard).noneMatch(WatchResponse::getCanceled);
+        assertThat(client.events).isEqualTo(KEYS + 3);
+        assertThat(client.heard.get(1).getEvents(0).getPrevKv().getValue().toStringUtf8())
+                .isEqualTo("value 0");
+        assertThat(later.events).isZero();
+        assertThat(later.heard.getLast().getCompactRevision()).isEqualTo(deletion + 3);
+    }
+
+    @Test
+    void aClientThatDoesNotReadKeepsNoCompactedRevisionsForLong() throws Exception {
+        Bed bed = new Bed();
+        Client client = new Client();
+        WatchStream stream = bed.open(client);
+        stream.request(all(0, false, false));
+        client.reads = false;
+        for (int put = 0; put < 2 * LIMITS.recentBatches(); put++) bed.put("k", "v");
+        bed.compact();
+        bed.time.advance(3_000_000_000L);
+        mostAtOnce(bed, client, stream);
+
+        client.reads = true;
+        stream.writable();
+        mostAtOnce(bed, client, stream);
+
+        assertThat(client.heard.getLast().getCompactRevision()).isEqualTo(bed.source.revision());
+    }
+
+    @Test
+    void onlyASingleRevisionMakesAResponseLargerThanTwoMebibytes() throws Exception {
+        Bed bed = new Bed(WatchLimits.defaults(16 << 20));
+        for (int put = 0; put < 30; put++) bed.put("k", "v".repeat(put == 20 ? 3 << 20 : 300_000));
+        Client client = new Client();
+        WatchStream stream = bed.open(client);
+
+        stream.request(all(1, true, false));
+        mostAtOnce(bed, client, stream);
+
+        assertThat(client.events).isEqualTo(30);
+        assertThat(client.heard)
+                .anyMatch(response -> response.getEventsCount() == 3)
+                .allMatch(response -> response.getEventsCount() == 1 || response.getSerializedSize() < (2 << 20) + 100);
     }
 
     @Test

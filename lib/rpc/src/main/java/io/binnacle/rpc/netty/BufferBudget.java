@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Unfinished header blocks get another share of direct memory.
  *   <li>Queued output and incomplete or unread input share a part of the heap. The largest single message does not
  *       count, so that any legal one fits. Beyond that, connections are closed: stalled ones first, and the
- *       largest of them. Senders that can wait ask {@link #hasRoomFor} first, so that it does not come to that.
+ *       largest of them. Senders that can wait ask {@link Account#hasRoomFor} first, so that it does not come to that.
  *   <li>Clients cannot get the connections of other members closed, which carry votes, heartbeats and appends. Those
  *       are closed only if they stall, or if together they hold more than half of the share.
  * </ul>
@@ -40,6 +40,10 @@ public final class BufferBudget {
     private static final int MARGIN = 4; // divisor for the excess allowed while connections are closing
     private static final int CHECKED_BYTES = 2 * 1024; // connections holding less never look at the shared sum
     private static final int LARGE_BYTES = 16 * 1024; // connections holding less are never closed
+    /** A message of up to this size may use room that larger ones must leave. */
+    private static final int SMALL_MESSAGE_BYTES = 32 * 1024;
+    /** A message leaves room for this many of its size, and so for smaller ones, and for other loops at that moment. */
+    private static final int MESSAGES_LEFT = 8;
     /** A large connection counts as stalled once its client has taken nothing for this long. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -112,20 +116,6 @@ public final class BufferBudget {
         return headerBlockBytes.addAndGet(more) <= socketBytesMax / 2 || more < 0;
     }
 
-    /**
-     * Whether this many more bytes can be queued without closing a client that is reading. Those that have stalled do
-     * not count, since they would never make room.
-     */
-    boolean hasRoomFor(long bytes) {
-        long held = heldBytes.sum();
-        return leavesRoom(held, bytes) || leavesRoom(held - stalledBytes(), bytes);
-    }
-
-    /** A quarter is left to those who cannot wait. A message of any size gets its turn once little else is held. */
-    private boolean leavesRoom(long held, long bytes) {
-        return held + bytes <= heap.max() / 4 * 3 || held <= heap.max() / 8;
-    }
-
     private synchronized long stalledBytes() {
         long now = nanoTime.getAsLong();
         if (now - stalledCountedNanos >= RECOUNT_NANOS) {
@@ -166,6 +156,20 @@ public final class BufferBudget {
         /** Whether the connection is being closed, so that nothing more may be buffered for it. */
         boolean closing() {
             return closing;
+        }
+
+        /**
+         * Whether a message can be queued without closing a client that is reading. The larger the message, and the more
+         * this connection holds already, the more room it must leave. So no client's backlog, and no crowd of large
+         * messages, holds up a client that asks for little. A message of any size gets its turn once little else is held.
+         */
+        boolean hasRoomFor(long messageBytes, boolean overdue) {
+            long limit = heap.max() / 8 * (messageBytes <= SMALL_MESSAGE_BYTES ? 7 : 5); // the rest cannot wait
+            long heldMax = Math.max(heap.max() / 8, limit - bytes - (overdue ? 0 : MESSAGES_LEFT * messageBytes));
+            long held = heldBytes.sum();
+            if (held <= heldMax) return true;
+            // Stalled clients would never make room. They are closed for one that reads, but not for each other.
+            return !(bytes >= LARGE_BYTES && isStalled(nanoTime.getAsLong())) && held - stalledBytes() <= heldMax;
         }
 
         void add(long more) {

@@ -12,6 +12,11 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
 
     /** A request whose tasks run on a loop. */
     interface Owner {
+        /** See {@link Loop#hasRoomFor}. */
+        default boolean hasRoomFor(long messageBytes, boolean overdue) {
+            return true;
+        }
+
         /** Called when work for this request starts on another thread. Thread-safe. */
         default void asideBegins() {}
 
@@ -60,8 +65,8 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
     }
 
     @Override
-    public boolean hasRoomFor(long messageBytes) {
-        return whole.hasRoomFor(messageBytes);
+    public boolean hasRoomFor(long messageBytes, boolean overdue) {
+        return owner.hasRoomFor(messageBytes, overdue);
     }
 
     @Override

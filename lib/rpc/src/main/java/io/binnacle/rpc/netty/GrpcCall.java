@@ -113,6 +113,11 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     }
 
     @Override
+    public boolean hasRoomFor(long messageBytes, boolean overdue) {
+        return connection.hasRoomFor(messageBytes, overdue);
+    }
+
+    @Override
     public void asideBegins() {
         aside.begin();
     }

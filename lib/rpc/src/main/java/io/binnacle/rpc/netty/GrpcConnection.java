@@ -365,6 +365,11 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         gate.holdsBefore(more);
     }
 
+    /** See {@link BufferBudget.Account#hasRoomFor}. */
+    boolean hasRoomFor(long messageBytes, boolean overdue) {
+        return gate.hasRoomFor(messageBytes, overdue);
+    }
+
     /** See {@link WriteGate#givenUp}. */
     boolean givenUp() {
         return gate.givenUp();

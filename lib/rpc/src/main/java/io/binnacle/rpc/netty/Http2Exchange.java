@@ -325,6 +325,11 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     @Override
+    public boolean hasRoomFor(long messageBytes, boolean overdue) {
+        return connection.hasRoomFor(messageBytes, overdue);
+    }
+
+    @Override
     public boolean holds(int moreBytes) {
         connection.holds(moreBytes);
         return !connection.givenUp();

@@ -331,6 +331,11 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     @Override
+    public boolean hasRoomFor(long messageBytes, boolean overdue) {
+        return gate == null || gate.hasRoomFor(messageBytes, overdue);
+    }
+
+    @Override
     public boolean holds(int moreBytes) {
         if (gate == null) return true;
         gate.holdsBefore(moreBytes);

@@ -31,7 +31,6 @@ final class NettyLoop implements Loop {
     private final int index;
     private final int count;
     private final EventLoop eventLoop;
-    private final BufferBudget buffers;
     private final Consumer<Throwable> failures;
     private final MpscUnboundedVarHandleArrayQueue<Runnable> tasks = new MpscUnboundedVarHandleArrayQueue<>(CHUNK);
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -53,11 +52,10 @@ final class NettyLoop implements Loop {
         void flushNow();
     }
 
-    NettyLoop(int index, int count, EventLoop eventLoop, BufferBudget buffers, Consumer<Throwable> failures) {
+    NettyLoop(int index, int count, EventLoop eventLoop, Consumer<Throwable> failures) {
         this.index = index;
         this.count = count;
         this.eventLoop = eventLoop;
-        this.buffers = buffers;
         this.failures = failures;
     }
 
@@ -158,11 +156,6 @@ final class NettyLoop implements Loop {
         } catch (RuntimeException | Error thrown) { // other connections must still be flushed
             failed(thrown);
         }
-    }
-
-    @Override
-    public boolean hasRoomFor(long messageBytes) {
-        return buffers.hasRoomFor(count * messageBytes); // every loop may get the same answer at once
     }
 
     @Override

@@ -49,6 +49,11 @@ final class WriteGate extends ChannelDuplexHandler {
         account.add(more);
     }
 
+    /** See {@link BufferBudget.Account#hasRoomFor}. */
+    boolean hasRoomFor(long messageBytes, boolean overdue) {
+        return account.hasRoomFor(messageBytes, overdue);
+    }
+
     private void queued(long more) {
         queuedBytes += more;
         account.add(more);

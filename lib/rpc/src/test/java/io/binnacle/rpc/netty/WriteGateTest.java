@@ -153,20 +153,40 @@ class WriteGateTest {
         assertThat(stalled.stream().filter(channel -> !channel.staysOpen())).hasSizeBetween(2, 5);
     }
 
+    private static boolean hasRoom(SlowChannel channel, long bytes, boolean overdue) {
+        return channel.pipeline().get(WriteGate.class).hasRoomFor(bytes, overdue);
+    }
+
     @Test
     void sendersWaitForClientsThatReadButNotForStalledOnes() {
-        SlowChannel slow = holding(6, 1_000_000);
-        assertThat(budget.hasRoomFor(1_000_000)).isTrue();
-        assertThat(budget.hasRoomFor(30_000_000)).isFalse();
+        SlowChannel other = new SlowChannel(budget);
+        SlowChannel slow = holding(7, 1_000_000);
+        assertThat(hasRoom(other, 30_000_000, true)).isFalse();
 
         nowNanos += TimeUnit.SECONDS.toNanos(3);
-        assertThat(budget.hasRoomFor(30_000_000)).isTrue();
+        assertThat(hasRoom(other, 30_000_000, false)).isTrue();
+        assertThat(hasRoom(slow, 30_000_000, true)).as("the stalled one itself").isFalse();
 
         nowNanos += TimeUnit.SECONDS.toNanos(3);
         slow.takes(1_000_000);
-        assertThat(budget.hasRoomFor(30_000_000)).isFalse();
-        slow.takes(4_000_000);
-        assertThat(budget.hasRoomFor(30_000_000)).isTrue();
+        assertThat(hasRoom(other, 30_000_000, false)).isFalse();
+        slow.takes(5_000_000);
+        assertThat(hasRoom(other, 30_000_000, false)).isTrue();
+    }
+
+    @Test
+    void aBacklogHoldsUpItsOwnClientFirstAndSmallMessagesLast() {
+        SlowChannel other = new SlowChannel(budget);
+        SlowChannel greedy = holding(3, 1_000_000);
+        assertThat(hasRoom(greedy, 200_000, false)).isFalse();
+        assertThat(hasRoom(greedy, 5_000, false)).isTrue();
+        assertThat(hasRoom(other, 200_000, false)).isTrue();
+        assertThat(hasRoom(other, 1_000_000, false)).isFalse();
+        assertThat(hasRoom(other, 1_000_000, true)).isTrue();
+
+        holding(4, 1_000_000);
+        assertThat(hasRoom(other, 200_000, true)).isFalse();
+        assertThat(hasRoom(other, 5_000, false)).isTrue();
     }
 
     @Test

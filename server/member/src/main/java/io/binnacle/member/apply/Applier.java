@@ -156,9 +156,11 @@ public final class Applier {
     private Applied compact(Compaction compaction) {
         Refusal refusal = alarms.active().refusal(false);
         if (refusal != null) return refused(refusal);
-        return switch (store.compact(compaction.revision())) {
+        long at = compaction.revision();
+        if (at > store.compactRevision() && at <= store.revision()) events.compacting(store);
+        return switch (store.compact(at)) {
             case CompactionAnswer.Started(CompactionJob job) -> {
-                LOG.atInfo().addKeyValue("revision", compaction.revision()).log("compact tree index");
+                LOG.atInfo().addKeyValue("revision", at).log("compact tree index");
                 yield new Applied(new Outcome.Done(0, Bytes.EMPTY), compaction.physical() ? job : null);
             }
             case CompactionAnswer.Compacted(CompactionJob unfinished) ->

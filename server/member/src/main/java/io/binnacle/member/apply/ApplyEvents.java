@@ -1,12 +1,16 @@
 package io.binnacle.member.apply;
 
 import io.binnacle.mvcc.EventBatch;
+import io.binnacle.mvcc.MvccStore;
 
 /** Notifications from the applier to the rest of the member. Called by the apply agent in log order; must not block. */
 public interface ApplyEvents {
 
     /** A transaction changed keys. The changes must not be visible to readers until the batch's view is published. */
     void changed(EventBatch batch);
+
+    /** The store is about to be compacted. */
+    default void compacting(MvccStore store) {}
 
     /** A write was applied while the database is over its quota, and no alarm has been raised yet. */
     void quotaExceeded();

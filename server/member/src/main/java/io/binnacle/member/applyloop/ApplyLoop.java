@@ -290,6 +290,11 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     }
 
     @Override
+    public void compacting(MvccStore store) {
+        listener.compacting(store);
+    }
+
+    @Override
     public void quotaExceeded() {
         owner.quotaExceeded();
     }

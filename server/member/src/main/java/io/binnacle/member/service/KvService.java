@@ -11,7 +11,6 @@ import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.Range;
-import io.binnacle.api.kv.ResponseWriter;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
@@ -25,9 +24,7 @@ import io.binnacle.member.applyloop.Published;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.Outcome;
-import io.binnacle.mvcc.RangeBody;
 import io.binnacle.mvcc.RequestCheck;
-import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -48,9 +45,6 @@ public final class KvService {
     private static final StrictWalk DELETE_RANGE = StrictWalk.of(DeleteRangeRequest.class);
     private static final StrictWalk TXN = StrictWalk.of(TxnRequest.class);
     private static final StrictWalk COMPACTION = StrictWalk.of(CompactionRequest.class);
-
-    /** Maximum size of a message sent to clients, as in etcd. */
-    private static final int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
 
     /** Reading this many keys blocks an event loop for about a millisecond. */
     public static final int LOOP_KEYS_MAX = 10_000;
@@ -140,30 +134,8 @@ public final class KvService {
 
     private void replyRange(UnaryCall call, Range request, long keys, Outcome outcome, long began) {
         services.counted(outcome instanceof Outcome.Done, call.loop().nanoTime() - began);
-        replyRead(call, outcome);
-        services.traffic().read(call, request, keys, call.responseBytes());
-    }
-
-    private void replyRead(Call call, Outcome outcome) {
-        switch (outcome) {
-            case Outcome.Done done -> replyRead(call, done.headerRevision(), done.body());
-            case Outcome.Refused(KvRefusal why) -> Services.refuse(call, KvRefusals.of(why));
-        }
-    }
-
-    private void replyRead(Call call, long revision, ResponseBody body) {
-        if (!(body instanceof RangeBody ranges)) {
-            services.reply(call, revision, body);
-            return;
-        }
-        long length = ResponseWriter.headerLength(services.header(revision)) + ranges.lengthBytes();
-        if (length > MESSAGE_BYTES_MAX) {
-            ranges.close();
-            call.finish(RefusalStatus.answerTooLong(length, MESSAGE_BYTES_MAX));
-            return;
-        }
-        services.reply(call, revision, ranges);
-        LongAnswer.attend(services.member().database()::hold, call, ranges);
+        Runnable sent = () -> services.traffic().read(call, request, keys, call.responseBytes());
+        new ReadReply(services, call, () -> readRange(call, request, false), sent).send(outcome);
     }
 
     private CallReceiver rangeStream(Call call) {
@@ -238,14 +210,11 @@ public final class KvService {
                 return;
             }
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readTxn(call, request, true))) return;
+            ReadReply reply = new ReadReply(services, call, () -> readTxn(call, request, false), () -> {});
             if (longReads.onLoop(now.kv(), KvExecutor.keysToVisit(now.kv(), request))) {
-                replyRead(call, KvExecutor.readTxn(now.kv(), request));
+                reply.send(KvExecutor.readTxn(now.kv(), request));
             } else {
-                longReads.answer(
-                        call,
-                        now.kv(),
-                        wanted -> KvExecutor.readTxn(now.kv(), request, wanted),
-                        outcome -> replyRead(call, outcome));
+                longReads.answer(call, now.kv(), wanted -> KvExecutor.readTxn(now.kv(), request, wanted), reply::send);
             }
         } finally {
             now.kv().release();

@@ -9,6 +9,7 @@ import io.binnacle.rpc.Code;
 import io.binnacle.rpc.ForwardingCall;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.Status;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ final class UnaryCall implements ForwardingCall {
     private Reading reading = Reading.NOTHING;
     private boolean over;
     private @Nullable Ending ending;
+    private @Nullable RoomWait room;
     private volatile boolean left;
 
     /** The kind of read a call performs without going through the Raft log. */
@@ -93,6 +95,12 @@ final class UnaryCall implements ForwardingCall {
 
     long responseBytes() {
         return responseBytes;
+    }
+
+    /** Where its response waits for room. */
+    RoomWait room() {
+        if (room == null) room = new RoomWait(this);
+        return room;
     }
 
     /** Whether the client is still waiting. Thread-safe. */

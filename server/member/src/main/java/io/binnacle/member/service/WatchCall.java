@@ -38,9 +38,8 @@ final class WatchCall implements CallReceiver {
     WatchCall(Services services, Call call, WatchShard shard, long progressNanos, RandomGenerator random) {
         this.services = services;
         this.call = call;
-        this.stream = shard.open(
-                new CallSink(call, new RoomWait(call, this::writable), this::writable),
-                new WatchRights(services, call));
+        this.stream =
+                shard.open(new CallSink(call, new RoomWait(call), this::writable), new WatchRights(services, call));
         long interval = Math.max(progressNanos, PROGRESS_NANOS_MIN);
         // jitter, so that streams do not report in lockstep
         this.progressNanos = interval + random.nextLong(interval / 10);
@@ -114,7 +113,7 @@ final class WatchCall implements CallReceiver {
         stream.tick();
     }
 
-    /** {@code resumed} runs when the client can accept more data after a large response. */
+    /** {@code resumed} runs when there is room again, or the client has taken a large response. */
     private record CallSink(Call call, RoomWait room, Runnable resumed) implements WatchSink {
 
         @Override
@@ -124,7 +123,7 @@ final class WatchCall implements CallReceiver {
 
         @Override
         public boolean hasMemoryFor(long bytes) {
-            return room.admits(bytes);
+            return room.admits(bytes, resumed);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.binnacle.member.setup;
 
 import io.binnacle.mvcc.EventBatch;
+import io.binnacle.mvcc.MvccStore;
 import java.util.List;
 
 /** What a member reports to its owner. Called on an agent's thread, and must not block. */
@@ -15,6 +16,9 @@ public interface MemberListener {
 
     /** Called once per batch of entries, when its changes become readable. */
     default void changed(List<EventBatch> batches) {}
+
+    /** Called before a compaction of this store takes effect. */
+    default void compacting(MvccStore store) {}
 
     /** Called when a newer state becomes readable without events for the changes that led to it. */
     default void replaced() {}

@@ -70,6 +70,7 @@ import io.binnacle.member.start.RejoinFile;
 import io.binnacle.member.start.RepairingStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.mvcc.EventBatch;
+import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
@@ -392,6 +393,11 @@ public final class WiredMember {
         public void changed(List<EventBatch> batches) {
             host.listener().changed(batches);
             watches.hub().publish(batches);
+        }
+
+        @Override
+        public void compacting(MvccStore store) {
+            watches.hub().compacting(store);
         }
 
         @Override

@@ -31,7 +31,7 @@ final class Outbox {
 
     Outbox(Call call) {
         this.call = call;
-        this.room = new RoomWait(call, this::sendWaiting);
+        this.room = new RoomWait(call);
     }
 
     /** Sends a message. Does nothing once the call has ended. */
@@ -52,7 +52,7 @@ final class Outbox {
     }
 
     private void sendWaiting() {
-        while (!waiting.isEmpty() && room.admits(waiting.element().shared().length())) {
+        while (!waiting.isEmpty() && room.admits(waiting.element().shared().length(), this::sendWaiting)) {
             Message next = waiting.remove();
             call.send(next.copy().apply(next.shared()));
             sent(next.shared().length(), call.writable());
