@@ -9,6 +9,7 @@ import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
+import io.binnacle.raft.RaftLimits;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.sim.check.AuditCheck;
 import io.binnacle.sim.check.AutopilotCheck;
@@ -384,6 +385,10 @@ final class Simulation implements Cluster.Owner {
         if (!endToEnd) timeline.steps().turned(life);
         if (life.member().autopilot().count(Action.DISARM) > 0)
             workload.records().spaces().doubt();
+        // A new voter may cost the quorum until it runs, and a leader with a limit on proposals may drop a revocation.
+        boolean drops = life.bounds.member().raft().uncommittedBytesMax() != RaftLimits.UNLIMITED;
+        if (faults.operating() || (drops && life.host() == cluster.leader()))
+            steadyNanos = Math.max(steadyNanos, world.now());
         if (!timeline.invariants().look(life, !endToEnd)) return;
         situations.note(Situation.NEW_LEADER, life, leaderChanges++ > 0);
         situations.note(

@@ -12,8 +12,8 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 /**
  * The agent that reads the history that watchers missed. Each shard has at most one round pending, and each iteration
  * runs one round. The first starts immediately. After one round of each shard that had asked, the agent pauses for as
- * long as they took, so catch-up never takes more than half a thread away from synced watchers, and watchers that arrive
- * in the meantime share one read.
+ * long as they took, so catch-up never takes more than half a thread away from synced watchers, and watchers that
+ * arrive in the meantime share one read.
  */
 final class WatchCatchUp implements Agent {
 

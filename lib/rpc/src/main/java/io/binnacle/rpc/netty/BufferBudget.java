@@ -159,9 +159,10 @@ public final class BufferBudget {
         }
 
         /**
-         * Whether a message can be queued without closing a client that is reading. The larger the message, and the more
-         * this connection holds already, the more room it must leave. So no client's backlog, and no crowd of large
-         * messages, holds up a client that asks for little. A message of any size gets its turn once little else is held.
+         * Whether a message can be queued without closing a client that is reading. The larger the message, and the
+         * more this connection holds already, the more room it must leave. So no client's backlog, and no crowd of
+         * large messages, holds up a client that asks for little. A message of any size gets its turn once little else
+         * is held.
          */
         boolean hasRoomFor(long messageBytes, boolean overdue) {
             long limit = heap.max() / 8 * (messageBytes <= SMALL_MESSAGE_BYTES ? 7 : 5); // the rest cannot wait

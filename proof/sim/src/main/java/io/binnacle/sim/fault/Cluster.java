@@ -157,8 +157,7 @@ public final class Cluster {
     }
 
     /** The host that was last seen to be elected; null if it has left. */
-    @Nullable
-    Host leader() {
+    public @Nullable Host leader() {
         return leader;
     }
 

@@ -26,26 +26,15 @@ import java.util.stream.Stream;
 /**
  * Changes the membership through etcd's API, sending requests to random members. A step with an unknown outcome is
  * retried until a response confirms it.
+ *
+ * @param bootNanos how long after its member was added a new machine starts
  */
-final class Operator {
+record Operator(World world, Cluster cluster, SplittableRandom random, long bootNanos) {
 
     private static final long SECOND = 1_000_000_000L;
 
-    private final World world;
-    private final Cluster cluster;
-    private final SplittableRandom random;
-    private final long bootNanos;
-
     Operator(World world, Cluster cluster, SplittableRandom random) {
         this(world, cluster, random, 0);
-    }
-
-    /** An operator whose new machines start {@code bootNanos} after their members were added. */
-    Operator(World world, Cluster cluster, SplittableRandom random, long bootNanos) {
-        this.bootNanos = bootNanos;
-        this.world = world;
-        this.cluster = cluster;
-        this.random = random;
     }
 
     /** Callback for a newly added member. */

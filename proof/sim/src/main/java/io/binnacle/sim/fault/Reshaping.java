@@ -10,8 +10,18 @@ import java.util.function.Consumer;
 /**
  * Reconfigures the cluster: it grows or shrinks by one member or shrinks from three to one, a learner joins and leaves,
  * or a member changes its address.
+ *
+ * @param host the host of member {@code id}, which is the one to leave or move, if any does
+ * @param aloneWithLeader temporarily isolates the leader and a learner from all other members
  */
-final class Reshaping {
+record Reshaping(
+        World world,
+        Cluster cluster,
+        SplittableRandom random,
+        Host host,
+        long id,
+        Consumer<Host> aloneWithLeader,
+        Runnable done) {
 
     private static final long SECOND = 1_000_000_000L;
     private static final int MEMBERS_MAX = 5;
@@ -23,40 +33,8 @@ final class Reshaping {
         MOVES
     }
 
-    private final World world;
-    private final Cluster cluster;
-    private final SplittableRandom random;
-    private final Operator operator;
-    private final Host host;
-    private final long id;
-    private final Consumer<Host> aloneWithLeader;
-    private final Runnable done;
-
-    /**
-     * Starts nothing yet.
-     *
-     * @param host the host of member {@code id}, which is the one to leave or move, if any does
-     * @param aloneWithLeader temporarily isolates the leader and a learner from all other members
-     */
-    Reshaping(
-            World world,
-            Cluster cluster,
-            SplittableRandom random,
-            Host host,
-            long id,
-            Consumer<Host> aloneWithLeader,
-            Runnable done) {
-        this.world = world;
-        this.cluster = cluster;
-        this.random = random;
-        this.operator = new Operator(world, cluster, random);
-        this.host = host;
-        this.id = id;
-        this.aloneWithLeader = aloneWithLeader;
-        this.done = done;
-    }
-
     void begin() {
+        Operator operator = new Operator(world, cluster, random);
         int members = cluster.hosts().size();
         List<Kind> kinds = new ArrayList<>(List.of(Kind.LEARNER, Kind.MOVES));
         if (members < MEMBERS_MAX) kinds.add(Kind.GROWS);
@@ -84,7 +62,8 @@ final class Reshaping {
         if (leader == null || leader.life() == null) {
             world.after(SECOND, this::removeLeader);
         } else {
-            operator.remove(leader, leader.life().member().id(), done);
+            new Operator(world, cluster, random)
+                    .remove(leader, leader.life().member().id(), done);
         }
     }
 }

@@ -75,7 +75,7 @@ public final class Life implements PeerPort {
     private final Host host;
     private final LifeWatcher watcher;
     private final SplittableRandom random;
-    final Bounds bounds;
+    public final Bounds bounds;
     private final WatchedDisk watched;
     private final WiredMember wired;
     private final LocalMember member;
