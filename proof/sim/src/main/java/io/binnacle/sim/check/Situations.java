@@ -13,6 +13,7 @@ import io.binnacle.raft.RaftLogger;
 import io.binnacle.raft.SnapshotStage;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
+import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -35,11 +36,15 @@ public final class Situations {
         }
     }
 
+    private static final int REOPENINGS_MAX = 200;
+
     private final World world;
     private final Set<Situation> occurred = EnumSet.noneOf(Situation.class);
     private final Map<Life, Seen> lives = new HashMap<>();
     /** The number of the process in which each host last opened a member. */
     private final Map<Host, Integer> processes = new HashMap<>();
+
+    private int reopenings;
 
     /** Creates an observer that notes each situation's first occurrence in the world's trace. */
     public Situations(World world) {
@@ -92,7 +97,9 @@ public final class Situations {
     /** Sees a member that is about to run. */
     public void started(Life life) {
         Integer before = processes.put(life.host(), life.host().lives());
-        note(Situation.REOPENED, life, before != null && before == life.host().lives());
+        boolean reopened = before != null && before == life.host().lives();
+        note(Situation.REOPENED, life, reopened);
+        if (reopened && ++reopenings > REOPENINGS_MAX) throw new Violation("liveness", "members reopen without end");
     }
 
     /** Sees a message that a member sends. */
