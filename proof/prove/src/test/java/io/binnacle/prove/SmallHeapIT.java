@@ -107,7 +107,7 @@ final class SmallHeapIT {
                 ask(
                         List.of(shared),
                         http2(read, REQUESTS),
-                        in -> awaitHeaders(in, REQUESTS),
+                        in -> awaitHeaders(in, 1),
                         () -> assertServes(member, client, read.name() + " on one connection"));
 
                 List<Socket> many = new ArrayList<>();
@@ -297,17 +297,18 @@ final class SmallHeapIT {
         return socket;
     }
 
-    /** Sends the request on every socket, runs the check while the responses are unread, then closes the sockets. */
+    /**
+     * Sends the request on every socket, and runs the check once the first response has begun. Nobody reads it, so most
+     * of the others wait for room. Then closes the sockets.
+     */
     private static void ask(List<Socket> sockets, byte[] request, Beginning beginning, Runnable check)
             throws IOException {
         try {
             for (Socket socket : sockets) socket.getOutputStream().write(request);
-            for (Socket socket : sockets) {
-                try {
-                    beginning.await(new DataInputStream(socket.getInputStream()));
-                } catch (EOFException | SocketException | SSLException disconnected) {
-                    // either shed by the member, or the member has died and the check fails
-                }
+            try {
+                beginning.await(new DataInputStream(sockets.getFirst().getInputStream()));
+            } catch (EOFException | SocketException | SSLException disconnected) {
+                // either shed by the member, or the member has died and the check fails
             }
             check.run();
         } finally {

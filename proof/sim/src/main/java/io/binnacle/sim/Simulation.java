@@ -225,9 +225,9 @@ final class Simulation implements Cluster.Owner {
         before.forEach((kind, count) -> {
             long deadline = endNanos + CALM_NANOS * setups.electionFactor();
             while (records.completedCount(kind) - count < answersMin(kind)) {
-                // Freeing space in a full database is time-bounded; exceeding that bound is a separate violation.
-                if (records.spaces().isFull())
-                    deadline = Math.min(world.now() + CALM_NANOS, endNanos + SETTLE_NANOS_MAX);
+                // A full database and an open incident have their own bound, which is a separate violation.
+                if (records.spaces().isFull() || faults.operating())
+                    deadline = Math.max(deadline, Math.min(world.now() + CALM_NANOS, endNanos + SETTLE_NANOS_MAX));
                 if (world.now() > deadline) {
                     throw new Violation(
                             "liveness",

@@ -5,13 +5,15 @@ import io.binnacle.mvcc.MvccView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The views from just before the latest compactions. A watcher that keeps up may still have to read from the store,
  * since a shard buffers no large revision. Without these views, a compaction right after that revision would cancel it.
- * A view keeps pages from being reused, so it is kept only while watchers read from it, and not for long. Thread-safe.
+ * A view keeps pages from being reused, and a defragmentation waiting. So it is kept only while a watcher is behind it,
+ * and not for long. Thread-safe.
  */
 final class EarlierViews {
 
@@ -20,6 +22,8 @@ final class EarlierViews {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(2);
     /** Enough to send a deletion of a gigabyte of previous values to a client that reads. */
     private static final long KEPT_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final class Kept {
         final MvccView view;
@@ -32,18 +36,23 @@ final class EarlierViews {
             this.usedNanos = nowNanos;
         }
 
-        long leftNanos(long nowNanos) {
-            return Math.min(usedNanos + IDLE_NANOS - nowNanos, sinceNanos + KEPT_NANOS_MAX - nowNanos);
+        boolean isOver(long servedRevision, long nowNanos) {
+            return view.revision() <= servedRevision
+                    || nowNanos - usedNanos >= IDLE_NANOS
+                    || nowNanos - sinceNanos >= KEPT_NANOS_MAX;
         }
     }
 
     private final Clock clock;
+    private final LongSupplier servedRevision;
     /** The oldest first. */
     private final List<Kept> kept = new ArrayList<>();
 
     private boolean closed;
 
-    EarlierViews(Clock clock) {
+    /** {@code servedRevision} tells up to where all watchers have got their events. */
+    EarlierViews(Clock clock, LongSupplier servedRevision) {
+        this.servedRevision = servedRevision;
         this.clock = clock;
     }
 
@@ -63,13 +72,13 @@ final class EarlierViews {
         return null;
     }
 
-    /** Releases the views whose time is up, and returns when to call again; {@link Long#MAX_VALUE} for never. */
+    /** Releases the views that are no longer needed, and returns when to call again; {@link Long#MAX_VALUE} for never. */
     synchronized long expire() {
         long now = clock.nanoTime();
         // An unused view stays behind a used one, since that one's readers need it next.
-        while (!kept.isEmpty() && kept.getFirst().leftNanos(now) <= 0)
+        while (!kept.isEmpty() && kept.getFirst().isOver(servedRevision.getAsLong(), now))
             kept.removeFirst().view.release();
-        return kept.isEmpty() ? Long.MAX_VALUE : now + kept.getFirst().leftNanos(now);
+        return kept.isEmpty() ? Long.MAX_VALUE : now + LOOK_NANOS;
     }
 
     /** Releases all views, also those that come later if {@code forGood}. */

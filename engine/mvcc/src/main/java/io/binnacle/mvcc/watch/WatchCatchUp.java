@@ -33,8 +33,8 @@ final class WatchCatchUp implements Agent {
     private boolean paused;
     private long expiryNanos = Long.MAX_VALUE;
 
-    WatchCatchUp(WatchSource source, WatchLimits limits, Clock clock, Waker waker, int shards) {
-        this.earlier = new EarlierViews(clock);
+    WatchCatchUp(WatchSource source, WatchLimits limits, Clock clock, Waker waker, int shards, EarlierViews earlier) {
+        this.earlier = earlier;
         this.source = source;
         this.limits = limits;
         this.clock = clock;

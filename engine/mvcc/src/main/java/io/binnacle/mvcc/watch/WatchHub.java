@@ -25,7 +25,8 @@ public final class WatchHub {
      * @param waker wakes the {@link #catchUp} agent
      */
     public WatchHub(List<? extends WatchLoop> loops, WatchSource source, WatchLimits limits, Clock clock, Waker waker) {
-        this.catchUp = new WatchCatchUp(source, limits, clock, waker, loops.size());
+        this.catchUp = new WatchCatchUp(
+                source, limits, clock, waker, loops.size(), new EarlierViews(clock, this::servedRevision));
         List<WatchShard> made = new ArrayList<>();
         for (WatchLoop loop : loops) {
             made.add(new WatchShard(loop, source, limits, catchUp, counts, watcherBytes, clock));
@@ -51,6 +52,10 @@ public final class WatchHub {
     /** Call on the apply thread before a compaction takes effect, so that it cancels no watcher that keeps up. */
     public void compacting(MvccStore store) {
         if (watchers() > 0) catchUp.keep(store.privateView());
+    }
+
+    private long servedRevision() {
+        return shards.stream().mapToLong(WatchShard::servedRevision).min().orElse(Long.MAX_VALUE);
     }
 
     /**

@@ -52,6 +52,8 @@ public final class WatchShard {
     private volatile boolean watching;
     private volatile int watcherCount;
     private volatile int streamCount;
+    /** The last value of {@link #dealt} at which no watcher was behind. */
+    private volatile long served;
 
     private final Set<WatchStream> streams = new LinkedHashSet<>();
     private final LateWatchers late;
@@ -75,6 +77,8 @@ public final class WatchShard {
     private long lost;
     /** The number of active watchers; published to other threads through {@link #watcherCount}. */
     private int members;
+    /** How many of them are not synced. */
+    private int behind;
 
     private record Report(WatchStream stream, long revision) {}
 
@@ -134,6 +138,16 @@ public final class WatchShard {
         return late.count();
     }
 
+    /** All watchers have got their events up to this revision. Thread-safe. */
+    long servedRevision() {
+        return watching ? served : Long.MAX_VALUE;
+    }
+
+    /** Counts watchers that have fallen behind, or with a negative number, that no longer are. */
+    void behind(int more) {
+        behind += more;
+    }
+
     /** The number of streams. Thread-safe. */
     int streams() {
         return streamCount;
@@ -190,6 +204,7 @@ public final class WatchShard {
     void change(Runnable step) {
         try {
             step.run();
+            if (behind == 0) served = dealt();
         } catch (RuntimeException | Error unexpected) {
             startOver(unexpected);
             throw unexpected;
@@ -208,6 +223,7 @@ public final class WatchShard {
         found.clear();
         memberAt = -1;
         members = 0;
+        behind = 0;
         watcherCount = 0;
         watching = false;
         for (WatchStream stream : all) {

@@ -37,7 +37,8 @@ public final class WatchStream {
     /** The heap that a watcher takes beside its keys. */
     private static final int WATCHER_BYTES = 384;
 
-    private final WatchShard shard;
+    final WatchShard shard;
+
     private final WatchSink sink;
     private final WatchGate gate;
     private final WatchLimits limits;
@@ -404,8 +405,7 @@ public final class WatchStream {
     Straggler straggler(long revision) {
         Watcher last = null;
         for (Watcher watcher : doubtful) {
-            boolean late = !watcher.is(State.SYNCED) && !watcher.is(State.COMPACTED);
-            if (late && (last == null || watcher.next < last.next)) last = watcher;
+            if (watcher.state().isBehind() && (last == null || watcher.next < last.next)) last = watcher;
         }
         if (last == null) return null;
         return new Straggler(sink.client(), last.group.range, revision - last.next + 1, last.is(State.LAGGING));

@@ -18,7 +18,11 @@ final class Watcher {
         /** Cancelled by a compaction; only its id remains reserved. */
         COMPACTED,
         /** Removed. */
-        ENDED
+        ENDED;
+
+        boolean isBehind() {
+            return this == LAGGING || this == UNSYNCED || this == SCANNED;
+        }
     }
 
     final WatchStream stream;
@@ -96,6 +100,7 @@ final class Watcher {
         } else if (next == State.SYNCED) {
             group.serve(this);
         }
+        if (state.isBehind() != next.isBehind()) stream.shard.behind(next.isBehind() ? 1 : -1);
         state = next;
     }
 

@@ -249,6 +249,24 @@ class WatchStepsTest {
         assertThat(later.heard.getLast().getCompactRevision()).isEqualTo(deletion + 3);
     }
 
+    /** A defragmentation would wait for the view. */
+    @Test
+    void theViewFromBeforeACompactionIsReleasedOnceAllWatchersHaveTheirEvents() throws Exception {
+        Bed bed = new Bed();
+        Client client = new Client();
+        WatchStream stream = bed.open(client);
+        stream.request(all(0, false, false));
+        putMany(bed);
+        bed.compact();
+        bed.hub.catchUp().doWork();
+        assertThat(bed.hub.catchUp().nextDeadlineNanos()).isLessThan(Long.MAX_VALUE);
+
+        mostAtOnce(bed, client, stream);
+
+        assertThat(client.events).isEqualTo(KEYS);
+        assertThat(bed.hub.catchUp().nextDeadlineNanos()).isEqualTo(Long.MAX_VALUE);
+    }
+
     @Test
     void aClientThatDoesNotReadKeepsNoCompactedRevisionsForLong() throws Exception {
         Bed bed = new Bed();
