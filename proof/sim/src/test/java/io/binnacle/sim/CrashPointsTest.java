@@ -4,6 +4,7 @@ import static io.binnacle.io.sim.DiskOperation.Kind.RENAME;
 import static io.binnacle.sim.DiskFaults.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.io.sim.DiskFault;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -36,18 +37,23 @@ class CrashPointsTest {
 
     @Test
     void aMemberThatDiesWhileItTakesASnapshotStartsAgain() throws IOException {
-        for (int operation = 0; operation < 20; operation++) {
-            Script script = new Script(operation, 3, 10);
+        for (int run = 0; run < 60; run++) {
+            Script script = new Script(run, 3, 10);
             Host host = script.follower();
             host.kill(false);
             script.puts(script.leader(), "k", PUTS_MAX);
-            DiskFaults.failPower(host, on(RENAME, "/snap/tmp"), 1 + operation);
+            DiskFaults.failPower(host, on(RENAME, "/snap/tmp"), 1 + run % 20);
             script.start(host);
             long end = script.world.now() + 60 * Script.SECOND;
             while (host.isUp() && !host.disk().isOff() && script.world.now() < end) script.world.runNext(end);
             assertThat(host.life())
                     .as("a process without power, whichever thread met the loss")
                     .isNull();
+            if (run >= 20) { // the power fails before the next process has made the snapshot's record durable
+                DiskFaults.failSyncs(host, DiskFaults.LOG, new DiskFault.PowerLoss());
+                script.start(host);
+                host.kill(true);
+            }
             carryOn(script, host);
         }
     }

@@ -29,19 +29,6 @@ class RestoredClusterTest {
     }
 
     @Test
-    void hostsThatAreRestoredInTurnWithTheOldTokenWaitForEachOther() throws IOException {
-        for (Host host : script.hosts) {
-            restore(host);
-            script.run(10 * SECOND);
-            if (host.number() > 1) continue;
-            assertThat(script.member(host).health().waitsFor()).contains("Restore that member too");
-        }
-
-        script.converged();
-        assertThat(script.get(script.leader(), "accident").getCount()).isZero();
-    }
-
-    @Test
     void anOldMemberWithALaterTermNeitherStopsNorUndoesARestore() throws IOException {
         Host old = script.hosts.getLast();
         script.hosts.forEach(host -> host.kill(false));
@@ -65,7 +52,10 @@ class RestoredClusterTest {
 
     @Test
     void aRollbackLongAfterARestoreIsNotTakenForAnother() throws IOException {
-        for (Host host : script.hosts) restore(host);
+        restore(script.host(1));
+        script.run(10 * SECOND);
+        assertThat(script.host(1).waitsFor()).contains("Restore that member too");
+        for (Host host : script.others(script.host(1))) restore(host);
         script.converged();
         Host victim = script.follower();
         SimDisk image = victim.image();
