@@ -72,7 +72,7 @@ final class EarlierViews {
         return null;
     }
 
-    /** Releases the views that are no longer needed, and returns when to call again; {@link Long#MAX_VALUE} for never. */
+    /** Releases the views that nobody needs, and returns when to call again; {@link Long#MAX_VALUE} for never. */
     synchronized long expire() {
         long now = clock.nanoTime();
         // An unused view stays behind a used one, since that one's readers need it next.
