@@ -26,6 +26,7 @@ record CatchUpRound(List<Entry> entries, Consumer<Result> then) {
 
     /** Whether an earlier view has events or previous pairs that a watcher is owed, and the newest has lost. */
     boolean needs(MvccView earlier, MvccView newest) {
+        if (earlier.compactRevision() >= newest.compactRevision()) return false; // it may be ahead of what is published
         return entries.stream()
                 .anyMatch(entry -> entry.next() > entry.compacted()
                         && entry.next() >= earlier.compactRevision()

@@ -23,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -247,6 +248,25 @@ class WatchStepsTest {
                 .isEqualTo("value 0");
         assertThat(later.events).isZero();
         assertThat(later.heard.getLast().getCompactRevision()).isEqualTo(deletion + 3);
+    }
+
+    @Test
+    void noWatcherGetsARevisionThatIsAppliedButNotPublished() throws Exception {
+        Bed bed = new Bed();
+        Client client = new Client();
+        WatchStream stream = bed.open(client);
+        stream.request(all(0, false, false));
+        bed.write(txn -> IntStream.range(0, 1000).forEach(key -> txn.put(Bytes.utf8("k" + key), Bytes.EMPTY, 0)));
+        bed.store.compact(bed.store.revision());
+        bed.source.publish(bed.store.view());
+        WriteTxn txn = bed.store.write(new NoLeases());
+        txn.put(Bytes.utf8("k"), Bytes.EMPTY, 0);
+        bed.backend.entryApplied(txn.end().revision(), 1);
+        bed.hub.compacting(bed.store);
+
+        mostAtOnce(bed, client, stream);
+
+        assertThat(client.events).isEqualTo(1000);
     }
 
     /** A defragmentation would wait for the view. */
