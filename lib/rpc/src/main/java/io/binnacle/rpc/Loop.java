@@ -23,9 +23,9 @@ public interface Loop {
      * Whether the server's buffers have room for a message of this size. A sender that can wait should do so otherwise,
      * since connections are closed when they overflow. Call only on the loop.
      *
-     * @param overdue whether the message has waited so long that it need not leave room for smaller ones
+     * @param waitedNanos how long the message has waited; the longer, the less room it must leave for others
      */
-    default boolean hasRoomFor(long messageBytes, boolean overdue) {
+    default boolean hasRoomFor(long messageBytes, long waitedNanos) {
         return true;
     }
 

@@ -11,13 +11,16 @@ public final class RoomWait {
     /** Smaller messages fit the memory that each connection and stream has to itself. */
     private static final int WAITING_BYTES_MIN = 2048;
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    /** After this long a message is overdue, and no longer gives way to smaller ones. They could come for ever. */
-    private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LOOK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
+    /** Thousands of calls may wait, so each looks less often as its wait grows. */
+    private static final long LOOK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Call call;
     private Runnable resume = () -> {};
     private long wantedBytes;
+    /** The largest message that has waited. A much smaller one of the same call does not restart its time. */
+    private long refusedBytes;
+
     private boolean waiting;
     private boolean scheduled;
     /** Grows only during a wait, so a message that is never offered again does not use up the next one's time. */
@@ -36,23 +39,25 @@ public final class RoomWait {
         wantedBytes = bytes;
         waiting = !isDue();
         if (!waiting) {
-            waitedNanos = 0;
+            if (bytes >= refusedBytes / 2) waitedNanos = refusedBytes = 0;
             return true;
         }
+        refusedBytes = Math.max(refusedBytes, bytes);
         resume = then;
         if (!scheduled) lookLater();
         return false;
     }
 
-    /** A message that would only queue behind the call's earlier ones is never overdue. */
+    /** A message that would only queue behind the call's earlier ones gains nothing by its wait. */
     private boolean isDue() {
-        return call.ended() || call.loop().hasRoomFor(wantedBytes, waitedNanos > OVERDUE_NANOS && call.writable());
+        return call.ended() || call.loop().hasRoomFor(wantedBytes, call.writable() ? waitedNanos : 0);
     }
 
     private void lookLater() {
         scheduled = true;
         long sinceNanos = call.loop().nanoTime();
-        var unused = call.loop().schedule(() -> look(sinceNanos), LOOK_NANOS);
+        var unused = call.loop()
+                .schedule(() -> look(sinceNanos), Math.clamp(waitedNanos / 8, LOOK_NANOS_MIN, LOOK_NANOS_MAX));
     }
 
     private void look(long sinceNanos) {

@@ -44,6 +44,10 @@ public final class BufferBudget {
     private static final int SMALL_MESSAGE_BYTES = 32 * 1024;
     /** A message leaves room for this many of its size, and so for smaller ones, and for other loops at that moment. */
     private static final int MESSAGES_LEFT = 8;
+    /** After this wait it leaves no such room. */
+    private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** After this wait a large message goes before small ones that have not waited. They could come for ever. */
+    private static final long STARVED_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** A large connection counts as stalled once its client has taken nothing for this long. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -164,13 +168,17 @@ public final class BufferBudget {
          * large messages, holds up a client that asks for little. A message of any size gets its turn once little else
          * is held.
          */
-        boolean hasRoomFor(long messageBytes, boolean overdue) {
-            long limit = heap.max() / 8 * (messageBytes <= SMALL_MESSAGE_BYTES ? 7 : 5); // the rest cannot wait
+        boolean hasRoomFor(long messageBytes, long waitedNanos) {
+            boolean overdue = waitedNanos > OVERDUE_NANOS;
+            int eighths =
+                    messageBytes <= SMALL_MESSAGE_BYTES ? (overdue ? 7 : 6) : (waitedNanos > STARVED_NANOS ? 6 : 5);
+            long limit = heap.max() / 8 * eighths; // the last eighth is for those who cannot wait
             long heldMax = Math.max(heap.max() / 8, limit - bytes - (overdue ? 0 : MESSAGES_LEFT * messageBytes));
             long held = heldBytes.sum();
             if (held <= heldMax) return true;
-            // Stalled clients would never make room. They are closed for one that reads, but not for each other.
-            return !(bytes >= LARGE_BYTES && isStalled(nanoTime.getAsLong())) && held - stalledBytes() <= heldMax;
+            // Stalled clients would never make room, so they are closed. One that has paused a stream may read another.
+            boolean stalled = bytes >= LARGE_BYTES && isStalled(nanoTime.getAsLong());
+            return (overdue || !stalled) && held - stalledBytes() + (stalled ? bytes : 0) <= heldMax;
         }
 
         void add(long more) {

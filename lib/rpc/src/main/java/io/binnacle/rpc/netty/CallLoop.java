@@ -13,7 +13,7 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
     /** A request whose tasks run on a loop. */
     interface Owner {
         /** See {@link Loop#hasRoomFor}. */
-        default boolean hasRoomFor(long messageBytes, boolean overdue) {
+        default boolean hasRoomFor(long messageBytes, long waitedNanos) {
             return true;
         }
 
@@ -65,8 +65,8 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
     }
 
     @Override
-    public boolean hasRoomFor(long messageBytes, boolean overdue) {
-        return owner.hasRoomFor(messageBytes, overdue);
+    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
+        return owner.hasRoomFor(messageBytes, waitedNanos);
     }
 
     @Override

@@ -113,8 +113,8 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     }
 
     @Override
-    public boolean hasRoomFor(long messageBytes, boolean overdue) {
-        return connection.hasRoomFor(messageBytes, overdue);
+    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
+        return connection.hasRoomFor(messageBytes, waitedNanos);
     }
 
     @Override

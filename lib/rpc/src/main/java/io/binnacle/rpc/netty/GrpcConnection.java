@@ -366,8 +366,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     }
 
     /** See {@link BufferBudget.Account#hasRoomFor}. */
-    boolean hasRoomFor(long messageBytes, boolean overdue) {
-        return gate.hasRoomFor(messageBytes, overdue);
+    boolean hasRoomFor(long messageBytes, long waitedNanos) {
+        return gate.hasRoomFor(messageBytes, waitedNanos);
     }
 
     /** See {@link WriteGate#givenUp}. */

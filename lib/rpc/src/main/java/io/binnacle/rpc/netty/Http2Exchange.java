@@ -325,8 +325,8 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     @Override
-    public boolean hasRoomFor(long messageBytes, boolean overdue) {
-        return connection.hasRoomFor(messageBytes, overdue);
+    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
+        return connection.hasRoomFor(messageBytes, waitedNanos);
     }
 
     @Override

@@ -331,8 +331,8 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     @Override
-    public boolean hasRoomFor(long messageBytes, boolean overdue) {
-        return gate == null || gate.hasRoomFor(messageBytes, overdue);
+    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
+        return gate == null || gate.hasRoomFor(messageBytes, waitedNanos);
     }
 
     @Override

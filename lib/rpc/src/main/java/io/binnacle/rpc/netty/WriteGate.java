@@ -50,8 +50,8 @@ final class WriteGate extends ChannelDuplexHandler {
     }
 
     /** See {@link BufferBudget.Account#hasRoomFor}. */
-    boolean hasRoomFor(long messageBytes, boolean overdue) {
-        return account.hasRoomFor(messageBytes, overdue);
+    boolean hasRoomFor(long messageBytes, long waitedNanos) {
+        return account.hasRoomFor(messageBytes, waitedNanos);
     }
 
     private void queued(long more) {

@@ -153,40 +153,51 @@ class WriteGateTest {
         assertThat(stalled.stream().filter(channel -> !channel.staysOpen())).hasSizeBetween(2, 5);
     }
 
-    private static boolean hasRoom(SlowChannel channel, long bytes, boolean overdue) {
-        return channel.pipeline().get(WriteGate.class).hasRoomFor(bytes, overdue);
+    private static boolean hasRoom(SlowChannel channel, long bytes, int waitedSeconds) {
+        return channel.pipeline().get(WriteGate.class).hasRoomFor(bytes, TimeUnit.SECONDS.toNanos(waitedSeconds));
     }
 
     @Test
     void sendersWaitForClientsThatReadButNotForStalledOnes() {
         SlowChannel other = new SlowChannel(budget);
         SlowChannel slow = holding(7, 1_000_000);
-        assertThat(hasRoom(other, 30_000_000, true)).isFalse();
+        assertThat(hasRoom(other, 30_000_000, 1)).isFalse();
 
         nowNanos += TimeUnit.SECONDS.toNanos(3);
-        assertThat(hasRoom(other, 30_000_000, false)).isTrue();
-        assertThat(hasRoom(slow, 30_000_000, true)).as("the stalled one itself").isFalse();
+        assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
+        assertThat(hasRoom(slow, 30_000_000, 1)).as("the stalled one itself").isFalse();
 
         nowNanos += TimeUnit.SECONDS.toNanos(3);
         slow.takes(1_000_000);
-        assertThat(hasRoom(other, 30_000_000, false)).isFalse();
+        assertThat(hasRoom(other, 30_000_000, 0)).isFalse();
         slow.takes(5_000_000);
-        assertThat(hasRoom(other, 30_000_000, false)).isTrue();
+        assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
     }
 
     @Test
     void aBacklogHoldsUpItsOwnClientFirstAndSmallMessagesLast() {
         SlowChannel other = new SlowChannel(budget);
         SlowChannel greedy = holding(3, 1_000_000);
-        assertThat(hasRoom(greedy, 200_000, false)).isFalse();
-        assertThat(hasRoom(greedy, 5_000, false)).isTrue();
-        assertThat(hasRoom(other, 200_000, false)).isTrue();
-        assertThat(hasRoom(other, 1_000_000, false)).isFalse();
-        assertThat(hasRoom(other, 1_000_000, true)).isTrue();
+        assertThat(hasRoom(greedy, 200_000, 0)).isFalse();
+        assertThat(hasRoom(greedy, 5_000, 0)).isTrue();
+        assertThat(hasRoom(other, 200_000, 0)).isTrue();
+        assertThat(hasRoom(other, 1_000_000, 0)).isFalse();
+        assertThat(hasRoom(other, 1_000_000, 1)).isTrue();
 
         holding(4, 1_000_000);
-        assertThat(hasRoom(other, 200_000, true)).isFalse();
-        assertThat(hasRoom(other, 5_000, false)).isTrue();
+        assertThat(hasRoom(other, 200_000, 1)).isFalse();
+        assertThat(hasRoom(other, 5_000, 0)).isTrue();
+        assertThat(hasRoom(other, 200_000, 11)).isTrue();
+    }
+
+    @Test
+    void aClientThatHasPausedOneStreamIsServedOnAnotherBesideStalledClients() {
+        holding(7, 1_000_000);
+        SlowChannel paused = holding(1, 300_000);
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
+
+        assertThat(hasRoom(paused, 100_000, 0)).isFalse();
+        assertThat(hasRoom(paused, 100_000, 1)).isTrue();
     }
 
     @Test
