@@ -1,28 +1,19 @@
 package io.binnacle.mvcc.watch;
 
+import static io.binnacle.mvcc.watch.WatchBed.LIMITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.api.mvccpb.Event;
-import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
-import io.binnacle.io.Agent;
-import io.binnacle.io.Clock;
-import io.binnacle.io.sim.SimClock;
-import io.binnacle.io.sim.SimTime;
-import io.binnacle.mvcc.EventBatch;
-import io.binnacle.mvcc.MvccConfig;
-import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.NoLeases;
 import io.binnacle.mvcc.WriteTxn;
 import io.binnacle.mvcc.index.KeyRange;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -31,72 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each loop task does a bounded amount of watch work, and a failure affects only the streams involved. */
 class WatchStepsTest {
-
-    private static final WatchLimits LIMITS = WatchLimits.defaults(1 << 20);
-
-    /** A store and a shard whose loop runs tasks on demand. */
-    private static final class Bed {
-        final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-        final List<RuntimeException> thrown = new ArrayList<>();
-        private final SimTime time = new SimTime();
-        private final Clock clock = new SimClock(time, 0);
-        private final ModelBackend backend = new ModelBackend();
-        private final MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (key, lease) -> {});
-        final WatchHub hub;
-        private final PublishedView source = new PublishedView(store.view());
-
-        Bed() {
-            this(LIMITS);
-        }
-
-        Bed(WatchLimits limits) {
-            hub = new WatchHub(List.of(tasks::add), source, limits, clock, () -> {});
-        }
-
-        /** Writes one revision and publishes it. */
-        void write(Consumer<WriteTxn> change) {
-            WriteTxn txn = store.write(new NoLeases());
-            change.accept(txn);
-            EventBatch batch = txn.end();
-            backend.entryApplied(batch.revision(), 1);
-            source.publish(store.view());
-            hub.publish(List.of(batch));
-        }
-
-        void put(String key, String value) {
-            write(txn -> txn.put(Bytes.utf8(key), Bytes.utf8(value), 0));
-        }
-
-        /** Compacts at the newest revision, and deletes what that has made unreachable. */
-        void compact() throws Exception {
-            hub.compacting(store);
-            store.compact(store.revision());
-            Agent compactor = store.compactor(clock, () -> {});
-            do {
-                source.publish(store.view());
-                time.advance(1_000_000L);
-                compactor.doWork();
-                if (store.maintain() > 0) backend.entryApplied(store.revision(), 0);
-            } while (store.scanDue() || store.maintenanceDue());
-            source.publish(store.view());
-        }
-
-        /** Runs the next task and returns whether there was one. */
-        boolean turn() {
-            Runnable task = tasks.poll();
-            if (task == null) return false;
-            try {
-                task.run();
-            } catch (RuntimeException failed) { // keep going, like a real loop
-                thrown.add(failed);
-            }
-            return true;
-        }
-
-        WatchStream open(WatchSink sink) {
-            return hub.shard(0).open(sink, (key, end) -> null);
-        }
-    }
 
     /** A client that records its responses. */
     private static final class Client implements WatchSink {
@@ -157,7 +82,7 @@ class WatchStepsTest {
 
     private static final int KEYS = 30_000;
 
-    private static void putMany(Bed bed) {
+    private static void putMany(WatchBed bed) {
         bed.write(txn -> {
             for (int key = 0; key < KEYS; key++) {
                 txn.put(Bytes.utf8("k%05d".formatted(key)), Bytes.utf8("value " + key), 0);
@@ -166,7 +91,7 @@ class WatchStepsTest {
     }
 
     /** Runs all pending work. Returns the largest number of events sent to the client by a single loop task. */
-    private static int mostAtOnce(Bed bed, Client client, WatchStream stream) throws Exception {
+    private static int mostAtOnce(WatchBed bed, Client client, WatchStream stream) throws Exception {
         int most = 0;
         for (int idle = 0; idle < 2; idle++) {
             bed.time.advance(100_000_000L);
@@ -198,7 +123,7 @@ class WatchStepsTest {
     })
     void manyDeletionsOfOneRevisionAreNotMadeInOneStepOfTheLoop(boolean later, boolean previous, boolean fragment)
             throws Exception {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         putMany(bed);
         Client client = new Client();
         WatchStream stream = bed.open(client);
@@ -226,7 +151,7 @@ class WatchStepsTest {
     @ParameterizedTest
     @CsvSource({"false", "true"})
     void compactionsRightAfterALargeDeletionCancelOnlyWatchersThatCameLater(boolean fragment) throws Exception {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         putMany(bed);
         Client client = new Client();
         WatchStream stream = bed.open(client);
@@ -252,7 +177,7 @@ class WatchStepsTest {
 
     @Test
     void noWatcherGetsARevisionThatIsAppliedButNotPublished() throws Exception {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         Client client = new Client();
         WatchStream stream = bed.open(client);
         stream.request(all(0, false, false));
@@ -272,7 +197,7 @@ class WatchStepsTest {
     /** A defragmentation would wait for the view. */
     @Test
     void theViewFromBeforeACompactionIsReleasedOnceAllWatchersHaveTheirEvents() throws Exception {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         Client client = new Client();
         WatchStream stream = bed.open(client);
         stream.request(all(0, false, false));
@@ -289,7 +214,7 @@ class WatchStepsTest {
 
     @Test
     void aClientThatDoesNotReadKeepsNoCompactedRevisionsForLong() throws Exception {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         Client client = new Client();
         WatchStream stream = bed.open(client);
         stream.request(all(0, false, false));
@@ -308,7 +233,7 @@ class WatchStepsTest {
 
     @Test
     void onlyASingleRevisionMakesAResponseLargerThanTwoMebibytes() throws Exception {
-        Bed bed = new Bed(WatchLimits.defaults(16 << 20));
+        WatchBed bed = new WatchBed(WatchLimits.defaults(16 << 20));
         for (int put = 0; put < 30; put++) bed.put("k", "v".repeat(put == 20 ? 3 << 20 : 300_000));
         Client client = new Client();
         WatchStream stream = bed.open(client);
@@ -325,7 +250,7 @@ class WatchStepsTest {
     @Test
     void historyIsNotReadOverAndOverForAClientThatTakesLessThanARound() throws Exception {
         int revisions = 1_000;
-        Bed bed = new Bed(
+        WatchBed bed = new WatchBed(
                 new WatchLimits(8, 1 << 20, 1, 1, 1, 1, 8, 200, 1 << 20, 10, 1 << 20, 512, 0, 1 << 20, Long.MAX_VALUE));
         for (int put = 0; put < revisions; put++) bed.put("k", "v");
         Client client = new Client();
@@ -348,7 +273,7 @@ class WatchStepsTest {
     @CsvSource({"100000, false, true", "100000, true, false", "10000000, false, false"})
     void aRevisionOverTheSizeLimitCancelsOnlyWatchersWithoutFragments(int limit, boolean fragment, boolean cancelled)
             throws Exception {
-        Bed bed = new Bed(WatchLimits.defaults(50_000).withResponseBytes(limit));
+        WatchBed bed = new WatchBed(WatchLimits.defaults(50_000).withResponseBytes(limit));
         Client client = new Client();
         WatchStream stream = bed.open(client);
         stream.request(all(0, false, fragment));
@@ -365,7 +290,7 @@ class WatchStepsTest {
 
     @Test
     void watchersBeyondTheirMemoryAreRefusedUntilOthersEnd() {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         Allowance memory = bed.hub.watcherBytes();
         long others = memory.max() - 1000;
         memory.take(others);
@@ -385,7 +310,7 @@ class WatchStepsTest {
     /** One client requests progress while 200 revisions are pending for 500 clients. */
     @Test
     void aReportThatIsAskedForWaitsItsTurnBehindTheEventsThatItCovers() {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         List<Client> clients = new ArrayList<>();
         for (int at = 0; at < 500; at++) {
             Client client = new Client();
@@ -415,7 +340,7 @@ class WatchStepsTest {
 
     @Test
     void watchersOfAClientThatReadsNothingCostAPutNothing() {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         Client client = new Client();
         WatchStream stream = bed.open(client);
         for (int at = 0; at < 100 * LIMITS.turnSteps(); at++) stream.request(all(0, false, false));
@@ -432,7 +357,7 @@ class WatchStepsTest {
 
     @Test
     void aLaggingWatcherLeavesAtNoMoreCostThanItCame() {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         Client client = new Client();
         WatchStream stream = bed.open(client);
         int watchers = 60_000;
@@ -458,7 +383,7 @@ class WatchStepsTest {
 
     @Test
     void whatFailsForOneClientEndsItsStreamAlone() {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         Client good = new Client();
         Client bad = new Client();
         Client another = new Client();
@@ -478,7 +403,7 @@ class WatchStepsTest {
 
     @Test
     void aStepThatFailsHalfWayEndsAllStreamsOfTheLoopAndTheNextOnesAreServed() throws Exception {
-        Bed bed = new Bed();
+        WatchBed bed = new WatchBed();
         List<Client> clients = List.of(new Client(), new Client());
         for (Client client : clients) bed.open(client).request(all(0, false, false));
         bed.source.headersFail = true;
