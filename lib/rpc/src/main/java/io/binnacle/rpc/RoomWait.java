@@ -11,6 +11,9 @@ public final class RoomWait {
     /** Smaller messages fit the memory that each connection and stream has to itself. */
     private static final int WAITING_BYTES_MIN = 2048;
 
+    /** The least that a call holds which is not writable. */
+    private static final int BACKLOG_BYTES = 64 << 10;
+
     private static final long LOOK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
     /** Thousands of calls may wait, so each looks less often as its wait grows. */
     private static final long LOOK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
@@ -48,9 +51,12 @@ public final class RoomWait {
         return false;
     }
 
-    /** A message that would only queue behind the call's earlier ones gains nothing by its wait. */
+    /** A message that would only queue behind the call's earlier ones counts as large, and gains nothing by waiting. */
     private boolean isDue() {
-        return call.ended() || call.loop().hasRoomFor(wantedBytes, call.writable() ? waitedNanos : 0);
+        if (call.ended()) return true;
+        return call.writable()
+                ? call.loop().hasRoomFor(wantedBytes, waitedNanos)
+                : call.loop().hasRoomFor(Math.max(wantedBytes, BACKLOG_BYTES), 0);
     }
 
     private void lookLater() {

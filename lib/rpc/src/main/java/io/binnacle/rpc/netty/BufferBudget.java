@@ -46,7 +46,7 @@ public final class BufferBudget {
     private static final int MESSAGES_LEFT = 8;
     /** After this wait it leaves no such room. */
     private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** After this wait a large message goes before small ones that have not waited. They could come for ever. */
+    /** After this wait a large message takes some of the room for small ones, which could come for ever. */
     private static final long STARVED_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** A large connection counts as stalled once its client has taken nothing for this long. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -170,8 +170,7 @@ public final class BufferBudget {
          */
         boolean hasRoomFor(long messageBytes, long waitedNanos) {
             boolean overdue = waitedNanos > OVERDUE_NANOS;
-            int eighths =
-                    messageBytes <= SMALL_MESSAGE_BYTES ? (overdue ? 7 : 6) : (waitedNanos > STARVED_NANOS ? 6 : 5);
+            int eighths = messageBytes <= SMALL_MESSAGE_BYTES ? 7 : waitedNanos > STARVED_NANOS ? 6 : 5;
             long limit = heap.max() / 8 * eighths; // the last eighth is for those who cannot wait
             long heldMax = Math.max(heap.max() / 8, limit - bytes - (overdue ? 0 : MESSAGES_LEFT * messageBytes));
             long held = heldBytes.sum();
