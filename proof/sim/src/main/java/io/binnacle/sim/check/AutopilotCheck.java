@@ -31,6 +31,8 @@ public final class AutopilotCheck {
             FaultKind.RESHAPING,
             FaultKind.OVERLAP,
             FaultKind.FORGOTTEN_LEARNER,
+            FaultKind.RESTORE,
+            FaultKind.FLIPPED_VALUE,
             FaultKind.FORCE,
             FaultKind.STANDBY);
 
