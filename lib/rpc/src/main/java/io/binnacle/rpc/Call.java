@@ -12,6 +12,9 @@ import java.util.List;
  */
 public interface Call {
 
+    /** The longest message that is sent, as in etcd. No client accepts more. */
+    int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
+
     /** The path of the request: {@code /service/method}. */
     String path();
 

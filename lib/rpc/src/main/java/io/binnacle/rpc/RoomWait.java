@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 public final class RoomWait {
 
     /** Smaller messages fit the memory that each connection and stream has to itself. */
-    private static final int WAITING_BYTES_MIN = 2048;
+    public static final int WAITING_BYTES_MIN = 2048;
 
     /** The least that a call holds which is not writable. */
     private static final int BACKLOG_BYTES = 64 << 10;

@@ -104,6 +104,10 @@ public final class BufferBudget {
         for (Consumer<Eviction> listener : listeners) listener.accept(eviction);
     }
 
+    boolean isHalfFull() {
+        return heldBytes.sum() > heap.max() / 2;
+    }
+
     /** The number of bytes that may currently be handed to a socket. */
     int pieceBytes() {
         return socketBytes.get() < socketBytesMax ? PIECE_BYTES : PIECE_BYTES_TIGHT;

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deframer {
 
-    private static final int PREFIX_BYTES = 5;
+    static final int PREFIX_BYTES = 5;
+
     private static final int FIRST_ARRAY_BYTES = 64 * 1024; // the most allocated on a declared length alone
     /** An array just over a power of two would occupy twice its size in the collector's regions. */
     private static final int ARRAY_HEADER_BYTES = 32;
@@ -38,9 +39,11 @@ final class Deframer {
         void consumed(int bytes);
 
         /**
-         * The call's only message has started and is larger than the client's initial window allows it to send at once.
+         * The call's only message has declared its length. It is read once {@link #admit} is called, usually at once.
+         *
+         * @param whole whether all of it has arrived
          */
-        void expects(int bytes);
+        void expects(int bytes, boolean whole);
 
         /** Accounts for additional heap bytes holding undelivered data. */
         void holds(int more);
@@ -53,6 +56,7 @@ final class Deframer {
     private final byte[] prefix = new byte[PREFIX_BYTES];
     private int prefixFilled;
     private byte @Nullable [] message; // null: between messages
+    private boolean declared; // the prefix has been read, but no array made
     private int messageLength;
     private int messageFilled;
     private int requested;
@@ -88,6 +92,11 @@ final class Deframer {
         int more = bytes - reportedBytes;
         reportedBytes = bytes;
         if (more != 0) target.holds(more);
+    }
+
+    /** Lets the call's only message be read. */
+    void admit() {
+        request(1);
     }
 
     void request(int messages) {
@@ -138,7 +147,7 @@ final class Deframer {
     }
 
     private void end() {
-        if (message != null) {
+        if (message != null || declared) {
             broken(new Status(Code.UNKNOWN, "unexpected EOF"));
         } else if (prefixFilled > 0 || single) {
             broken(new Status(Code.UNKNOWN, "EOF"));
@@ -150,14 +159,14 @@ final class Deframer {
 
     private void parse(ByteBuf in) {
         busy = true;
-        while (!stopped && in.isReadable() && (message != null || requested > 0)) {
-            if (message == null && !begin(in)) break;
+        while (!stopped && in.isReadable() && requested > 0) {
+            if (message == null && !declared && !begin(in)) break;
             fill(in);
         }
         busy = false;
     }
 
-    /** Reads the prefix; true if a message has begun. */
+    /** Reads the prefix; true if a message has begun and may be read. */
     private boolean begin(ByteBuf in) {
         int take = Math.min(PREFIX_BYTES - prefixFilled, in.readableBytes());
         in.readBytes(prefix, prefixFilled, take);
@@ -177,10 +186,12 @@ final class Deframer {
         prefixFilled = 0;
         messageLength = (int) length;
         messageFilled = 0;
-        boolean whole = messageLength <= in.readableBytes();
-        message = new byte[whole ? messageLength : Math.min(messageLength, FIRST_ARRAY_BYTES)];
-        if (single && !whole && messageLength >= FIRST_ARRAY_BYTES) target.expects(messageLength);
-        return true;
+        declared = true;
+        if (single) {
+            requested = 0;
+            target.expects(messageLength, messageLength <= in.readableBytes());
+        }
+        return requested > 0 && !stopped;
     }
 
     private boolean refuse(Code code, String message) {
@@ -190,7 +201,11 @@ final class Deframer {
 
     private void fill(ByteBuf in) {
         byte[] array = message;
-        if (array == null) return;
+        if (array == null) {
+            array = new byte[Math.min(messageLength, FIRST_ARRAY_BYTES)];
+            message = array;
+            declared = false;
+        }
         int take = Math.min(messageLength - messageFilled, in.readableBytes());
         if (messageFilled + take > array.length) {
             int room = (int)
@@ -226,7 +241,7 @@ final class Deframer {
                 return;
             }
         }
-        if (single) stopped = true; // any further data is ignored
+        if (single) stop(); // any further data is ignored
         target.message(whole);
     }
 

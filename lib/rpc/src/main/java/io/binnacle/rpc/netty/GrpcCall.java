@@ -5,6 +5,7 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
@@ -26,7 +27,6 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     static final Status DEADLINE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
     static final Status CANCELLED = new Status(Code.CANCELLED, "context canceled");
-    private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE; // as in etcd; no client accepts more
     private static final Status BROKEN = new Status(Code.INTERNAL, "internal error; see the server log for details");
 
     private final GrpcConnection connection;
@@ -43,6 +43,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private final CallLoop loop;
     private final CallLimits.Aside aside;
     private @Nullable Metadata metadata; // built lazily; a race is benign
+    private Uploads.@Nullable Upload upload; // until the service has seen a request that needs a turn
     private @Nullable CallReceiver receiver; // null until the handler has returned
     private Metadata head = Metadata.EMPTY;
     private boolean headSent;
@@ -192,6 +193,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private void over(Code code) {
         ended = true;
         inbound.stop();
+        endUpload();
         if (deadlineNanos != Long.MAX_VALUE) connection.loop().removeDeadline(this);
         method.observer().handled(code, connection.loop().nanoTime() - startedNanos);
     }
@@ -217,6 +219,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         } catch (RuntimeException | Error thrown) {
             broken(thrown);
         }
+        endUpload();
     }
 
     @Override
@@ -237,12 +240,34 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     @Override
     public void consumed(int bytes) {
-        connection.consumed(stream, bytes);
+        connection.windows().consumed(stream, bytes);
     }
 
     @Override
-    public void expects(int bytes) {
-        connection.widen(stream, bytes);
+    public void expects(int bytes, boolean whole) {
+        Intake intake = method.method().intake();
+        Uploads uploads = connection.uploads();
+        if (intake == null || bytes < Intake.PACED_BYTES_MIN || (whole && uploads.isEmpty() && intake.isOpen())) {
+            read(bytes, whole);
+        } else {
+            upload = uploads.new Upload(intake, loop, bytes, () -> read(bytes, whole));
+            upload.begin();
+        }
+    }
+
+    private void read(int bytes, boolean whole) {
+        try {
+            if (!whole) connection.windows().expect(stream, bytes);
+            inbound.admit();
+        } catch (RuntimeException | Error thrown) { // this may run within another call
+            broken(thrown);
+        }
+    }
+
+    private void endUpload() {
+        Uploads.Upload ending = upload;
+        upload = null;
+        if (ending != null) ending.end();
     }
 
     @Override

@@ -50,6 +50,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private final CallMemory memory;
     private final WriteGate gate;
     private final PartialInput undecoded;
+    private final ReceiveWindows windows;
+    private final Uploads uploads;
     private @Nullable ChannelHandlerContext context;
     private boolean reading;
     private boolean flushAsked;
@@ -63,6 +65,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
             RpcConfig config,
             NettyLoop loop,
             WriteGate gate,
+            ReadGate reads,
             MethodTable methods,
             Peer peer,
             @Nullable HttpHandler http) {
@@ -78,6 +81,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         this.memory = codec.memory();
         this.gate = gate;
         this.undecoded = new PartialInput(gate);
+        this.windows = new ReceiveWindows(this);
+        this.uploads = new Uploads(windows, reads, gate.budget());
         this.lastReadNanos = loop.nanoTime();
         codec.decoder().frameListener(new GrpcFrames(this));
         connection().addListener(new Http2ConnectionAdapter() {
@@ -109,11 +114,19 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         return limits;
     }
 
+    ReceiveWindows windows() {
+        return windows;
+    }
+
+    Uploads uploads() {
+        return uploads;
+    }
+
     String localAddress() {
         return Peer.text(context().channel().localAddress());
     }
 
-    private ChannelHandlerContext context() {
+    ChannelHandlerContext context() {
         ChannelHandlerContext present = context;
         if (present == null) throw new Check.BrokenInvariant("connection is not in a pipeline");
         return present;
@@ -441,26 +454,5 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
                             context().newPromise());
             touch();
         });
-    }
-
-    /**
-     * Enlarges a stream's receive window. For the connection stream, this enlarges the window shared by all streams.
-     */
-    void widen(Http2Stream stream, int bytes) {
-        try {
-            connection().local().flowController().incrementWindowSize(stream, bytes);
-        } catch (Http2Exception lost) {
-            onError(context(), false, lost);
-        }
-    }
-
-    /** Returns the bytes of a buffered message to the client's flow control window. */
-    void consumed(Http2Stream stream, int bytes) {
-        if (stream.state() == Http2Stream.State.CLOSED) return; // the controller already returned them
-        try {
-            if (connection().local().flowController().consumeBytes(stream, bytes)) touch();
-        } catch (Http2Exception lost) {
-            onError(context(), false, lost);
-        }
     }
 }

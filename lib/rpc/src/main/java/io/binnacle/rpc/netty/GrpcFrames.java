@@ -2,7 +2,6 @@ package io.binnacle.rpc.netty;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
@@ -14,11 +13,7 @@ final class GrpcFrames extends Http2FrameAdapter {
 
     private static final int EMPTY_FRAMES_MAX = 1000; // consecutive; they cost work but carry no data
 
-    /** The connection's receive window, shared by all calls. It is replenished on arrival, so it costs no memory. */
-    private static final int WINDOW_BYTES = 16 << 20;
-
     private final GrpcConnection connection;
-    private boolean widened;
     private int emptyFrames;
 
     GrpcFrames(GrpcConnection connection) {
@@ -55,11 +50,7 @@ final class GrpcFrames extends Http2FrameAdapter {
     @Override
     public int onDataRead(ChannelHandlerContext ctx, int streamId, ByteBuf data, int padding, boolean end)
             throws Http2Exception {
-        if (!widened) {
-            widened = true;
-            connection.widen(
-                    connection.connection().connectionStream(), WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
-        }
+        connection.windows().dataArrives();
         int length = data.readableBytes();
         if (length > 0 || end) {
             emptyFrames = 0;
@@ -79,6 +70,11 @@ final class GrpcFrames extends Http2FrameAdapter {
         if (call == null || !call.hadTime()) {
             connection.limits().reset(connection.loop().nanoTime());
         }
+    }
+
+    @Override
+    public void onSettingsAckRead(ChannelHandlerContext ctx) throws Http2Exception {
+        connection.windows().refill();
     }
 
     @Override

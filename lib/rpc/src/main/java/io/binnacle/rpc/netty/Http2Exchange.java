@@ -108,6 +108,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
                 streamClosed();
             } else {
                 respond(INTERNAL_SERVER_ERROR, Metadata.of("Content-Type", "text/plain; charset=utf-8"), BROKEN);
+                tellGone();
             }
         } catch (RuntimeException | Error again) { // even that failed, perhaps for lack of memory
             report(again);
@@ -158,7 +159,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         unreadWindow = 0;
         if (held == 0) return;
         connection.holds(-held);
-        connection.consumed(stream, held);
+        connection.windows().consumed(stream, held);
     }
 
     @Override
@@ -177,6 +178,10 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         giveBack();
         if (ended || left) return;
         left = true;
+        tellGone();
+    }
+
+    private void tellGone() {
         Runnable callback = gone;
         gone = null;
         if (callback != null) guarded(callback);
@@ -240,7 +245,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     public void read(HttpBody receiver) {
         Check.that(body == null, "the body is already being read");
         body = receiver;
-        if (!bodyEnded) connection.widen(stream, WINDOW_BYTES);
+        if (!bodyEnded) connection.windows().widen(stream, WINDOW_BYTES);
         loop.execute(this::deliver);
     }
 

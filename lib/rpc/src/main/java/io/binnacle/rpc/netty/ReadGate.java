@@ -15,7 +15,8 @@ final class ReadGate extends ChannelDuplexHandler {
     private @Nullable ChannelHandlerContext context;
     private boolean wanted = true;
     private boolean shut; // too much output is queued for the client
-    private boolean heldBack; // a read was requested while the gate was shut
+    private boolean paused;
+    private boolean heldBack; // a read was requested while the gate was shut or paused
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
@@ -28,14 +29,21 @@ final class ReadGate extends ChannelDuplexHandler {
         apply();
     }
 
+    /** Stops all reads until called with false, also those that a decoder asks for by itself. */
+    void pause(boolean pause) {
+        if (pause == paused) return;
+        paused = pause;
+        reopen();
+    }
+
     /** Enabling auto-read itself triggers a read. */
     private void apply() {
-        Check.present(context).channel().config().setAutoRead(wanted && !shut);
+        Check.present(context).channel().config().setAutoRead(wanted && !shut && !paused);
     }
 
     @Override
     public void read(ChannelHandlerContext ctx) {
-        if (shut) {
+        if (shut || paused) {
             heldBack = true;
         } else {
             ctx.read();
@@ -56,9 +64,13 @@ final class ReadGate extends ChannelDuplexHandler {
         ctx.fireChannelWritabilityChanged();
         if (!shut || !ctx.channel().isWritable()) return;
         shut = false;
+        reopen();
+    }
+
+    private void reopen() {
         boolean asked = heldBack;
         heldBack = false;
         apply();
-        if (asked && !wanted) ctx.read();
+        if (asked && !wanted) read(Check.present(context));
     }
 }

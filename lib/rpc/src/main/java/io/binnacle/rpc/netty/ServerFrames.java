@@ -26,7 +26,9 @@ import java.util.Set;
 final class ServerFrames extends DefaultHttp2FrameWriter {
 
     private static final char[] ORDER = {
-        Http2CodecUtil.SETTINGS_MAX_FRAME_SIZE, Http2CodecUtil.SETTINGS_MAX_CONCURRENT_STREAMS
+        Http2CodecUtil.SETTINGS_MAX_FRAME_SIZE,
+        Http2CodecUtil.SETTINGS_MAX_CONCURRENT_STREAMS,
+        Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE
     };
 
     private static final Set<Long> MISTAKES = Set.of(

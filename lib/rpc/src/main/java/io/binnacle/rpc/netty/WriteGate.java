@@ -44,6 +44,10 @@ final class WriteGate extends ChannelDuplexHandler {
         context = ctx;
     }
 
+    BufferBudget budget() {
+        return budget;
+    }
+
     /** Accounts for additional bytes buffered for this client upstream of this handler. */
     void holdsBefore(long more) {
         account.add(more);

@@ -32,7 +32,7 @@ final class CallLog {
 
     private static RpcMethod of(RpcMethod method) {
         MethodDescriptor described = GrpcProxy.described(method);
-        return new RpcMethod(method.service(), method.method(), method.kind(), call -> {
+        return method.handledBy(call -> {
             LoggedCall logged = new LoggedCall(call, method, described.getOutputType());
             return new LoggedReceiver(method.handler().start(logged), call, method, described.getInputType());
         });

@@ -64,11 +64,7 @@ public final class Tracing implements AutoCloseable {
     /** Wraps the methods so that their calls are traced. */
     public List<RpcMethod> follow(List<RpcMethod> methods) {
         return methods.stream()
-                .map(method -> new RpcMethod(
-                        method.service(),
-                        method.method(),
-                        method.kind(),
-                        call -> TracedCall.start(method, call, calls, work)))
+                .map(method -> method.handledBy(call -> TracedCall.start(method, call, calls, work)))
                 .toList();
     }
 

@@ -65,7 +65,7 @@ final class CallAudit {
 
     RpcMethod follow(RpcMethod method) {
         String label = method.method().replaceAll("(?<=.)(?=[A-Z][a-z])", "-").toLowerCase(Locale.ROOT);
-        return new RpcMethod(method.service(), method.method(), method.kind(), call -> {
+        return method.handledBy(call -> {
             Followed followed = new Followed(call, method.method(), label);
             return new Receiver(followed, method.handler().start(followed));
         });

@@ -72,15 +72,15 @@ public final class KvService {
                         call -> services.unary(
                                 call, RANGE, message -> Range.decode(message).serializable(), this::range)),
                 new RpcMethod(NAME, "RangeStream", CallKind.SERVER_STREAM, this::rangeStream),
-                new RpcMethod(NAME, "Put", CallKind.UNARY, call -> services.unary(call, PUT, this::put)),
-                new RpcMethod(
-                        NAME,
-                        "DeleteRange",
-                        CallKind.UNARY,
-                        call -> services.unary(call, DELETE_RANGE, this::deleteRange)),
-                new RpcMethod(NAME, "Txn", CallKind.UNARY, call -> services.unary(call, TXN, this::txn)),
+                paced("Put", PUT, this::put),
+                paced("DeleteRange", DELETE_RANGE, this::deleteRange),
+                paced("Txn", TXN, this::txn),
                 new RpcMethod(
                         NAME, "Compact", CallKind.UNARY, call -> services.unary(call, COMPACTION, this::compact)));
+    }
+
+    private RpcMethod paced(String name, StrictWalk walk, Services.Unary handler) {
+        return new RpcMethod(NAME, name, CallKind.UNARY, call -> services.unary(call, walk, handler), writes.intake());
     }
 
     private void range(UnaryCall call, Bytes message) {
@@ -133,8 +133,12 @@ public final class KvService {
     }
 
     private void replyRange(UnaryCall call, Range request, long keys, Outcome outcome, long began) {
-        services.counted(outcome instanceof Outcome.Done, call.loop().nanoTime() - began);
-        Runnable sent = () -> services.traffic().read(call, request, keys, call.responseBytes());
+        long nanos = call.loop().nanoTime() - began;
+        boolean done = outcome instanceof Outcome.Done;
+        Runnable sent = () -> {
+            services.counted(done, nanos);
+            services.traffic().read(call, request, keys, call.responseBytes());
+        };
         new ReadReply(services, call, () -> readRange(call, request, false), sent).send(outcome);
     }
 

@@ -5,6 +5,7 @@ import io.binnacle.member.apply.KvRefusals;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.Outcome;
 import io.binnacle.mvcc.RangeBody;
+import io.binnacle.rpc.Call;
 
 /**
  * Sends the outcome of a read once the server's buffers have room for it. A read holds no values while it waits: a
@@ -15,8 +16,6 @@ import io.binnacle.mvcc.RangeBody;
  */
 record ReadReply(Services services, UnaryCall call, Runnable again, Runnable sent) {
 
-    /** Maximum size of a message sent to clients, as in etcd. */
-    private static final int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
     /** A large response is produced as the client takes it, so it holds one value and the transport's queue. */
     private static final int HELD_BYTES_MAX = 2 << 20;
 
@@ -38,9 +37,9 @@ record ReadReply(Services services, UnaryCall call, Runnable again, Runnable sen
 
     private void sendLarge(long revision, RangeBody ranges) {
         long length = ResponseWriter.headerLength(services.header(revision)) + ranges.lengthBytes();
-        if (length > MESSAGE_BYTES_MAX) {
+        if (length > Call.MESSAGE_BYTES_MAX) {
             ranges.close();
-            call.finish(RefusalStatus.answerTooLong(length, MESSAGE_BYTES_MAX));
+            call.finish(RefusalStatus.answerTooLong(length, Call.MESSAGE_BYTES_MAX));
             sent.run();
             return;
         }

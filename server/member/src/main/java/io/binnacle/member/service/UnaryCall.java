@@ -67,12 +67,18 @@ final class UnaryCall implements ForwardingCall {
         return beganNanos;
     }
 
-    /** Sets who hears, once, that the call has finished or was cancelled. */
+    /** Adds a listener that hears, once, that the call has finished or was cancelled. */
     void onEnd(Ending listener) {
-        ending = listener;
+        Ending earlier = ending;
+        ending = earlier == null
+                ? listener
+                : succeeded -> {
+                    earlier.ended(succeeded);
+                    listener.ended(succeeded);
+                };
     }
 
-    /** Tells that listener now. */
+    /** Tells those listeners now. */
     void tellEnd(boolean succeeded) {
         Ending listener = ending;
         ending = null;

@@ -6,12 +6,14 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Permissions;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.MvccView;
+import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import java.net.URLEncoder;
@@ -37,6 +39,9 @@ final class Writes {
     /** By the index of their loops. */
     private final Map<Integer, WriteLane> lanes = new ConcurrentHashMap<>();
 
+    /** The other half is for small writes, and for the last large one that is let in. */
+    private final Intake intake = new Intake(HeapShares.PROCESS.proposalBytes() / 2);
+
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong loadingBytes = new AtomicLong();
 
@@ -46,8 +51,18 @@ final class Writes {
         this.longReads = longReads;
     }
 
+    /** What makes large writes wait in their clients while earlier ones fill the room for proposals. */
+    Intake intake() {
+        return intake;
+    }
+
     /** Runs {@code propose} when it is the write's turn, usually at once, or else ends the call. */
     void inTurn(UnaryCall call, Op write, long costBytes, Runnable propose) {
+        int bytes = call.requestMessage().length();
+        if (bytes >= Intake.PACED_BYTES_MIN) {
+            intake.hold(bytes);
+            call.onEnd(succeeded -> intake.release(bytes));
+        }
         WriteLane lane = lanes.get(call.loop().index());
         if (lane == null) {
             lane = new WriteLane(member, services.space(), waitingBytes, call.beganNanos());

@@ -1,0 +1,186 @@
+package io.binnacle.rpc.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
+import com.google.protobuf.ByteString;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.Intake;
+import io.binnacle.rpc.RpcMethod;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.testing.integration.Messages.Payload;
+import io.grpc.testing.integration.Messages.SimpleRequest;
+import io.grpc.testing.integration.Messages.SimpleResponse;
+import io.grpc.testing.integration.TestServiceGrpc;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Large requests wait in their clients while an {@link Intake} is full, and nothing else does. */
+class PacedRequestsTest {
+
+    private static final String PACED = "/grpc.testing.TestService/UnaryCall";
+    private static final int ROOM_BYTES = 1 << 20;
+    private static final byte[] PREFIX_OF_A_MEBIBYTE = {0, 0, 0x10, 0, 0};
+
+    private final Intake intake = new Intake(ROOM_BYTES);
+    /** The lengths of the requests that the service has seen. */
+    private final ConcurrentLinkedQueue<Integer> seen = new ConcurrentLinkedQueue<>();
+
+    private final AtomicLong peakBytes = new AtomicLong();
+    private final TestServer server;
+
+    /** The service holds each request for a millisecond. */
+    PacedRequestsTest() throws IOException {
+        var handler = TestServer.onMessage((call, message) -> {
+            seen.add(message.length());
+            peakBytes.accumulateAndGet(heldBytes(), Math::max);
+            intake.hold(message.length());
+            Runnable done = () -> {
+                intake.release(message.length());
+                call.reply(Bytes.EMPTY);
+            };
+            call.loop().schedule(done, TimeUnit.MILLISECONDS.toNanos(1));
+        });
+        server = new TestServer(
+                TestServer.ECHO,
+                new RpcMethod("test.Test", "EachEchoed", CallKind.BIDI, call -> {
+                    call.request(Integer.MAX_VALUE);
+                    return TestServer.onMessage((same, message) -> same.send(Bytes.EMPTY))
+                            .start(call);
+                }),
+                new RpcMethod("grpc.testing.TestService", "UnaryCall", CallKind.UNARY, handler, intake));
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private long heldBytes() {
+        return server.loops.buffers().heap().used();
+    }
+
+    /** The frames that the server has sent in response to everything so far. */
+    private static List<RawClient.Frame> settle(RawClient client) throws IOException {
+        client.call(Integer.MAX_VALUE, "/test.Test/Echo", 1);
+        List<RawClient.Frame> frames = new ArrayList<>();
+        for (var frame = client.must(); frame.stream() != Integer.MAX_VALUE; frame = client.must()) frames.add(frame);
+        while (!client.must().ends()) {} // the rest of the echo
+        return frames;
+    }
+
+    private static int awaitWindow(RawClient client, int stream) throws IOException {
+        RawClient.Frame update = client.next(RawClient.WINDOW_UPDATE);
+        while (update.stream() != stream) update = client.next(RawClient.WINDOW_UPDATE);
+        return ByteBuffer.wrap(update.payload()).getInt();
+    }
+
+    @Test
+    void aLargeRequestGetsNoWindowUntilThereIsRoomAndASmallOnePassesIt() throws IOException {
+        intake.hold(ROOM_BYTES);
+        try (RawClient client = RawClient.open(server.port())) {
+            client.begin(1, PACED);
+            client.send(RawClient.DATA, 0, 1, PREFIX_OF_A_MEBIBYTE);
+            for (int sent = 0; sent < 3; sent++) client.send(RawClient.DATA, 0, 1, new byte[16_000]);
+            client.call(3, PACED, 3000);
+            client.call(5, PACED, 2000);
+            assertThat(settle(client)).noneMatch(frame -> frame.stream() == 1);
+            assertThat(seen).containsExactly(2000);
+
+            intake.release(ROOM_BYTES);
+            assertThat(awaitWindow(client, 1)).isGreaterThanOrEqualTo(1 << 20);
+        }
+    }
+
+    @Test
+    void connectionsTakeTurns() throws IOException {
+        intake.hold(ROOM_BYTES);
+        try (RawClient busy = RawClient.open(server.port());
+                RawClient light = RawClient.open(server.port())) {
+            for (int stream = 1; stream < 20; stream += 2) busy.call(stream, PACED, 5000);
+            settle(busy);
+            light.call(1, PACED, 3000);
+            settle(light);
+
+            intake.release(Intake.PACED_BYTES_MIN); // room for one at a time
+            light.next(RawClient.DATA);
+            assertThat(seen).startsWith(5000, 3000);
+        }
+    }
+
+    @Test
+    void aClientThatStopsSendingKeepsNoOtherOut() throws IOException {
+        try (RawClient stopped = RawClient.open(server.port());
+                RawClient other = RawClient.open(server.port())) {
+            stopped.begin(1, PACED);
+            stopped.send(RawClient.DATA, 0, 1, PREFIX_OF_A_MEBIBYTE);
+            awaitWindow(stopped, 1);
+            assertThat(intake.isOpen()).isFalse();
+
+            other.call(1, PACED, 5000);
+            assertThat(other.answer(1).trailers()).containsEntry("grpc-status", "0");
+        }
+    }
+
+    @Test
+    void cancelledRequestsLeaveNothingBehind() throws IOException {
+        try (RawClient client = RawClient.open(server.port())) {
+            for (int stream = 1; stream < 60; stream += 2) {
+                client.begin(stream, PACED);
+                client.send(RawClient.DATA, 0, stream, PREFIX_OF_A_MEBIBYTE);
+                client.send(RawClient.DATA, 0, stream, new byte[1000]);
+            }
+            for (int stream = 1; stream < 60; stream += 2) client.cancel(stream);
+            settle(client);
+            assertThat(intake.isOpen()).isTrue();
+            assertThat(heldBytes()).isLessThan(1000);
+        }
+    }
+
+    @Test
+    void anOpenStreamWhoseWindowIsNarrowedBelowWhatItHasSentGetsMore() throws IOException {
+        intake.hold(ROOM_BYTES);
+        try (RawClient client = RawClient.open(server.port())) {
+            client.begin(1, "/test.Test/EachEchoed");
+            client.send(RawClient.DATA, 0, 1, RawClient.message(new byte[10_000]));
+            for (int stream = 3; stream < 40; stream += 2) client.call(stream, PACED, 3000);
+            assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, 8, 5);
+
+            client.send(RawClient.SETTINGS, RawClient.ACK, 0);
+            assertThat(awaitWindow(client, 1)).isEqualTo(10_005);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30_000, 100_000, 1_000_000})
+    void aBurstOfAHundredMegabytesIsAnsweredAndMostlyStaysInTheClient(int bytes) throws Exception {
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .build();
+        try {
+            SimpleRequest request = SimpleRequest.newBuilder()
+                    .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[bytes])))
+                    .build();
+            var stub = TestServiceGrpc.newFutureStub(channel);
+            List<ListenableFuture<SimpleResponse>> calls = new ArrayList<>();
+            while (calls.size() < 100_000_000 / bytes) calls.add(stub.unaryCall(request));
+            Futures.allAsList(calls).get(60, TimeUnit.SECONDS);
+            // What the client sends before it hears of the narrow windows is bounded by the connection's 16 MiB.
+            assertThat(peakBytes.get()).isLessThan(30_000_000);
+        } finally {
+            channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+        }
+    }
+}
