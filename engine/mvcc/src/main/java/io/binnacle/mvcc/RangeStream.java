@@ -56,6 +56,18 @@ public final class RangeStream {
         this.readRevision = request.revision();
     }
 
+    /** Creates a stream that goes on where another stands, which stays there. */
+    public RangeStream(RangeStream other) {
+        this(other.request, other.requestBytesMax);
+        budget = other.budget;
+        chunkPairs = other.chunkPairs;
+        nextKey = other.nextKey;
+        readRevision = other.readRevision;
+        headerRevision = other.headerRevision;
+        sent = other.sent;
+        first = other.first;
+    }
+
     /** The number of pairs in the messages so far. */
     public long pairsSent() {
         return sent;

@@ -16,6 +16,7 @@ import io.binnacle.mvcc.RangeStream;
 import io.binnacle.mvcc.RequestCheck;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +33,11 @@ final class RangeStreamCall implements CallReceiver {
     private final Services services;
     private final Call call;
     private final LongReads longReads;
+    private final RoomWait room;
     private @Nullable Range request;
     private @Nullable RangeStream stream;
     private long sentBytes;
-    /** Whether a step is running off the event loop. */
+    /** Whether a step is running off the event loop, or waits for room. */
     private boolean aside;
 
     private volatile boolean left;
@@ -44,6 +46,7 @@ final class RangeStreamCall implements CallReceiver {
         this.services = services;
         this.call = call;
         this.longReads = longReads;
+        this.room = new RoomWait(call);
     }
 
     @Override
@@ -96,19 +99,20 @@ final class RangeStreamCall implements CallReceiver {
         while (stream != null && !aside && !call.ended() && call.writable()) step(Check.present(stream));
     }
 
-    private void step(RangeStream from) {
+    private void step(RangeStream before) {
+        RangeStream from = new RangeStream(before);
         Published now = services.member().database().hold();
         try {
             long began = call.loop().nanoTime();
             if (!now.kv().backend().isCold() && longReads.onLoop(now.kv(), from.keysToVisit(now.kv()))) {
-                send(from.next(now.kv()), began);
+                send(from, from.next(now.kv()), began);
                 return;
             }
             aside = true;
             longReads.read(call, now.kv(), () -> !left, wanted -> from.next(now.kv(), wanted), step -> {
                 aside = false;
                 if (stream == null) return; // the client has left
-                send(step, began);
+                send(from, step, began);
                 writable();
             });
         } finally {
@@ -116,7 +120,14 @@ final class RangeStreamCall implements CallReceiver {
         }
     }
 
-    private void send(RangeStream.Step step, long began) {
+    /** A chunk that finds no room is dropped, and read again later. */
+    private void send(RangeStream after, RangeStream.Step step, long began) {
+        if (step instanceof RangeStream.Message chunk
+                && !room.admits(chunk.body().length(), this::again)) {
+            aside = true;
+            return;
+        }
+        stream = after;
         services.counted(step instanceof RangeStream.Message, call.loop().nanoTime() - began);
         switch (step) {
             case RangeStream.Failed(KvRefusal why) -> {
@@ -132,6 +143,11 @@ final class RangeStreamCall implements CallReceiver {
                 }
             }
         }
+    }
+
+    private void again() {
+        aside = false;
+        fill();
     }
 
     private static Bytes wrapped(Bytes response) {
