@@ -2,11 +2,13 @@ package io.binnacle.proxy.grpc;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.binnacle.api.wire.ApiDescriptors;
+import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.HeapShares;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.RpcMethod;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +34,10 @@ public final class GrpcProxy implements AutoCloseable {
     private final Watches watches;
     private final Registration registration;
     private final LeasingKv leasing;
-    private final Budget budget = new Budget(HeapShares.PROCESS.relayBytes());
+    private final Allowance budget = new Allowance(HeapShares.PROCESS.relayBytes());
+    /** Half of what the budget keeps for requests. */
+    private final Intake intake = new Intake(budget.max() / 8);
+
     private final Semaphore slots = new Semaphore(STREAMS_MAX);
 
     /** Forwards calls to {@code upstream}, which is closed with the proxy. */
@@ -58,9 +63,9 @@ public final class GrpcProxy implements AutoCloseable {
         for (MethodDescriptor method : ApiDescriptors.methods()) {
             String service = method.getService().getFullName();
             String path = "/" + service + "/" + method.getName();
-            CallHandler handler = special.get(path);
-            methods.add(new RpcMethod(
-                    service, method.getName(), kindOf(method), handler != null ? handler : plain(method, path)));
+            CallHandler handler = special.getOrDefault(path, plain(method, path));
+            Intake pacing = handler instanceof Relay relay ? relay.intake() : null;
+            methods.add(new RpcMethod(service, method.getName(), kindOf(method), handler, pacing));
         }
         return methods;
     }
@@ -85,16 +90,20 @@ public final class GrpcProxy implements AutoCloseable {
     }
 
     private Relay relay(Relay.Answering answering) {
-        return new Relay(budget, answering);
+        return new Relay(budget, null, false, answering);
+    }
+
+    private Relay write(Relay.Answering answering) {
+        return new Relay(budget, intake, false, answering);
     }
 
     private Map<String, CallHandler> special() {
         KvRelay kv = new KvRelay(upstream, keys, cache, new NewestRevision(settings.ordered()), leasing);
         Map<String, CallHandler> special = new HashMap<>();
-        special.put("/etcdserverpb.KV/Range", relay(kv::range));
-        special.put("/etcdserverpb.KV/Put", relay(kv::put));
-        special.put("/etcdserverpb.KV/DeleteRange", relay(kv::deleteRange));
-        special.put("/etcdserverpb.KV/Txn", relay(kv::txn));
+        special.put("/etcdserverpb.KV/Range", new Relay(budget, null, true, kv::range));
+        special.put("/etcdserverpb.KV/Put", write(kv::put));
+        special.put("/etcdserverpb.KV/DeleteRange", write(kv::deleteRange));
+        special.put("/etcdserverpb.KV/Txn", write(kv::txn));
         special.put("/etcdserverpb.KV/Compact", relay(kv::compact));
         special.put("/etcdserverpb.Lease/LeaseTimeToLive", relay(kv::timeToLive));
         special.put("/etcdserverpb.Watch/Watch", watches);

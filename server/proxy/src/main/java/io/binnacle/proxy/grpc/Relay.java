@@ -1,19 +1,36 @@
 package io.binnacle.proxy.grpc;
 
+import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Threads;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.MessageBody;
+import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.Status;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles unary calls, each on a virtual thread that may block on the cluster. */
-final class Relay implements CallHandler {
+/**
+ * Handles unary calls, each on a virtual thread that may block on the cluster. A response waits in the budget until
+ * the server's buffers have room for it. If the budget is full too, a read drops its response and is repeated later.
+ *
+ * @param budget limits the calls in flight, and the responses that wait or are being read
+ * @param intake paces the requests, if they are writes
+ * @param repeatable whether a request may be made twice
+ */
+record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answering answering)
+        implements CallHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
+
+    /** The fixed cost of a call, on top of its request. */
+    private static final int CALL_BYTES = 16 << 10;
+    /** The transport takes a longer response in pieces, and queues about this much of it. */
+    private static final int QUEUED_BYTES_MAX = 320 << 10;
 
     /** Produces the response to a request. */
     @FunctionalInterface
@@ -22,76 +39,78 @@ final class Relay implements CallHandler {
         Bytes answer(Bytes request, CallContext caller) throws Refused, InterruptedException;
     }
 
-    /** Smaller responses do not count against the budget while the client reads them. */
-    private static final int LONG_BYTES = 64 << 10;
-
-    private final Budget budget;
-    private final Answering answering;
-
-    /** {@code budget} limits the calls in flight. */
-    Relay(Budget budget, Answering answering) {
-        this.budget = budget;
-        this.answering = answering;
-    }
-
     @Override
     public CallReceiver start(Call call) {
-        CallContext caller = CallContext.of(call);
-        return new CallReceiver() {
-            @Override
-            public void message(Bytes request) {
-                if (budget.take(request.length())) {
-                    Threads.virtual("relay", LOG::error).start(() -> answer(call, caller, request));
-                } else {
-                    call.finish(Refused.TOO_MANY);
-                }
-            }
-
-            @Override
-            public void cancelled(Status why) {
-                caller.leave();
-            }
-        };
+        return new Relayed(this, call, CallContext.of(call), new RoomWait(call));
     }
 
-    private void answer(Call call, CallContext caller, Bytes request) {
-        Runnable outcome = () -> call.finish(Refused.FAILED); // fallback for an unexpected exception
-        try {
-            Bytes reply = answering.answer(request, caller);
-            if (reply.length() < LONG_BYTES) {
-                outcome = () -> call.reply(reply);
-            } else if (budget.take(reply.length())) {
-                outcome = () -> send(call, reply);
-            } else {
-                outcome = () -> call.finish(Refused.TOO_MANY);
+    /** One call. Apart from {@link #answer}, it runs on the call's loop. */
+    private record Relayed(Relay relay, Call call, CallContext caller, RoomWait room) implements CallReceiver {
+
+        @Override
+        public void message(Bytes request) {
+            if (call.ended()) return;
+            if (!relay.budget.tryTake(CALL_BYTES + request.length())) {
+                call.finish(Refused.TOO_MANY);
+                return;
             }
-        } catch (Refused refused) {
-            outcome = () -> call.finish(refused.status());
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        } finally {
-            budget.release(request.length());
-            call.loop().execute(outcome);
+            if (relay.intake != null) relay.intake.hold(request.length());
+            Threads.virtual("relay", LOG::error).start(() -> answer(request));
         }
-    }
 
-    /** Sends a response that counts against the budget until the client has read it. */
-    private void send(Call call, Bytes reply) {
-        call.send(reply.length(), new MessageBody() {
-            private int sent;
+        @Override
+        public void cancelled(Status why) {
+            caller.leave();
+        }
 
-            @Override
-            public Bytes next(int maxBytes) {
-                int from = sent;
-                sent = Math.min(reply.length(), from + maxBytes);
-                return reply.slice(from, sent);
+        private void answer(Bytes request) {
+            Runnable outcome = () -> call.finish(Refused.FAILED); // fallback for an unexpected exception
+            try {
+                Bytes response = relay.answering.answer(request, caller);
+                outcome = () -> respond(request, response);
+            } catch (Refused refused) {
+                outcome = () -> call.finish(refused.status());
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            } finally {
+                relay.budget.give(CALL_BYTES + request.length());
+                if (relay.intake != null) relay.intake.release(request.length());
+                call.loop().execute(outcome);
             }
+        }
 
-            @Override
-            public void close() {
-                budget.release(reply.length());
+        private void respond(Bytes request, Bytes response) {
+            Allowance budget = relay.budget;
+            int bytes = response.length();
+            // The last quarter is for requests, so that clients that do not read keep no others out.
+            if (bytes >= RoomWait.WAITING_BYTES_MIN && budget.used() + bytes <= budget.max() / 4 * 3) {
+                budget.take(bytes);
+                sendWhenThereIsRoom(response);
+            } else if (!relay.repeatable || room.admits(bytes, () -> message(request))) {
+                call.reply(response);
             }
-        });
-        call.finish(Status.OK);
+        }
+
+        /** The response counts against the budget until the transport has taken all of it. */
+        private void sendWhenThereIsRoom(Bytes response) {
+            int bytes = response.length();
+            if (!room.admits(Math.min(bytes, QUEUED_BYTES_MAX), () -> sendWhenThereIsRoom(response))) return;
+            call.send(bytes, new MessageBody() {
+                private int sent;
+
+                @Override
+                public Bytes next(int maxBytes) {
+                    int from = sent;
+                    sent = Math.min(bytes, from + maxBytes);
+                    return response.slice(from, sent);
+                }
+
+                @Override
+                public void close() {
+                    relay.budget.give(bytes);
+                }
+            });
+            call.finish(Status.OK);
+        }
     }
 }
