@@ -11,9 +11,11 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Skip;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.Hardware;
+import io.binnacle.prove.process.MemoryCgroup;
 import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -78,10 +80,8 @@ final class HardwareIT {
     /** The JVM finds this limit by itself, and the kernel would kill the member beyond it. */
     @Test
     void theLargestRequestsWorkOn192ProcessorsInACgroupOf128MiB() throws Exception {
-        try (MemoryCgroup group = MemoryCgroup.create(128)) {
-            ServerCommand server = Needs.ourServer()
-                    .withJvmOptions("-XX:ActiveProcessorCount=192")
-                    .under("env", "MALLOC_ARENA_MAX=1536");
+        try (MemoryCgroup group = MemoryCgroup.create(128).orElseThrow(() -> Skip.absent(MemoryCgroup.NEEDED))) {
+            ServerCommand server = Hardware.onProcessors(192, Needs.ourServer());
             serveLargestRequests(group.runs(server), 128);
         }
     }

@@ -19,7 +19,12 @@ public record Hardware(int processors, int memoryMiB) {
 
     /** Our server on this machine. */
     public ServerCommand runs(ServerCommand server) {
-        return server.withJvmOptions("-XX:ActiveProcessorCount=" + processors + " -XX:MaxRAM=" + memoryMiB + "m")
+        return onProcessors(processors, server.withJvmOptions("-XX:MaxRAM=" + memoryMiB + "m"));
+    }
+
+    /** Our server on so many processors. It finds its memory limit by itself. */
+    public static ServerCommand onProcessors(int processors, ServerCommand server) {
+        return server.withJvmOptions("-XX:ActiveProcessorCount=" + processors)
                 .under("env", "MALLOC_ARENA_MAX=" + ARENAS_PER_PROCESSOR * processors);
     }
 
