@@ -20,6 +20,7 @@ import io.binnacle.prove.kill.KillProof;
 import io.binnacle.prove.kubernetes.KubernetesProof;
 import io.binnacle.prove.move.MoveProof;
 import io.binnacle.prove.packages.PackagesProof;
+import io.binnacle.prove.pressure.PressureProof;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -74,6 +75,7 @@ enum Proof {
     KUBERNETES(KubernetesProof.SCENARIOS, 1),
     INCIDENTS(1, 1),
     TWINS(100, 1),
+    PRESSURE(100, 1),
     ROTATION(100, 100),
     BACKUP(500, 100);
 
@@ -104,9 +106,13 @@ enum Proof {
         return this == TRANSCRIPTS || this == TOOLS || this == GOLDEN || this == DAMAGE;
     }
 
-    /** False for the simulator, and for the proofs of packages, which run as a user gets them. */
+    /**
+     * False for the simulator, for the proofs of packages, which run as a user gets them, and for {@code pressure},
+     * which draws its own machine.
+     */
     boolean startsOurLauncher() {
-        return !EnumSet.of(SIM, SOAK, MUTATIONS, PACKAGES, KUBERNETES, NODE).contains(this);
+        return !EnumSet.of(SIM, SOAK, MUTATIONS, PACKAGES, KUBERNETES, NODE, PRESSURE)
+                .contains(this);
     }
 
     /** The transcripts compare where a watch's history is split into responses, which a small heap does sooner. */
@@ -128,6 +134,7 @@ enum Proof {
                 case CTL -> ctl(newer, server, directory);
                 case TOOLS -> tools(newer, server);
                 case TWINS -> new TwinsProof(server, newer, directory, seed, List.of()).run();
+                case PRESSURE -> new PressureProof(server, newer.server(), directory, seed).run();
                 case GOLDEN -> golden(newer, server, directory);
                 case DAMAGE -> damage(newer, server, directory);
                 case KILL -> new KillProof(server, directory, seed).run(count);

@@ -14,10 +14,12 @@ public final class ProxyProcess implements AutoCloseable {
 
     private final Process process;
     private final String address;
+    private final ServerLog log;
 
-    private ProxyProcess(Process process, String address) {
+    private ProxyProcess(Process process, String address, ServerLog log) {
         this.process = process;
         this.address = address;
+        this.log = log;
     }
 
     /**
@@ -42,7 +44,7 @@ public final class ProxyProcess implements AutoCloseable {
             Process process = builder.start();
             process.getOutputStream().close();
             ServerLog log = ServerLog.follow(process.getInputStream());
-            ProxyProcess proxy = new ProxyProcess(process, address);
+            ProxyProcess proxy = new ProxyProcess(process, address, log);
             if (!log.awaitReady(Duration.ofSeconds(READY_SECONDS_MAX))) {
                 proxy.close();
                 throw StartFailure.of("grpc-proxy of " + command.name(), log.tail(20));
@@ -55,6 +57,14 @@ public final class ProxyProcess implements AutoCloseable {
 
     public String address() {
         return address;
+    }
+
+    public ProcessHandle handle() {
+        return process.toHandle();
+    }
+
+    public ServerLog log() {
+        return log;
     }
 
     /** Stops the proxy with SIGTERM, and kills it if it does not exit. */

@@ -102,7 +102,8 @@ public final class JsonMessages {
                 : JsonNodeFactory.instance.numberNode(value);
     }
 
-    private static Message message(Descriptor type, JsonNode tree) {
+    /** The message that a tree describes. */
+    public static Message message(Descriptor type, JsonNode tree) {
         DynamicMessage.Builder builder = DynamicMessage.newBuilder(type);
         for (Map.Entry<String, JsonNode> entry : tree.properties()) {
             FieldDescriptor field = type.findFieldByName(entry.getKey());

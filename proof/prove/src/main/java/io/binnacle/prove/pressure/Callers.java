@@ -1,0 +1,115 @@
+package io.binnacle.prove.pressure;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.RangeStreamResponse;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.pressure.Role.Request;
+import io.binnacle.prove.pressure.Tally.WrongResponse;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Makes a role's calls. One is served if it is answered with exactly the pairs that were written. */
+record Callers(Role.Calls role, String prefix) implements Player {
+    private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(100);
+    private static final int TXN_PUTS_MAX = 128;
+
+    @Override
+    public void prepare(Connection writer) throws IOException, InterruptedException {
+        if (role.request() == Request.PUT || role.request() == Request.TXN) return;
+        int step = Math.clamp(1_000_000 / role.valueBytes(), 1, TXN_PUTS_MAX);
+        for (int first = 0; first < role.keys(); first += step) {
+            TxnRequest puts = puts(first, Math.min(step, role.keys() - first)).build();
+            writer.call("KV/Txn", puts, TxnResponse.getDefaultInstance()).next();
+        }
+    }
+
+    @Override
+    public void play(Group group, GrpcConnection writer, Tally tally) {
+        Group.together(role.callers(), caller -> {
+            for (int round = 0; round < role.rounds() && !Thread.currentThread().isInterrupted(); round++) {
+                if (round > 0) Waiting.pause(BETWEEN_ROUNDS);
+                int first = (caller * role.rounds() + round) * role.keys();
+                tally.count(() -> call(group, group.connection(caller), first));
+            }
+        });
+    }
+
+    /** A write takes the keys from {@code first} on. */
+    private void call(Group group, Connection connection, int first) throws IOException, InterruptedException {
+        RangeRequest list = Kv.count(prefix).setCountOnly(false).build();
+        switch (role.request()) {
+            case GET, LIST -> {
+                RangeRequest range =
+                        role.request() == Request.LIST ? list : Kv.get(key(0)).build();
+                var responses = connection.call("KV/Range", range, RangeResponse.getDefaultInstance());
+                group.awaitReading();
+                checkCount(check(responses.next().getKvsList(), 0), role.keys());
+            }
+            case STREAMED_LIST -> {
+                var responses = connection.call("KV/RangeStream", list, RangeStreamResponse.getDefaultInstance());
+                group.awaitReading();
+                int got = 0;
+                for (var part = responses.poll(); part != null; part = responses.poll()) {
+                    got += check(part.getRangeResponse().getKvsList(), got);
+                }
+                checkCount(got, role.keys());
+            }
+            case PUT ->
+                connection
+                        .call("KV/Put", put(first).build(), PutResponse.getDefaultInstance())
+                        .next();
+            case TXN -> {
+                TxnRequest txn = puts(first, role.keys())
+                        .addSuccess(Kv.op(Kv.get(key(first))))
+                        .build();
+                TxnResponse response = connection
+                        .call("KV/Txn", txn, TxnResponse.getDefaultInstance())
+                        .next();
+                checkCount(response.getResponsesCount(), txn.getSuccessCount());
+                RangeResponse read = response.getResponses(role.keys()).getResponseRange();
+                checkCount(check(read.getKvsList(), first), 1);
+            }
+        }
+    }
+
+    /** Returns the number of pairs, which must be those from {@code first} on. */
+    private int check(List<KeyValue> pairs, int first) throws WrongResponse {
+        int number = first;
+        for (KeyValue pair : pairs) {
+            ByteString value = Group.value(number, role.valueBytes());
+            if (!pair.getKey().equals(Kv.bytes(key(number))) || !pair.getValue().equals(value)) {
+                throw new WrongResponse(pair.getKey().toStringUtf8() + " is not what was written as " + key(number));
+            }
+            number++;
+        }
+        return pairs.size();
+    }
+
+    private static void checkCount(int got, int expected) throws WrongResponse {
+        if (got != expected) throw new WrongResponse(got + " results in place of " + expected);
+    }
+
+    private TxnRequest.Builder puts(int first, int count) {
+        TxnRequest.Builder txn = Kv.txn();
+        for (int number = first; number < first + count; number++) txn.addSuccess(Kv.op(put(number)));
+        return txn;
+    }
+
+    private PutRequest.Builder put(int number) {
+        return Kv.put(key(number), "").setValue(Group.value(number, role.valueBytes()));
+    }
+
+    /** Of equal length, so that keys sort as their numbers do. */
+    private String key(int number) {
+        return prefix + (100_000 + number);
+    }
+}

@@ -1,0 +1,141 @@
+package io.binnacle.prove.pressure;
+
+import io.binnacle.prove.pressure.Role.Access;
+import io.binnacle.prove.pressure.Role.Pace;
+import io.binnacle.prove.pressure.Role.Request;
+import io.binnacle.prove.process.Hardware;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+
+/** A machine, and the clients that meet on it. Every server process gets such a machine to itself. */
+record Crowd(Hardware hardware, Route route, List<Role> roles) {
+
+    /** etcd's limit on a request, less room for its keys. */
+    private static final int VALUE_BYTES_MAX = (3 << 19) - 512;
+    /** Within the 4 MiB that a gRPC client takes by default. */
+    private static final int LIST_BYTES_MAX = 3_800_000;
+
+    enum Route {
+        DIRECT("one member"),
+        JSON("one member and its JSON gateway"),
+        PROXY("one member behind grpc-proxy"),
+        FOLLOWER("a follower among three members");
+
+        private final String words;
+
+        Route(String words) {
+            this.words = words;
+        }
+    }
+
+    private enum Theme {
+        DELETIONS,
+        GETS,
+        PAUSED_WATCHERS,
+        SLOW_WATCHERS,
+        PUTS,
+        LISTS,
+        STREAMED_LISTS,
+        TXNS,
+        FAST_WATCHERS
+    }
+
+    /** Seven routes and nine themes, so that 63 consecutive seeds pair each with each. */
+    private static final List<Route> ROUTES =
+            List.of(Route.FOLLOWER, Route.DIRECT, Route.DIRECT, Route.DIRECT, Route.DIRECT, Route.JSON, Route.PROXY);
+
+    /**
+     * The first role is heavy: it moves more bytes than a member has buffers for. One or two lighter ones of any size
+     * join it, and often leases.
+     */
+    static Crowd drawn(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Route route = ROUTES.get(Math.floorMod(seed, ROUTES.size()));
+        Dice dice = new Dice(random, route == Route.JSON);
+        Hardware hardware = new Hardware(dice.oneOf(1, 2, 4, 8, 32, 64), dice.oneOf(256, 512, 512, 1024));
+        int heavyBytes = (hardware.memoryMiB() << 20) / (route == Route.DIRECT ? dice.oneOf(5, 8) : 8);
+        Theme[] themes = Theme.values();
+        List<Role> roles = new ArrayList<>();
+        roles.add(dice.role(themes[Math.floorMod(seed, themes.length)], true, Math.min(heavyBytes, 128 << 20)));
+        for (int more = dice.oneOf(1, 2); more > 0; more--) {
+            // two that compact would refuse each other's revisions
+            boolean compacts = roles.stream().anyMatch(Role.Deletions.class::isInstance);
+            roles.add(dice.role(themes[random.nextInt(compacts ? 1 : 0, themes.length)], false, 8 << 20));
+        }
+        if (route == Route.FOLLOWER || random.nextBoolean()) {
+            int leases = route == Route.FOLLOWER ? dice.oneOf(500, 1000) : dice.between(10, 1000);
+            roles.add(new Role.Leases(new Access(dice.oneOf(1, 1, 8), false, Pace.FAST), leases));
+        }
+        return new Crowd(hardware, route, List.copyOf(roles));
+    }
+
+    @Override
+    public String toString() {
+        return route.words + ", " + hardware
+                + roles.stream().map(role -> "\n  " + role).collect(Collectors.joining());
+    }
+
+    private record Dice(SplittableRandom random, boolean json) {
+
+        /** A role that moves about so many bytes. */
+        Role role(Theme theme, boolean heavy, int bytes) {
+            int size = heavy ? oneOf(60_000, 200_000, 1_000_000, VALUE_BYTES_MAX) : between(8, VALUE_BYTES_MAX);
+            int listed = Math.min(size * oneOf(1, 4), LIST_BYTES_MAX);
+            return switch (theme) {
+                case GETS -> calls(Request.GET, heavy, bytes, 1, size);
+                case LISTS -> calls(Request.LIST, heavy, bytes, oneOf(4, 100), listed);
+                case STREAMED_LISTS -> calls(Request.STREAMED_LIST, heavy, bytes, oneOf(20, 500), 2 * listed);
+                case PUTS -> calls(Request.PUT, heavy, bytes * 2 / 3, 1, size);
+                case TXNS -> calls(Request.TXN, heavy, bytes * 2 / 3, 4, size);
+                case FAST_WATCHERS -> watches(Pace.FAST, bytes, oneOf(2, 10), size);
+                case PAUSED_WATCHERS ->
+                    watches(Pace.PAUSED, bytes, Math.clamp(Math.min(bytes / 2, 12_000_000) / size, 2, 100), size);
+                case SLOW_WATCHERS -> {
+                    int writes = oneOf(8, 12);
+                    int watchers = bytes / (writes * 300_000);
+                    Access access = access(heavy ? watchers : 1, Pace.SLOW);
+                    yield new Role.Watches(access, watchers, false, true, writes, 100, 3000);
+                }
+                case DELETIONS -> {
+                    int watchers = heavy ? oneOf(16, 32) : between(1, 8);
+                    Access access = access(heavy ? watchers : 1, Pace.FAST);
+                    int keys = heavy ? oneOf(1000, 2000) : between(100, 2000);
+                    yield new Role.Deletions(access, watchers, random.nextBoolean(), 3, keys, between(8, 500));
+                }
+            };
+        }
+
+        private Role calls(Request request, boolean heavy, int bytes, int keys, int callBytes) {
+            int calls = Math.clamp(bytes / callBytes, 1, heavy && !json ? 1500 : 300);
+            int rounds = heavy ? 1 : Math.min(calls, oneOf(1, 20));
+            boolean reads = request != Request.PUT && request != Request.TXN;
+            Pace pace = reads ? Pace.values()[oneOf(0, 0, 0, 0, 1, 2)] : Pace.FAST;
+            int connections = Math.min(calls / rounds, oneOf(1, 1, 8, heavy ? 300 : 30));
+            // the gateway has no route for a streamed list
+            Access access = new Access(connections, json && request != Request.STREAMED_LIST, pace);
+            return new Role.Calls(access, request, calls / rounds, rounds, keys, Math.ceilDiv(callBytes, keys));
+        }
+
+        private Role watches(Pace pace, int bytes, int writes, int size) {
+            boolean previous = random.nextBoolean();
+            int watchers = Math.clamp(bytes / (writes * size * (previous ? 2 : 1)), 1, 200);
+            Access access = access(oneOf(1, watchers), pace);
+            return new Role.Watches(access, watchers, previous, false, writes, 1, size);
+        }
+
+        private Access access(int connections, Pace pace) {
+            return new Access(connections, json, pace);
+        }
+
+        int oneOf(int... choices) {
+            return choices[random.nextInt(choices.length)];
+        }
+
+        /** Each doubling is as likely as the next. */
+        int between(int least, int most) {
+            return (int) (least * Math.pow((double) most / least, random.nextDouble()));
+        }
+    }
+}

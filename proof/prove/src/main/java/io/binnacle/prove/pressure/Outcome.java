@@ -1,0 +1,46 @@
+package io.binnacle.prove.pressure;
+
+import io.binnacle.base.Check;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What a crowd got from one server.
+ *
+ * @param tallies by the words for each role, and for the light client
+ * @param outage why the server did not stay up
+ */
+record Outcome(Map<String, Tally> tallies, LightClient.Wait longest, Optional<String> outage, String warnings) {
+    static final String LIGHT = "the light client";
+    private static final long LATER_MILLIS_MAX = 1000;
+
+    /** Each way in which this is worse than etcd's outcome. */
+    List<String> shortfalls(Outcome etcd) {
+        List<String> found = new ArrayList<>();
+        outage.ifPresent(why -> found.add("did not stay up: " + why));
+        tallies.forEach((role, tally) ->
+                tally.shortfall(etcd.tally(role)).ifPresent(shortfall -> found.add(role + ": " + shortfall)));
+        // A light client that etcd failed has no time to compare with.
+        boolean timed = etcd.outage.isEmpty() && etcd.tally(LIGHT).isFlawless();
+        if (timed && longest.millis() > etcd.longest.millis() + LATER_MILLIS_MAX) {
+            found.add(LIGHT + " was late: it waited " + longest + "; on etcd at most " + etcd.longest);
+        }
+        return found;
+    }
+
+    private Tally tally(String role) {
+        return Check.present(tallies.get(role));
+    }
+
+    @Override
+    public String toString() {
+        return outage.orElse("stayed up") + "; " + LIGHT + " waited at most " + longest
+                + tallies.entrySet().stream()
+                        .filter(entry -> !entry.getValue().isFlawless())
+                        .map(entry -> "\n    " + entry.getKey().replaceFirst(",.*", "") + ": " + entry.getValue())
+                        .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,110 @@
+package io.binnacle.prove.pressure;
+
+import io.binnacle.prove.client.CallResult;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.pressure.Crowd.Route;
+import io.binnacle.prove.process.Hardware;
+import io.binnacle.prove.process.MemoryCgroup;
+import io.binnacle.prove.process.ProxyProcess;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerLog;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The processes of one server that a crowd needs, each in a memory cgroup of its own. Not thread-safe. */
+final class Site implements AutoCloseable {
+    private static final int LOG_LINES_SHOWN = 5;
+
+    private record Running(String name, ProcessHandle process, ServerLog log, MemoryCgroup group) {}
+
+    private final ServerCommand server;
+    private final Hardware hardware;
+    private final List<MemoryCgroup> groups = new ArrayList<>();
+    private final List<Running> running = new ArrayList<>();
+    private @Nullable Cluster cluster;
+    private @Nullable ProxyProcess proxy;
+    private String entrance = "";
+
+    Site(ServerCommand server, Hardware hardware) {
+        this.server = server;
+        this.hardware = hardware;
+    }
+
+    /** Starts the processes with default settings, and returns where clients connect. */
+    InetSocketAddress start(Route route, Path directory) throws IOException, StartFailure {
+        List<ServerCommand> members = new ArrayList<>();
+        while (members.size() < (route == Route.FOLLOWER ? 3 : 1)) members.add(confined());
+        cluster = Cluster.found(directory, members, List.of());
+        for (int member = 0; member < members.size(); member++) {
+            var process = cluster.process(member);
+            running.add(new Running("m" + member, process.handle(), process.log(), groups.get(member)));
+        }
+        entrance = cluster.address((cluster.awaitLeader() + 1) % members.size());
+        if (route == Route.PROXY) {
+            proxy = ProxyProcess.start(confined(), entrance);
+            running.add(new Running("the proxy", proxy.handle(), proxy.log(), groups.getLast()));
+            entrance = proxy.address();
+        }
+        return new InetSocketAddress(ServerSetup.LOOPBACK, Integer.parseInt(entrance.replaceFirst(".*:", "")));
+    }
+
+    private ServerCommand confined() throws IOException {
+        groups.add(MemoryCgroup.create(hardware.memoryMiB())
+                .orElseThrow(() -> new IllegalStateException("cannot make " + MemoryCgroup.NEEDED)));
+        return groups.getLast()
+                .runs(
+                        server.isEtcd()
+                                ? server.under("env", "GOMAXPROCS=" + hardware.processors())
+                                : Hardware.onProcessors(hardware.processors(), server));
+    }
+
+    boolean isRunning() {
+        return running.stream().allMatch(each -> each.process.isAlive());
+    }
+
+    /** Why the site no longer serves a new client, or empty if it does. */
+    Optional<String> outage() throws IOException {
+        for (Running each : running) {
+            if (each.group.hasKilled()) return Optional.of(each.name + " was killed for its memory");
+            if (!each.process.isAlive()) return Optional.of(each.name + " exited:\n" + each.log.tail(LOG_LINES_SHOWN));
+        }
+        try (EtcdClient client = new EtcdClient(entrance, "")) {
+            return client.get("afterwards") instanceof CallResult.Failed<?> failed
+                    ? Optional.of("a get after the crowd failed: " + failed.message())
+                    : Optional.empty();
+        }
+    }
+
+    /** The latest warnings and errors of each process, to append to a failure. */
+    String warnings() {
+        StringBuilder text = new StringBuilder();
+        for (Running each : running) {
+            List<String> lines = each.log.lines().stream()
+                    .dropWhile(line -> !line.contains("serving client traffic") && !line.contains("started gRPC proxy"))
+                    .filter(line -> !line.contains("\"level\":\"info\"") && !line.contains("took too long"))
+                    .toList();
+            lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size())
+                    .forEach(line ->
+                            text.append("\n    ").append(each.name).append(": ").append(line));
+        }
+        return text.toString();
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (proxy != null) {
+            proxy.handle().destroyForcibly();
+            proxy.close();
+        }
+        if (cluster != null) cluster.close();
+        for (MemoryCgroup group : groups) group.close();
+    }
+}
