@@ -16,9 +16,14 @@ import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Makes a role's calls. One is served if it is answered with exactly the pairs that were written. */
-record Callers(Role.Calls role, String prefix) implements Player {
+/**
+ * Makes a role's calls. One is served if it is answered with exactly the pairs that were written.
+ *
+ * @param compacted the latest compaction that any role has asked for
+ */
+record Callers(Role.Calls role, String prefix, AtomicLong compacted) implements Player {
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(100);
     private static final int TXN_PUTS_MAX = 128;
 
@@ -54,15 +59,7 @@ record Callers(Role.Calls role, String prefix) implements Player {
                 group.awaitReading();
                 checkCount(check(responses.next().getKvsList(), 0), role.keys());
             }
-            case STREAMED_LIST -> {
-                var responses = connection.call("KV/RangeStream", list, RangeStreamResponse.getDefaultInstance());
-                group.awaitReading();
-                int got = 0;
-                for (var part = responses.poll(); part != null; part = responses.poll()) {
-                    got += check(part.getRangeResponse().getKvsList(), got);
-                }
-                checkCount(got, role.keys());
-            }
+            case STREAMED_LIST -> stream(group, connection, list);
             case PUT ->
                 connection
                         .call("KV/Put", put(first).build(), PutResponse.getDefaultInstance())
@@ -79,6 +76,23 @@ record Callers(Role.Calls role, String prefix) implements Player {
                 checkCount(check(read.getKvsList(), first), 1);
             }
         }
+    }
+
+    /** etcd reads each part anew, so a compaction may end a stream on either server. */
+    private void stream(Group group, Connection connection, RangeRequest list)
+            throws IOException, InterruptedException {
+        var responses = connection.call("KV/RangeStream", list, RangeStreamResponse.getDefaultInstance());
+        group.awaitReading();
+        int got = 0;
+        try {
+            for (var part = responses.poll(); part != null; part = responses.poll()) {
+                got += check(part.getRangeResponse().getKvsList(), got);
+            }
+        } catch (IOException ended) {
+            if (compacted.get() > 0 && String.valueOf(ended.getMessage()).endsWith("has been compacted")) return;
+            throw ended;
+        }
+        checkCount(got, role.keys());
     }
 
     /** Returns the number of pairs, which must be those from {@code first} on. */

@@ -17,6 +17,9 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
     /** Within the 4 MiB that a gRPC client takes by default. */
     private static final int LIST_BYTES_MAX = 3_800_000;
 
+    /** For all watchers of a role with small values together. More would only measure the processors. */
+    private static final int EVENTS_MAX = 2000;
+
     enum Route {
         DIRECT("one member"),
         JSON("one member and its JSON gateway"),
@@ -53,7 +56,7 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
     static Crowd drawn(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Route route = ROUTES.get(Math.floorMod(seed, ROUTES.size()));
-        Dice dice = new Dice(random, route == Route.JSON);
+        Dice dice = new Dice(random, route);
         Hardware hardware = new Hardware(dice.oneOf(1, 2, 4, 8, 32, 64), dice.oneOf(256, 512, 512, 1024));
         int heavyBytes = (hardware.memoryMiB() << 20) / (route == Route.DIRECT ? dice.oneOf(5, 8) : 8);
         Theme[] themes = Theme.values();
@@ -77,7 +80,7 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
                 + roles.stream().map(role -> "\n  " + role).collect(Collectors.joining());
     }
 
-    private record Dice(SplittableRandom random, boolean json) {
+    private record Dice(SplittableRandom random, Route route) {
 
         /** A role that moves about so many bytes. */
         Role role(Theme theme, boolean heavy, int bytes) {
@@ -86,7 +89,10 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
             return switch (theme) {
                 case GETS -> calls(Request.GET, heavy, bytes, 1, size);
                 case LISTS -> calls(Request.LIST, heavy, bytes, oneOf(4, 100), listed);
-                case STREAMED_LISTS -> calls(Request.STREAMED_LIST, heavy, bytes, oneOf(20, 500), 2 * listed);
+                case STREAMED_LISTS ->
+                    route == Route.PROXY // which offers none
+                            ? role(Theme.LISTS, heavy, bytes)
+                            : calls(Request.STREAMED_LIST, heavy, bytes, oneOf(20, 500), 2 * listed);
                 case PUTS -> calls(Request.PUT, heavy, bytes * 2 / 3, 1, size);
                 case TXNS -> calls(Request.TXN, heavy, bytes * 2 / 3, 4, size);
                 case FAST_WATCHERS -> watches(Pace.FAST, bytes, oneOf(2, 10), size);
@@ -108,25 +114,26 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
         }
 
         private Role calls(Request request, boolean heavy, int bytes, int keys, int callBytes) {
-            int calls = Math.clamp(bytes / callBytes, 1, heavy && !json ? 1500 : 300);
+            int calls = Math.clamp(bytes / callBytes, 1, heavy && route != Route.JSON ? 1500 : 300);
             int rounds = heavy ? 1 : Math.min(calls, oneOf(1, 20));
             boolean reads = request != Request.PUT && request != Request.TXN;
             Pace pace = reads ? Pace.values()[oneOf(0, 0, 0, 0, 1, 2)] : Pace.FAST;
             int connections = Math.min(calls / rounds, oneOf(1, 1, 8, heavy ? 300 : 30));
             // the gateway has no route for a streamed list
-            Access access = new Access(connections, json && request != Request.STREAMED_LIST, pace);
+            Access access = new Access(connections, route == Route.JSON && request != Request.STREAMED_LIST, pace);
             return new Role.Calls(access, request, calls / rounds, rounds, keys, Math.ceilDiv(callBytes, keys));
         }
 
         private Role watches(Pace pace, int bytes, int writes, int size) {
             boolean previous = random.nextBoolean();
-            int watchers = Math.clamp(bytes / (writes * size * (previous ? 2 : 1)), 1, 200);
+            int watchers =
+                    Math.clamp(bytes / (writes * size * (previous ? 2 : 1)), 1, Math.min(200, EVENTS_MAX / writes));
             Access access = access(oneOf(1, watchers), pace);
             return new Role.Watches(access, watchers, previous, false, writes, 1, size);
         }
 
         private Access access(int connections, Pace pace) {
-            return new Access(connections, json, pace);
+            return new Access(connections, route == Route.JSON, pace);
         }
 
         int oneOf(int... choices) {

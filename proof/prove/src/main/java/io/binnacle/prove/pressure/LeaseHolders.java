@@ -6,65 +6,84 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Grants leases and renews them at a third of their time to live, as etcd's client does. A lease is served if a renewal
- * still finds it after more than that time.
+ * Grants leases and renews them as etcd's client does: at once, and then a third of their time to live after each
+ * response. A lease is served if a renewal still finds it after more than that time.
  */
 record LeaseHolders(Role.Leases role) implements Player {
     private static final Duration TIME_TO_LIVE = Duration.ofSeconds(5);
     private static final Duration HELD = TIME_TO_LIVE.plusSeconds(1);
-    private static final int GRANTS_AT_ONCE = 250;
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+    private static final int GRANTS_AT_ONCE = 128;
 
     @Override
     public void play(Group group, GrpcConnection writer, Tally tally) {
         int holders = role.access().connections();
-        Group.together(holders, holder -> {
-            var _ = tally.passes(() -> hold((GrpcConnection) group.connection(holder), role.leases() / holders, tally));
+        Group.together(holders, number -> {
+            new Holder((GrpcConnection) group.connection(number), role.leases() / holders, tally).hold();
         });
     }
 
-    private static void hold(GrpcConnection connection, int count, Tally tally)
-            throws IOException, InterruptedException {
-        var stream = connection.open("Lease/LeaseKeepAlive", LeaseKeepAliveResponse.getDefaultInstance());
-        List<Long> leases = new ArrayList<>();
-        Set<Long> ended = new HashSet<>();
-        long dueNanos = System.nanoTime();
-        long endNanos = dueNanos + HELD.toNanos();
-        for (boolean last = false; !last; ) {
-            dueNanos = Math.min(dueNanos + TIME_TO_LIVE.toNanos() / 3, endNanos);
-            while (leases.size() < count && (System.nanoTime() < dueNanos || dueNanos == endNanos)) {
-                leases.addAll(grant(connection, Math.min(GRANTS_AT_ONCE, count - leases.size())));
-            }
-            Thread.sleep(Duration.ofNanos(dueNanos - System.nanoTime()));
-            last = leases.size() == count && System.nanoTime() >= endNanos;
-            for (long id : leases)
-                stream.send(LeaseKeepAliveRequest.newBuilder().setID(id).build());
-            for (int answered = 0; answered < leases.size(); answered++) {
-                LeaseKeepAliveResponse response = stream.next();
-                if (response.getTTL() <= 0) ended.add(response.getID());
-            }
+    /** The leases of one connection. Many threads grant them, and one renews them. */
+    private static final class Holder {
+        private final GrpcConnection connection;
+        private final Tally tally;
+        private final AtomicInteger ungranted;
+        private final AtomicInteger granters = new AtomicInteger(GRANTS_AT_ONCE);
+        private final Map<Long, Long> dueNanosById = new ConcurrentHashMap<>();
+        private final long endNanos = System.nanoTime() + HELD.toNanos();
+
+        Holder(GrpcConnection connection, int leases, Tally tally) {
+            this.connection = connection;
+            this.tally = tally;
+            ungranted = new AtomicInteger(leases);
         }
-        for (long id : leases) {
-            tally.count(() -> {
-                if (ended.contains(id)) throw new IOException("the lease ended");
+
+        void hold() {
+            Group.together(GRANTS_AT_ONCE + 1, thread -> {
+                var _ = tally.passes(thread == 0 ? this::renew : this::grant);
+                if (thread > 0) granters.decrementAndGet();
             });
         }
-    }
 
-    private static List<Long> grant(Connection connection, int count) throws IOException, InterruptedException {
-        var request =
-                LeaseGrantRequest.newBuilder().setTTL(TIME_TO_LIVE.toSeconds()).build();
-        List<Connection.Responses<LeaseGrantResponse>> calls = new ArrayList<>();
-        while (calls.size() < count) {
-            calls.add(connection.call("Lease/LeaseGrant", request, LeaseGrantResponse.getDefaultInstance()));
+        private void grant() throws IOException, InterruptedException {
+            var request = LeaseGrantRequest.newBuilder().setTTL(TIME_TO_LIVE.toSeconds());
+            while (ungranted.getAndDecrement() > 0) {
+                var granted =
+                        connection.call("Lease/LeaseGrant", request.build(), LeaseGrantResponse.getDefaultInstance());
+                dueNanosById.put(granted.next().getID(), System.nanoTime());
+            }
         }
-        List<Long> ids = new ArrayList<>();
-        for (var call : calls) ids.add(call.next().getID());
-        return ids;
+
+        private void renew() throws IOException, InterruptedException {
+            var stream = connection.open("Lease/LeaseKeepAlive", LeaseKeepAliveResponse.getDefaultInstance());
+            while (granters.get() > 0 || !dueNanosById.isEmpty()) {
+                Thread.sleep(BETWEEN_LOOKS);
+                long nowNanos = System.nanoTime();
+                List<Long> due = dueNanosById.entrySet().stream()
+                        .filter(lease -> lease.getValue() <= nowNanos)
+                        .map(Map.Entry::getKey)
+                        .toList();
+                for (long id : due)
+                    stream.send(LeaseKeepAliveRequest.newBuilder().setID(id).build());
+                for (int left = due.size(); left > 0; left--) take(stream.next(), nowNanos >= endNanos);
+            }
+        }
+
+        private void take(LeaseKeepAliveResponse response, boolean last) {
+            if (response.getTTL() > 0 && !last) {
+                long nextNanos = System.nanoTime() + TIME_TO_LIVE.toNanos() / 3;
+                dueNanosById.replace(response.getID(), Math.min(nextNanos, endNanos));
+            } else if (dueNanosById.remove(response.getID()) != null) {
+                tally.count(() -> {
+                    if (response.getTTL() <= 0) throw new IOException("the lease ended");
+                });
+            }
+        }
     }
 }

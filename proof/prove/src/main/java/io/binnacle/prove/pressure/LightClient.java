@@ -40,12 +40,14 @@ final class LightClient implements AutoCloseable {
     private final GrpcConnection connection;
     private final GrpcConnection.Call<WatchResponse> events;
     private final GrpcConnection.Call<LeaseKeepAliveResponse> renewals;
+    private final boolean renews;
     private long lease;
     private int rounds;
     private long stepBeganNanos;
     private Wait longest = new Wait("nothing", 0);
 
-    LightClient(InetSocketAddress server, Tally tally) {
+    LightClient(InetSocketAddress server, boolean renews, Tally tally) {
+        this.renews = renews;
         connection = new GrpcConnection(
                 server, grpc -> grpc.eventLoopGroup(loop).channelType(NioSocketChannel.class), tally::loseConnection);
         events = connection.call("Watch/Watch", Watchers.request(KEY, 0, false), WatchResponse.getDefaultInstance());
@@ -85,6 +87,7 @@ final class LightClient implements AutoCloseable {
         if (read.getKvsCount() != 1 || !read.getKvs(0).getValue().equals(value)) {
             throw new WrongResponse("the value is not that of put " + rounds);
         }
+        if (!renews) return;
         renewals.send(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
         if (renewals.next().getTTL() <= 0) throw new IOException("the lease ended");
         time("a renewal");

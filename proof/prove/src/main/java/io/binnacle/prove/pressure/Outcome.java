@@ -1,6 +1,7 @@
 package io.binnacle.prove.pressure;
 
 import io.binnacle.base.Check;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,8 @@ import java.util.stream.Collectors;
  * @param tallies by the words for each role, and for the light client
  * @param outage why the server did not stay up
  */
-record Outcome(Map<String, Tally> tallies, LightClient.Wait longest, Optional<String> outage, String warnings) {
+record Outcome(
+        Map<String, Tally> tallies, Duration took, LightClient.Wait longest, Optional<String> outage, String warnings) {
     static final String LIGHT = "the light client";
     private static final long LATER_MILLIS_MAX = 1000;
 
@@ -37,7 +39,8 @@ record Outcome(Map<String, Tally> tallies, LightClient.Wait longest, Optional<St
 
     @Override
     public String toString() {
-        return outage.orElse("stayed up") + "; " + LIGHT + " waited at most " + longest
+        return outage.orElse("stayed up") + "; the crowd took " + took.toMillis() + " ms; " + LIGHT + " waited at most "
+                + longest
                 + tallies.entrySet().stream()
                         .filter(entry -> !entry.getValue().isFlawless())
                         .map(entry -> "\n    " + entry.getKey().replaceFirst(",.*", "") + ": " + entry.getValue())

@@ -39,7 +39,7 @@ final class Performance implements AutoCloseable {
             String name = "role " + (parts.size() + 1);
             String prefix = "/" + name + "/";
             Player player = switch (role) {
-                case Role.Calls calls -> new Callers(calls, prefix);
+                case Role.Calls calls -> new Callers(calls, prefix, compacted);
                 case Role.Watches watches -> Watchers.of(watches, prefix, compacted);
                 case Role.Deletions deletions -> Watchers.of(deletions, prefix, compacted);
                 case Role.Leases leases -> new LeaseHolders(leases);
@@ -49,7 +49,8 @@ final class Performance implements AutoCloseable {
             parts.add(new Part(role, player, new GrpcConnection(address, grpc -> grpc, tally::loseConnection), tally));
         }
         tallies.put(Outcome.LIGHT, lightTally);
-        light = new LightClient(address, lightTally);
+        // etcd's proxy answers a renewal only with the next of its own, a third of the time to live later.
+        light = new LightClient(address, crowd.route() != Crowd.Route.PROXY, lightTally);
     }
 
     /** Writes the roles' data, one request at a time. */
@@ -69,8 +70,10 @@ final class Performance implements AutoCloseable {
             play(parts.get(number));
             playing.decrementAndGet();
         });
+        long beganNanos = System.nanoTime();
         run(List.of(crowd, () -> lightTally.count(() -> accompany(() -> playing.get() > 0))));
-        return new Outcome(tallies, light.longest(), site.outage(), site.warnings());
+        Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
+        return new Outcome(tallies, took, light.longest(), site.outage(), site.warnings());
     }
 
     private void play(Part part) {

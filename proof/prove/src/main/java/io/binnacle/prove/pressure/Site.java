@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The processes of one server that a crowd needs, each in a memory cgroup of its own. Not thread-safe. */
 final class Site implements AutoCloseable {
     private static final int LOG_LINES_SHOWN = 5;
+    private static final Pattern SLOW_CALL = Pattern.compile("took too long|request stats");
 
     private record Running(String name, ProcessHandle process, ServerLog log, MemoryCgroup group) {}
 
@@ -89,7 +91,8 @@ final class Site implements AutoCloseable {
         for (Running each : running) {
             List<String> lines = each.log.lines().stream()
                     .dropWhile(line -> !line.contains("serving client traffic") && !line.contains("started gRPC proxy"))
-                    .filter(line -> !line.contains("\"level\":\"info\"") && !line.contains("took too long"))
+                    .filter(line -> !line.contains("\"level\":\"info\"")
+                            && !SLOW_CALL.matcher(line).find())
                     .toList();
             lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size())
                     .forEach(line ->
