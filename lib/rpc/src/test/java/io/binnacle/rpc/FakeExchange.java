@@ -20,6 +20,9 @@ public final class FakeExchange implements HttpExchange {
     /** The client's TLS certificates; empty means an unencrypted connection. */
     public List<X509Certificate> certificates = List.of();
 
+    /** A test that needs timers sets its own. */
+    public Loop loop = INLINE;
+
     public int status;
     /** Receives the client's data on an upgraded connection; null before the upgrade. */
     public @Nullable HttpBody upgraded;
@@ -94,7 +97,7 @@ public final class FakeExchange implements HttpExchange {
 
     @Override
     public Loop loop() {
-        return INLINE;
+        return loop;
     }
 
     @Override

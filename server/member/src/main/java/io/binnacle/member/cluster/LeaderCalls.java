@@ -22,6 +22,8 @@ public final class LeaderCalls {
 
     private final LocalMember member;
     private final OtherMembers others;
+    /** Guarded by this. An earlier queue runs empty by itself, while its renewals are repeated through this one. */
+    private @Nullable RenewalQueue renewals;
 
     public LeaderCalls(LocalMember member, OtherMembers others) {
         this.member = member;
@@ -47,7 +49,15 @@ public final class LeaderCalls {
     }
 
     void renewLease(Loop loop, long id, Consumer<Reply<Long>> then) {
-        ask(loop, (leader, timeout, answer) -> others.renewLease(leader, id, timeout, answer), then);
+        ask(loop, (leader, timeout, answer) -> renewalsTo(leader).renew(id, timeout, answer), then);
+    }
+
+    private synchronized RenewalQueue renewalsTo(Member leader) {
+        long term = member.raft().leadership().term();
+        if (renewals == null || !renewals.leadsTo(leader, term)) {
+            renewals = new RenewalQueue(others, member.clock(), leader, term);
+        }
+        return renewals;
     }
 
     void leaseTimes(Loop loop, long id, boolean keys, Consumer<Reply<OtherMembers.LeaseTimes>> then) {
@@ -88,11 +98,13 @@ public final class LeaderCalls {
             }
         }
 
+        /** Also ends the request on time, since a renewal shares its attempt with later ones. */
         private void resendUnlessLeading(long asked) {
             leaderCheck = loop.schedule(
                     () -> {
                         Member leader = leader();
-                        if (leader == null || leader.id() == asked) {
+                        boolean timely = deadlineNanos - loop.nanoTime() > 0;
+                        if (timely && (leader == null || leader.id() == asked)) {
                             resendUnlessLeading(asked);
                         } else {
                             send();

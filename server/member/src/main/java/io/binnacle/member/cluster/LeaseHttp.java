@@ -21,7 +21,10 @@ import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Metadata;
 import java.util.function.Consumer;
 
-/** Serves {@code /leases} and {@code /leases/internal}: lease requests that followers forward to the leader. */
+/**
+ * Serves the lease requests that followers forward to the leader: etcd's {@code /leases} and {@code /leases/internal},
+ * and our {@link RenewalBatch}.
+ */
 final class LeaseHttp {
 
     private static final int BODY_BYTES_MAX = 64 * 1024;
@@ -37,6 +40,20 @@ final class LeaseHttp {
     void renew(HttpExchange exchange) {
         this.<LeaseKeepAliveRequest>read(
                 exchange, LeaseKeepAliveRequest.parser(), request -> renewWhenSure(exchange, request.getID()));
+    }
+
+    void renewAll(HttpExchange exchange) {
+        exchange.readAll(
+                RenewalBatch.LEASES_MAX * Long.BYTES,
+                body -> {
+                    long[] ids = RenewalBatch.idsOf(body);
+                    if (ids == null) {
+                        PeerHttp.error(exchange, 400, "the body is no list of leases");
+                    } else {
+                        caughtUp(exchange, new RenewalBatch(member, exchange, ids)::serve);
+                    }
+                },
+                () -> PeerHttp.error(exchange, 413, "request body too large"));
     }
 
     private void renewWhenSure(HttpExchange exchange, long id) {

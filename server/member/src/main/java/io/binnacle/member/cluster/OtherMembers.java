@@ -18,12 +18,13 @@ import io.binnacle.member.peer.PeerAnswer.Answered;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * etcd's requests between members that bypass the Raft log. Thread-safe and non-blocking; each callback runs once, on
+ * The requests between members that bypass the Raft log. Thread-safe and non-blocking; each callback runs once, on
  * any thread, at the latest shortly after the timeout.
  */
 public final class OtherMembers {
@@ -153,6 +154,23 @@ public final class OtherMembers {
         LeaseKeepAliveRequest request =
                 LeaseKeepAliveRequest.newBuilder().setID(id).build();
         askAboutLease(leader, "/leases", request, timeoutNanos, answer -> ttlOf(id, answer.body()), then);
+    }
+
+    /** The result has the outcome for each lease, or is empty if the leader lacks the route. */
+    void renewLeases(Member leader, long[] ids, long timeoutNanos, Consumer<List<Reply<Long>>> then) {
+        Reading<List<Reply<Long>>> reading = answer -> switch (answer.status()) {
+            case 200 -> new Reply.Got<>(RenewalBatch.repliesOf(ids, answer.body()));
+            case 404 -> new Reply.Got<>(List.of());
+            default -> unknown(answer);
+        };
+        Consumer<Reply<List<Reply<Long>>>> forEach = whole -> then.accept(
+                switch (whole) {
+                    case Reply.Got(List<Reply<Long>> replies) -> replies;
+                    case Reply.Refused(Refusal why) -> Collections.nCopies(ids.length, new Reply.Refused<>(why));
+                    case Reply.Unreachable(String why) -> Collections.nCopies(ids.length, new Reply.Unreachable<>(why));
+                });
+        Bytes request = RenewalBatch.request(ids);
+        ask(leader, "POST", RenewalBatch.PATH, RenewalBatch.BINARY, request, timeoutNanos, reading, forEach);
     }
 
     private static Reply<Long> ttlOf(long id, Bytes body) throws InvalidProtocolBufferException {

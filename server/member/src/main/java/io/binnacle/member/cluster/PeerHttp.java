@@ -57,6 +57,7 @@ public final class PeerHttp {
                 .exact("/downgrade/enabled", allow("GET", this::downgradeEnabled))
                 .exact("/leases", PeerGuard.unlessForeign(member, leases::renew))
                 .exact("/leases/internal", PeerGuard.unlessForeign(member, leases::times))
+                .exact(RenewalBatch.PATH, PeerGuard.unlessForeign(member, allow("POST", leases::renewAll)))
                 .build();
     }
 

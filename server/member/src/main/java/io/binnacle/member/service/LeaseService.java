@@ -27,6 +27,7 @@ import io.binnacle.rpc.RpcMethod;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** etcd's Lease service, except for the keep-alive stream ({@link KeepAliveCall}). */
 public final class LeaseService {
@@ -37,6 +38,8 @@ public final class LeaseService {
 
     private final Services services;
     private final LeaderLeases leases;
+    /** The renewals under way on all keep-alive streams. */
+    private final AtomicInteger renewals = new AtomicInteger();
 
     /** Creates the service for a member; {@code leases} gives access to the leader's lease state. */
     public LeaseService(Services services, LeaderLeases leases) {
@@ -48,7 +51,11 @@ public final class LeaseService {
         return List.of(
                 services.method(NAME, "LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant),
                 services.method(NAME, "LeaseRevoke", LeaseRevokeRequest.getDefaultInstance(), this::revoke),
-                new RpcMethod(NAME, "LeaseKeepAlive", CallKind.BIDI, call -> new KeepAliveCall(services, leases, call)),
+                new RpcMethod(
+                        NAME,
+                        "LeaseKeepAlive",
+                        CallKind.BIDI,
+                        call -> new KeepAliveCall(services, leases, renewals, call)),
                 services.method(NAME, "LeaseTimeToLive", LeaseTimeToLiveRequest.getDefaultInstance(), this::timeToLive),
                 new RpcMethod(NAME, "LeaseLeases", CallKind.UNARY, call -> services.unary(call, LEASES, this::leases)));
     }

@@ -13,7 +13,6 @@ import io.binnacle.member.cluster.LeaderLeases;
 import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.Reply;
-import io.binnacle.rpc.Loop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -25,54 +24,7 @@ class ExpiredLeaseTest {
 
     private final SimTime time = new SimTime();
     private final SimMember life = new SimMember(new Random(1), time);
-    private final TurnLoop loop = new TurnLoop();
-
-    /** A loop that runs its tasks and timers when given a turn. */
-    private final class TurnLoop implements Loop {
-        private record Due(Runnable task, long nanos) {}
-
-        private final List<Due> due = new ArrayList<>();
-
-        void turn() {
-            for (Due next : List.copyOf(due)) {
-                if (next.nanos() <= time.nanos() && due.remove(next)) {
-                    next.task().run();
-                }
-            }
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            due.add(new Due(task, 0));
-        }
-
-        @Override
-        public boolean inLoop() {
-            return true;
-        }
-
-        @Override
-        public Timer schedule(Runnable task, long delayNanos) {
-            Due later = new Due(task, time.nanos() + delayNanos);
-            due.add(later);
-            return () -> due.remove(later);
-        }
-
-        @Override
-        public int index() {
-            return 0;
-        }
-
-        @Override
-        public int count() {
-            return 1;
-        }
-
-        @Override
-        public long nanoTime() {
-            return time.nanos();
-        }
-    }
+    private final TurnLoop loop = new TurnLoop(time);
 
     @Test
     void aKeepAliveOfAnExpiredLeaseIsAnsweredAfterTheRequestTimeout() throws Exception {
