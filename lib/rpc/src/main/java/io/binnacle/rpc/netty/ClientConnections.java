@@ -35,14 +35,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The client connections of one loop. Opens connections and briefly pools a few idle ones. Owned by the loop. */
+/** The client connections of one loop. Opens connections and briefly pools idle ones. Owned by the loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed close is harmless; all other futures have listeners
 final class ClientConnections {
 
     /** Servers close connections after 5 s of idleness, so reusing one close to that limit could lose a request. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    private static final int IDLE_MAX = 4; // per server
+    /** Per server. The responses to a burst come together, and with fewer most of its requests would dial anew. */
+    private static final int IDLE_MAX = 32;
+
     private static final int PORT_MAX = 65_535;
     private static final int HEADER_BYTES_MAX = 64 * 1024;
     private static final int CHUNK_BYTES_MAX = 64 * 1024;

@@ -19,7 +19,9 @@ final class RenewalQueue {
     /** More than one, so that a request on a dead connection does not stop all renewals. */
     static final int BATCHES_MAX = 4;
 
+    /** No more than the HTTP client keeps idle connections for. */
     static final int SINGLES_MAX = 32;
+
     static final int WAITING_MAX = 1 << 14;
 
     private record Renewal(long id, long deadlineNanos, Consumer<Reply<Long>> then) {}
