@@ -6,6 +6,7 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
@@ -15,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many renewals on one stream through a follower, under leaders of both kinds. */
+/** Many renewals on one stream through a follower, under leaders of both kinds and behind the gRPC proxy. */
 final class RenewalsIT {
     private static final Duration WAIT_MAX = Duration.ofSeconds(30);
     private static final int LEASES = 20;
@@ -42,6 +43,10 @@ final class RenewalsIT {
             cluster.lead(OURS);
             renewAll(client);
             renewAll(cluster.client(ETCD));
+            try (ProxyProcess proxy = ProxyProcess.start(ours, cluster.address(OUR_FOLLOWER));
+                    EtcdClient behind = new EtcdClient(proxy.address(), "")) {
+                renewAll(behind);
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import io.binnacle.rpc.Status;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,14 +21,21 @@ final class StreamRelay implements CallReceiver {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamRelay.class);
 
+    /** Small requests are read ahead, or each renewal of a lease would wait for two threads to wake in turn. */
+    private static final int AHEAD_BYTES_MAX = 16 * 1024;
+    /** What a queued request takes besides its bytes. */
+    private static final int ENTRY_BYTES = 96;
+
     private final Upstream upstream;
     private final Semaphore slots;
     private final Call call;
     private final CallContext caller;
     private final Outbox outbox;
     private final boolean clientStreams;
-    /** Holds at most the one requested message, plus empty end-of-stream markers. */
+    /** Holds at most one message beyond {@link #AHEAD_BYTES_MAX}, plus empty end-of-stream markers. */
     private final LinkedBlockingQueue<Optional<Bytes>> requests = new LinkedBlockingQueue<>();
+    /** Of the requests not yet sent. Whoever leaves it below the limit, or brings it there, asks for the next. */
+    private final AtomicLong aheadBytes = new AtomicLong();
 
     private StreamRelay(Upstream upstream, Semaphore slots, Call call, boolean clientStreams) {
         this.upstream = upstream;
@@ -59,8 +67,23 @@ final class StreamRelay implements CallReceiver {
 
     @Override
     public void message(Bytes message) {
+        boolean hasRoom = aheadBytes.addAndGet(heapBytes(message)) < AHEAD_BYTES_MAX;
         requests.add(Optional.of(message));
-        if (!clientStreams) requests.add(Optional.empty());
+        if (!clientStreams) {
+            requests.add(Optional.empty());
+        } else if (hasRoom) {
+            call.request(1);
+        }
+    }
+
+    private void sent(Bytes message) {
+        long before = aheadBytes.getAndAdd(-heapBytes(message));
+        boolean madeRoom = before >= AHEAD_BYTES_MAX && before - heapBytes(message) < AHEAD_BYTES_MAX;
+        if (clientStreams && madeRoom) call.loop().execute(() -> call.request(1));
+    }
+
+    private static long heapBytes(Bytes message) {
+        return (long) message.length() + ENTRY_BYTES;
     }
 
     @Override
@@ -88,7 +111,7 @@ final class StreamRelay implements CallReceiver {
             begun = true;
             for (Optional<Bytes> next = requests.take(); next.isPresent(); next = requests.take()) {
                 upstreamCall.send(next.get(), false);
-                if (clientStreams) call.loop().execute(() -> call.request(1));
+                sent(next.get());
             }
             upstreamCall.halfClose();
         } catch (Refused refused) {
