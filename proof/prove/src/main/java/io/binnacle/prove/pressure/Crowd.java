@@ -20,6 +20,9 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
     /** For all watchers of a role with small values together. More would only measure the processors. */
     private static final int EVENTS_MAX = 2000;
 
+    /** What two cores move for both servers in a few seconds. */
+    private static final int HEAVY_BYTES_MAX = 128 << 20;
+
     enum Route {
         DIRECT("one member"),
         JSON("one member and its JSON gateway"),
@@ -45,7 +48,10 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
         FAST_WATCHERS
     }
 
-    /** Seven routes and nine themes, so that 63 consecutive seeds pair each with each. */
+    /** 512 is the chart's. A large heap has faults of its own, since it allows larger responses. */
+    private static final List<Integer> LIMITS_MIB = List.of(256, 512, 4096, 512, 1024);
+
+    /** Seven routes, five limits and nine themes, so that 63 consecutive seeds pair each with each. */
     private static final List<Route> ROUTES =
             List.of(Route.FOLLOWER, Route.DIRECT, Route.DIRECT, Route.DIRECT, Route.DIRECT, Route.JSON, Route.PROXY);
 
@@ -57,11 +63,15 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
         SplittableRandom random = new SplittableRandom(seed);
         Route route = ROUTES.get(Math.floorMod(seed, ROUTES.size()));
         Dice dice = new Dice(random, route);
-        Hardware hardware = new Hardware(dice.oneOf(1, 2, 4, 8, 32, 64), dice.oneOf(256, 512, 512, 1024));
-        int heavyBytes = (hardware.memoryMiB() << 20) / (route == Route.DIRECT ? dice.oneOf(5, 8) : 8);
+        int memoryMiB = LIMITS_MIB.get(Math.floorMod(seed, LIMITS_MIB.size()));
+        Hardware hardware = new Hardware(dice.oneOf(1, 2, 4, 8, 32, 64), memoryMiB);
+        int share = route == Route.DIRECT ? dice.oneOf(5, 8) : 8;
+        // Half of the smallest machine is often too much for etcd.
+        if (memoryMiB == 256 && route != Route.FOLLOWER) share = dice.oneOf(2, 2, share);
+        int heavyBytes = (int) Math.min(((long) memoryMiB << 20) / share, HEAVY_BYTES_MAX);
         Theme[] themes = Theme.values();
         List<Role> roles = new ArrayList<>();
-        roles.add(dice.role(themes[Math.floorMod(seed, themes.length)], true, Math.min(heavyBytes, 128 << 20)));
+        roles.add(dice.role(themes[Math.floorMod(seed, themes.length)], true, heavyBytes));
         for (int more = dice.oneOf(1, 2); more > 0; more--) {
             // two that compact would refuse each other's revisions
             boolean compacts = roles.stream().anyMatch(Role.Deletions.class::isInstance);
@@ -96,8 +106,10 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
                 case PUTS -> calls(Request.PUT, heavy, bytes * 2 / 3, 1, size);
                 case TXNS -> calls(Request.TXN, heavy, bytes * 2 / 3, 4, size);
                 case FAST_WATCHERS -> watches(Pace.FAST, bytes, oneOf(2, 10), size);
-                case PAUSED_WATCHERS ->
-                    watches(Pace.PAUSED, bytes, Math.clamp(Math.min(bytes / 2, 12_000_000) / size, 2, 100), size);
+                case PAUSED_WATCHERS -> {
+                    int backlogBytes = Math.min(bytes / 2, 12_000_000);
+                    yield watches(Pace.PAUSED, bytes, Math.clamp(backlogBytes / size, 2, heavy ? 100 : 30), size);
+                }
                 case SLOW_WATCHERS -> {
                     int writes = oneOf(8, 12);
                     int watchers = bytes / (writes * 300_000);

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +29,12 @@ final class Group implements AutoCloseable {
 
     private final List<Connection> connections = new ArrayList<>();
     private final @Nullable SlowLink link;
+    private final boolean paused;
     private final long readsFromNanos;
 
     Group(InetSocketAddress server, Access access, Tally tally) throws IOException {
-        readsFromNanos = System.nanoTime() + (access.pace() == Pace.PAUSED ? PAUSE.toNanos() : 0);
+        paused = access.pace() == Pace.PAUSED;
+        readsFromNanos = System.nanoTime() + (paused ? PAUSE.toNanos() : 0);
         boolean slow = access.pace() == Pace.SLOW;
         link = slow ? new SlowLink(server) : null;
         InetSocketAddress address = link == null ? server : link.address();
@@ -48,6 +52,14 @@ final class Group implements AutoCloseable {
     /** Waits while the role is paused. */
     void awaitReading() throws InterruptedException {
         Thread.sleep(Duration.ofNanos(readsFromNanos - System.nanoTime()));
+    }
+
+    /** The same, but a pause lasts up to twice as long until this is done. A busy machine then builds a backlog too. */
+    void awaitReading(CountDownLatch done) throws InterruptedException {
+        awaitReading();
+        if (paused) {
+            var _ = done.await(readsFromNanos + PAUSE.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
     }
 
     /** Runs so many clients at once and waits for all. An interrupt is passed on to them. */

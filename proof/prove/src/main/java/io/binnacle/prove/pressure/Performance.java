@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 /** One crowd and the light client on one site. For one thread, which starts those of the clients. */
 final class Performance implements AutoCloseable {
     /** Several times what a crowd needs on a busy machine. */
-    private static final Duration PHASE_MAX = Duration.ofSeconds(30);
+    private static final Duration PHASE_MAX = Duration.ofSeconds(60);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
 

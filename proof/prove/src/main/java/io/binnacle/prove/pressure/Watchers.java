@@ -14,6 +14,7 @@ import io.binnacle.prove.pressure.Tally.WrongResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +35,7 @@ final class Watchers implements Player {
     private final boolean past;
     private final boolean keepUp;
     private final AtomicLong compacted;
+    private final CountDownLatch written = new CountDownLatch(1);
     /** For each write, its revision once it is acknowledged. */
     private final List<CompletableFuture<Long>> revisions;
     /** For each watcher, a permit for its creation and for each event, and plenty once it has ended. */
@@ -118,6 +120,7 @@ final class Watchers implements Player {
         TxnResponse done = writer.call("KV/Txn", write.request(), TxnResponse.getDefaultInstance())
                 .next();
         revisions.get(index).complete(done.getHeader().getRevision());
+        if (index == revisions.size() - 1) written.countDown();
         if (!write.deletes()) return;
         // A compaction keeps the events of its own revision, so it needs a later one.
         PutResponse later = writer.call("KV/Put", Kv.put("later", "").build(), PutResponse.getDefaultInstance())
@@ -146,7 +149,7 @@ final class Watchers implements Player {
                 }
             }
             progress.get(watcher).release(response.getEventsCount() + (response.getCreated() ? 1 : 0));
-            group.awaitReading();
+            group.awaitReading(written);
         }
     }
 
