@@ -91,6 +91,8 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
     }
 
     private record Dice(SplittableRandom random, Route route) {
+        private static final List<Pace> PACES =
+                List.of(Pace.FAST, Pace.FAST, Pace.FAST, Pace.FAST, Pace.SLOW, Pace.PAUSED);
 
         /** A role that moves about so many bytes. */
         Role role(Theme theme, boolean heavy, int bytes) {
@@ -129,7 +131,7 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
             int calls = Math.clamp(bytes / callBytes, 1, heavy && route != Route.JSON ? 1500 : 300);
             int rounds = heavy ? 1 : Math.min(calls, oneOf(1, 20));
             boolean reads = request != Request.PUT && request != Request.TXN;
-            Pace pace = reads ? Pace.values()[oneOf(0, 0, 0, 0, 1, 2)] : Pace.FAST;
+            Pace pace = reads ? PACES.get(random.nextInt(PACES.size())) : Pace.FAST;
             int connections = Math.min(calls / rounds, oneOf(1, 1, 8, heavy ? 300 : 30));
             // the gateway has no route for a streamed list
             Access access = new Access(connections, route == Route.JSON && request != Request.STREAMED_LIST, pace);

@@ -36,7 +36,7 @@ public record PressureProof(ServerCommand server, ServerCommand etcd, Path direc
         }
         for (Future<Outcome> site : List.of(own, twin)) {
             if (site.state() == Future.State.FAILED && !(site.exceptionNow() instanceof RuntimeException)) {
-                return Optional.of((site == own ? server : etcd).name() + ": " + site.exceptionNow());
+                return Optional.of((site.equals(own) ? server : etcd).name() + ": " + site.exceptionNow());
             }
         }
         Group.rethrow(List.of(own, twin));

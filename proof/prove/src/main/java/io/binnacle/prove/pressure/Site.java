@@ -12,6 +12,7 @@ import io.binnacle.prove.process.ServerLog;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +56,8 @@ final class Site implements AutoCloseable {
             running.add(new Running("the proxy", proxy.handle(), proxy.log(), groups.getLast()));
             entrance = proxy.address();
         }
-        return new InetSocketAddress(ServerSetup.LOOPBACK, Integer.parseInt(entrance.replaceFirst(".*:", "")));
+        return new InetSocketAddress(
+                InetAddress.ofLiteral(ServerSetup.LOOPBACK), Integer.parseInt(entrance.replaceFirst(".*:", "")));
     }
 
     private ServerCommand confined() throws IOException {
