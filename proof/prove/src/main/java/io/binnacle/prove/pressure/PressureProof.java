@@ -34,17 +34,20 @@ public record PressureProof(ServerCommand server, ServerCommand etcd, Path direc
             own = threads.submit(() -> play(crowd, server, "server", prepared));
             twin = threads.submit(() -> play(crowd, etcd, "etcd", prepared));
         }
-        for (Future<Outcome> site : List.of(own, twin)) {
-            if (site.state() == Future.State.FAILED && !(site.exceptionNow() instanceof RuntimeException)) {
-                return Optional.of((site.equals(own) ? server : etcd).name() + ": " + site.exceptionNow());
-            }
-        }
+        Optional<String> unplayed = obstacle(server, own).or(() -> obstacle(etcd, twin));
+        if (unplayed.isPresent()) return unplayed;
         Group.rethrow(List.of(own, twin));
         Outcome ours = own.resultNow();
         Outcome theirs = twin.resultNow();
         System.out.println("  " + etcd.name() + ": " + theirs + "\n  " + server.name() + ": " + ours);
         List<String> shortfalls = ours.shortfalls(theirs);
         return shortfalls.isEmpty() ? Optional.empty() : Optional.of(String.join("\n  ", shortfalls) + ours.warnings());
+    }
+
+    /** Why a site did not start or take the crowd's data. An unchecked exception is a fault of the proof. */
+    private static Optional<String> obstacle(ServerCommand command, Future<Outcome> site) {
+        boolean failed = site.state() == Future.State.FAILED && !(site.exceptionNow() instanceof RuntimeException);
+        return failed ? Optional.of(command.name() + ": " + site.exceptionNow()) : Optional.empty();
     }
 
     private Outcome play(Crowd crowd, ServerCommand command, String folder, Phaser prepared)
