@@ -14,17 +14,9 @@ import io.binnacle.api.v3electionpb.ResignRequest;
 import io.binnacle.api.v3electionpb.ResignResponse;
 import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.LockResponse;
-import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.Status;
-import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Replies;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A client that loses its key in the queue gets no lock and no leadership. An observer outlasts a compaction. */
@@ -114,42 +106,19 @@ class ElectionsAndLocksTest {
         assertThat(again.answer).isNull();
     }
 
-    /** Records the leaders and their proclaimed values. */
-    private static final class Observer implements Replies {
-        private final List<LeaderResponse> heard = new ArrayList<>();
-        private long busyNanos;
-        private @Nullable Status end;
-
-        @Override
-        public long message(Bytes message) {
-            heard.add(Replies.parse(message, LeaderResponse.parser()));
-            return busyNanos;
-        }
-
-        @Override
-        public void ended(Status status) {
-            end = status;
-        }
-
-        private String last() {
-            return heard.isEmpty()
-                    ? ""
-                    : heard.getLast().getKv().getValue().substring(0, 4).toStringUtf8();
-        }
+    /** The number of the last proclamation. */
+    private static String last(Hearing<LeaderResponse> observer) {
+        return observer.heard.getLast().getKv().getValue().substring(0, 4).toStringUtf8();
     }
 
     @Test
-    void anObserverThatReadsSlowlyHearsTheLatestProclamationThoughThoseBeforeItAreCompacted() throws Exception {
-
+    void anObserverThatReadsSlowlyHearsTheLatestProclamationThoughThoseBeforeItAreCompacted() {
         String text = "x".repeat(1000);
         script.put(host, "e/1", "0000" + text);
-        Observer observer = new Observer();
-        observer.busyNanos = 10 * SECOND;
         String path = "/v3electionpb.Election/Observe";
-        ClientCall call =
-                Check.present(host.call(script.link(2, host), path, Metadata.EMPTY, Long.MAX_VALUE, observer));
-        call.send(Bytes.of(
-                LeaderRequest.newBuilder().setName(Script.utf8("e")).build().toByteArray()));
+        var observer = new Hearing<>(script, host, 2, path, Metadata.EMPTY, LeaderResponse.parser());
+        observer.busyNanos = 10 * SECOND;
+        observer.send(LeaderRequest.newBuilder().setName(Script.utf8("e")));
         script.until("the leader is known", () -> !observer.heard.isEmpty());
         long revision = 0;
         for (int at = 1; at <= 300; at++) revision = script.put(host, "e/1", "%04d%s".formatted(at, text));
@@ -158,11 +127,11 @@ class ElectionsAndLocksTest {
 
         script.until(
                 "it hears the latest, or nothing any more",
-                () -> observer.end != null || observer.last().equals("0300"));
+                () -> observer.end != null || last(observer).equals("0300"));
 
         assertThat(observer.end).isNull();
         script.put(host, "e/1", "0301" + text);
-        script.until("it hears what follows", () -> observer.last().equals("0301"));
+        script.until("it hears what follows", () -> last(observer).equals("0301"));
         assertThat(observer.heard)
                 .extracting(leader -> leader.getKv().getModRevision())
                 .isSorted()

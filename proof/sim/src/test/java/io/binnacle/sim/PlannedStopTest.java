@@ -4,16 +4,13 @@ import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
+import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.member.cluster.LeadershipHandover;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
-import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Replies;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,23 +50,14 @@ class PlannedStopTest {
     private void put(Host host) {
         sent++;
         open.merge(host, 1, Integer::sum);
-        Replies replies = new Replies() {
-            @Override
-            public long message(Bytes message) {
-                return 0;
-            }
-
+        Metadata headers = Metadata.of("hasleader", "true");
+        new Hearing<>(script, host, 1, "/etcdserverpb.KV/Put", headers, PutResponse.parser()) {
             @Override
             public void ended(Status status) {
                 open.merge(host, -1, Integer::sum);
                 if (!status.ok()) failures.add("host " + host.number() + ": " + status);
             }
-        };
-        Metadata headers = Metadata.of("hasleader", "true");
-        ClientCall call =
-                Check.present(host.call(script.link(1, host), "/etcdserverpb.KV/Put", headers, 20 * SECOND, replies));
-        call.send(Bytes.of(ApiCalls.putOf("k", "v").toByteArray()));
-        call.halfClose();
+        }.send(ApiCalls.putOf("k", "v").toBuilder());
     }
 
     private void drain(Host host) {

@@ -5,59 +5,24 @@ import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
-import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.Status;
-import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Replies;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** One watch stream in a scripted test, with all the responses it received. */
-final class Watching implements Replies {
-
-    final List<WatchResponse> heard = new ArrayList<>();
-    /** How long each message keeps the client busy. */
-    long busyNanos;
-
-    private final @Nullable ClientCall call;
-
-    @Nullable
-    Status end;
+final class Watching extends Hearing<WatchResponse> {
 
     Watching(Script script, Host host, int client, Metadata headers, WatchCreateRequest... creates) {
-        call = host.call(script.link(client, host), "/etcdserverpb.Watch/Watch", headers, Long.MAX_VALUE, this);
-        for (WatchCreateRequest create : creates) {
-            send(WatchRequest.newBuilder().setCreateRequest(create).build());
-        }
+        super(script, host, client, "/etcdserverpb.Watch/Watch", headers, WatchResponse.parser());
+        for (WatchCreateRequest create : creates) send(WatchRequest.newBuilder().setCreateRequest(create));
         script.until(
                 "all watchers are made",
                 () -> end != null || those(WatchResponse::getCreated).size() == creates.length);
     }
 
-    private void send(WatchRequest request) {
-        if (call == null) throw new AssertionError("no connection");
-        call.send(Bytes.of(request.toByteArray()));
-    }
-
     void askProgress() {
-        send(WatchRequest.newBuilder()
-                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                .build());
-    }
-
-    @Override
-    public long message(Bytes message) {
-        heard.add(Replies.parse(message, WatchResponse.parser()));
-        return busyNanos;
-    }
-
-    @Override
-    public void ended(Status status) {
-        end = status;
+        send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()));
     }
 
     List<Event> events() {
