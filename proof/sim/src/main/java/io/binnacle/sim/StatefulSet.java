@@ -382,7 +382,7 @@ abstract class StatefulSet {
         host.disk().faults(_ -> null);
         if (new RestoreIds(host.disk(), DATA).read().contains(id)) return;
         Path old = new MemberFiles(host.disk(), DATA, null).setAside(Instant.EPOCH);
-        Check.present(backup).restore(host.disk(), "etcd-0", Map.of("etcd-0", List.of(url(host))), "at " + now());
+        Check.present(backup).restore(host.disk(), "etcd-0", Map.of("etcd-0", List.of(url(host))), "at " + now(), 1);
         new RestoreIds(host.disk(), old == null ? DATA : old).stage(id, "--latest", DATA);
     }
 

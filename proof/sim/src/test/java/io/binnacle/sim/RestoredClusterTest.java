@@ -73,7 +73,7 @@ class RestoredClusterTest {
     private void restore(Host host) throws IOException {
         script.wipe(host);
         host.raisesAlarms(false); // as by default: etcd's checks would stop all writes on an old member's hash
-        saved.getFirst().restore(host.disk(), "m" + host.number(), Script.naming(script.hosts), script.token);
+        saved.getFirst().restore(host.disk(), "m" + host.number(), Script.naming(script.hosts), script.token, 1);
         script.start(host);
     }
 }

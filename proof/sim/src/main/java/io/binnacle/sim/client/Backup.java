@@ -104,7 +104,7 @@ public record Backup(Bytes database, HashKVResponse hash) {
     }
 
     /** Writes the data directory of one founder of a new cluster, in the steps of {@code etcdutl snapshot restore}. */
-    public void restore(SimDisk disk, String name, Map<String, List<String>> founders, String token) {
+    public void restore(SimDisk disk, String name, Map<String, List<String>> founders, String token, long term) {
         List<String> listed = new ArrayList<>();
         founders.forEach((each, urls) -> urls.forEach(url -> listed.add(each + "=" + url)));
         try {
@@ -118,7 +118,7 @@ public record Backup(Bytes database, HashKVResponse hash) {
                 writer.commit();
             }
             Path wal = DATA.resolve(DataLayout.WAL);
-            member.writeLog(disk, name, RestoredMember.FIRST_TERM, wal, DATA.resolve(DataLayout.SNAP));
+            member.writeLog(disk, name, term, wal, DATA.resolve(DataLayout.SNAP));
             for (Path above = DATABASE.getParent(); above != null; above = above.getParent()) disk.syncDirectory(above);
         } catch (IOException | CommandFailure failed) {
             throw new IllegalStateException("a restore has failed on a sound disk", failed);

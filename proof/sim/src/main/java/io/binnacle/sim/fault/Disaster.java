@@ -1,9 +1,13 @@
 package io.binnacle.sim.fault;
 
+import static io.binnacle.restore.RestoredMember.FIRST_TERM;
+
+import io.binnacle.restore.RestoredTerm;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,15 +38,33 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         }
     }
 
-    /** Restores a cluster of one, and lets it grow. The old members may run on beside it. */
+    /**
+     * Restores a cluster of one, and lets it grow. The old members may run on beside it. It wakes up in the first term,
+     * as after {@code etcdutl}, or above all terms that clients have seen, as after our own tools.
+     */
     private void restoreAlone(Backup backup, Host host) {
         List<Host> others = shuffledHosts();
         others.remove(host);
+        long seen = random.nextBoolean()
+                ? 0
+                : cluster.hosts().stream().mapToLong(Disaster::termOf).max().orElse(0);
+        long term = seen == 0
+                ? FIRST_TERM
+                : RestoredTerm.after(0, Instant.ofEpochMilli(host.clock().wallMillis()));
         cluster.fork(backup.revision(), backup.revision());
         others.forEach(cluster::retire);
         cluster.setups().found(List.of(host), random.nextInt(4) > 0);
-        restore(backup, host);
-        world.await(() -> host.votes() && !cluster.hasStrays(), () -> grow(Math.min(others.size(), 2)));
+        restore(backup, host, term);
+        world.await(() -> host.votes() && !cluster.hasStrays(), () -> {
+            if (termOf(host) <= seen) throw new Violation("term", "it went back from " + seen + " to " + termOf(host));
+            grow(Math.min(others.size(), 2));
+        });
+    }
+
+    private static long termOf(Host host) {
+        return host.life() == null
+                ? 0
+                : host.life().member().raft().leadership().term();
     }
 
     /**
@@ -59,11 +81,11 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         List<Host> early = order.subList(0, order.size() - 1);
         long nanos = 0;
         for (Host host : early) {
-            world.after(nanos, () -> restore(backup, host));
+            world.after(nanos, () -> restore(backup, host, FIRST_TERM));
             nanos += random.nextLong(random.nextBoolean() ? SECOND / 5 : 5 * SECOND);
         }
         Runnable finish = () -> {
-            restore(backup, last);
+            restore(backup, last, FIRST_TERM);
             world.await(cluster::allVote, done);
         };
         if (oneReturns) {
@@ -76,18 +98,18 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
     }
 
     /** Takes longer than the old process's last messages, which nobody could tell from those of the new one. */
-    private void restore(Backup backup, Host host) {
+    private void restore(Backup backup, Host host, long term) {
         cluster.keepDown(host, false);
-        world.after(SECOND, () -> startRestored(backup, host));
+        world.after(SECOND, () -> startRestored(backup, host, term));
     }
 
-    private void startRestored(Backup backup, Host host) {
+    private void startRestored(Backup backup, Host host, long term) {
         world.note("host " + host.number() + " is restored");
         faults.replaceDisk(host, null);
         Setups setups = cluster.setups();
         setups.name(host, setups.naming(cluster.hosts()), false);
         Setups.Flags flags = setups.flags(host);
-        backup.restore(host.disk(), flags.name, flags.cluster, flags.token);
+        backup.restore(host.disk(), flags.name, flags.cluster, flags.token, term);
         host.raisesAlarms(false); // as by default: etcd's checks would stop all writes on an old member's hash
         cluster.adopt(host);
         cluster.release(host);
