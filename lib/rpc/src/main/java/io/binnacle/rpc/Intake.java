@@ -1,15 +1,18 @@
 package io.binnacle.rpc;
 
 import io.binnacle.base.Allowance;
-import java.util.LinkedHashSet;
-import java.util.SequencedSet;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Paces the large requests of some methods. A request needs a <em>turn</em> before the transport reads it, and waits in
- * its client until then. Turns are given in order, as long as the requests that are arriving and those that the service
- * {@linkplain #hold holds} leave room. Thread-safe.
+ * its client until then. Turns are given as long as the requests that are arriving and those that the service
+ * {@linkplain #hold holds} leave room. The order is that of fair queueing: the order in which the requests would be
+ * complete if all that wait were read at the same rate. So a small one passes large ones, but not for ever.
+ * Thread-safe.
  */
 public final class Intake {
 
@@ -20,8 +23,15 @@ public final class Intake {
     private static final long TURN_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private final Allowance bytes;
-    private final SequencedSet<Turn> waiting = new LinkedHashSet<>(); // guarded by this
     private volatile boolean anyWaits;
+
+    // Guarded by this.
+    private final NavigableSet<Turn> waiting = new TreeSet<>(
+            Comparator.comparingLong((Turn turn) -> turn.dueBytes).thenComparingLong(turn -> turn.number));
+    /** How much would have been read by now of a request that has always waited. */
+    private long shareBytes;
+
+    private long turns;
 
     /** The last request that gets its turn may exceed {@code bytesMax}, so that any legal one fits. */
     public Intake(long bytesMax) {
@@ -46,6 +56,7 @@ public final class Intake {
     private synchronized void advance() {
         while (!waiting.isEmpty() && bytes.hasRoom()) {
             Turn next = waiting.removeFirst();
+            shareBytes += Math.ceilDiv(next.requestBytes, waiting.size() + 1);
             bytes.take(next.requestBytes);
             next.loop.execute(next::given);
         }
@@ -57,6 +68,8 @@ public final class Intake {
         private final Loop loop;
         private final int requestBytes;
         private final Runnable then;
+        private long dueBytes;
+        private long number; // 0 unless it has waited
         private boolean open; // it waits or counts
         private Loop.@Nullable Timer lapse;
 
@@ -71,6 +84,8 @@ public final class Intake {
             open = true;
             synchronized (Intake.this) {
                 if (!isOpen()) {
+                    dueBytes = shareBytes + requestBytes;
+                    number = ++turns;
                     waiting.add(this);
                     anyWaits = true;
                     return false;

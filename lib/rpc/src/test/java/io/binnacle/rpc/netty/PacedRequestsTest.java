@@ -105,18 +105,18 @@ class PacedRequestsTest {
     }
 
     @Test
-    void connectionsTakeTurns() throws IOException {
+    void smallRequestsOfOneConnectionPassALargeOneOfAnotherButNotAll() throws IOException {
         intake.hold(ROOM_BYTES);
-        try (RawClient busy = RawClient.open(server.port());
-                RawClient light = RawClient.open(server.port())) {
-            for (int stream = 1; stream < 20; stream += 2) busy.call(stream, PACED, 5000);
+        try (RawClient large = RawClient.open(server.port());
+                RawClient busy = RawClient.open(server.port())) {
+            large.call(1, PACED, 10_000);
+            settle(large);
+            for (int stream = 1; stream < 30; stream += 2) busy.call(stream, PACED, 3000);
             settle(busy);
-            light.call(1, PACED, 3000);
-            settle(light);
 
             intake.release(Intake.PACED_BYTES_MIN); // room for one at a time
-            light.next(RawClient.DATA);
-            assertThat(seen).startsWith(5000, 3000);
+            large.next(RawClient.DATA);
+            assertThat(seen).startsWith(3000, 3000, 3000, 3000, 3000, 10_000);
         }
     }
 
