@@ -30,6 +30,10 @@ public final class FakeExchange implements HttpExchange {
     public Metadata answered = Metadata.EMPTY;
     public Bytes body = Bytes.EMPTY;
     public long heldBytes;
+    /** It is writable while the body is shorter. */
+    private long readBytes = Long.MAX_VALUE;
+
+    private Runnable resumed = () -> {};
 
     public FakeExchange(String method, String target, Metadata headers) {
         this(method, target, headers, Bytes.EMPTY);
@@ -164,7 +168,13 @@ public final class FakeExchange implements HttpExchange {
 
     @Override
     public boolean writable() {
-        return true;
+        return body.length() < readBytes;
+    }
+
+    /** Simulates a client that reads this much of the response, and then pauses. */
+    public void readUpTo(long bytes) {
+        readBytes = bytes;
+        resumed.run();
     }
 
     @Override
@@ -174,7 +184,9 @@ public final class FakeExchange implements HttpExchange {
     }
 
     @Override
-    public void onWritable(Runnable resumed) {}
+    public void onWritable(Runnable task) {
+        resumed = task;
+    }
 
     @Override
     public void end() {

@@ -5,6 +5,7 @@ import io.binnacle.rpc.Code;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.SlicedBody;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ final class CallAnswer {
         this.lines = route.method().kind().serverStreams();
         this.resumed = resumed;
         this.out = new JsonOutput(lines);
-        exchange.onWritable(this::goOn);
+        exchange.onWritable(() -> exchange.loop().giveWay(this::goOn));
     }
 
     boolean writable() {
@@ -48,14 +49,17 @@ final class CallAnswer {
     }
 
     private void goOn() {
-        if (body != null) {
-            pump();
-        } else {
-            resumed.run();
-        }
+        pump(false);
+        if (writable()) resumed.run();
     }
 
+    /** A large message of a stream is converted as the client reads it, unless more is sent before that. */
     void message(Bytes message) {
+        if (lines && message.length() > PIECE_BYTES) {
+            message(message.length(), new SlicedBody(message, message.length(), () -> {}));
+            return;
+        }
+        completeLine();
         if (lines) out.raw("{\"result\":");
         JsonAnswer json = new JsonAnswer(route.answer(), out);
         json.add(message);
@@ -67,6 +71,11 @@ final class CallAnswer {
         }
     }
 
+    /** Converts the rest of a message that was sent whole, so that something else may follow it. */
+    void completeLine() {
+        if (body instanceof SlicedBody && lines) pump(true);
+    }
+
     private void line() {
         out.raw("}\n");
         if (!started) exchange.start(200, GOOD);
@@ -76,16 +85,17 @@ final class CallAnswer {
 
     /** Sends one large message. Only the end of the call may follow. */
     void message(long length, MessageBody source) {
+        completeLine();
         if (!started) exchange.start(200, GOOD);
         started = true;
         if (lines) out.raw("{\"result\":");
         body = source;
         bodyLeft = length;
         bodyJson = new JsonAnswer(route.answer(), out);
-        pump();
+        pump(false);
     }
 
-    private void pump() {
+    private void pump(boolean all) {
         MessageBody source = body;
         JsonAnswer json = bodyJson;
         while (source != null && json != null && bodyLeft > 0) {
@@ -98,7 +108,7 @@ final class CallAnswer {
                 exchange.abort();
                 return;
             }
-            if (!exchange.writable()) return;
+            if (!all && !exchange.writable()) return;
             Bytes piece;
             try {
                 piece = source.next((int) Math.min(bodyLeft, PIECE_BYTES));
@@ -170,6 +180,7 @@ final class CallAnswer {
 
     /** Reports a failed call. */
     void fail(Status why) {
+        completeLine();
         if (!lines && started) {
             exchange.abort(); // the only way to signal failure mid-response
             return;

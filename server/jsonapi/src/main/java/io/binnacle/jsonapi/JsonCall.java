@@ -258,6 +258,7 @@ final class JsonCall implements Call, HttpBody {
         if (ended) return;
         CallReceiver current = receiver;
         over(why.code());
+        answer.completeLine();
         answer.closeBody();
         if (current != null) current.cancelled(why);
         answer.fail(why);

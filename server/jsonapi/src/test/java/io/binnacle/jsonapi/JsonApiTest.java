@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -15,8 +16,10 @@ import io.binnacle.rpc.Code;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;
 import java.nio.ByteBuffer;
@@ -150,6 +153,60 @@ class JsonApiTest {
         service.call.finish(new Status(Code.UNAVAILABLE, "gone <>"));
         assertThat(exchange.status).isEqualTo(200);
         assertThat(exchange.body.toUtf8()).endsWith("{\"error\":{\"code\":14,\"message\":\"gone \\u003c\\u003e\"}}\n");
+    }
+
+    @Test
+    void aLargeMessageOfAStreamIsConvertedAsItIsReadAndStaysWholeWhateverFollows() {
+        String reason = "x".repeat(500_000);
+        Bytes large = Bytes.of(
+                WatchResponse.newBuilder().setCancelReason(reason).build().toByteArray());
+        String line = "{\"result\":{\"cancel_reason\":\"" + reason + "\"}}\n";
+        FakeExchange exchange = post(gateway(0), "/v3/watch", "{}");
+        Service service = calls.getFirst();
+        exchange.readUpTo(0);
+
+        service.call.send(large);
+        assertThat(exchange.body.length()).isZero();
+        assertThat(exchange.heldBytes).isGreaterThan(reason.length());
+        assertThat(service.call.writable()).isFalse();
+        exchange.readUpTo(line.length() + 1);
+        assertThat(exchange.body.toUtf8()).isEqualTo(line);
+        assertThat(service.call.writable()).isTrue();
+
+        exchange.readUpTo(0);
+        service.call.send(large);
+        service.call.send(Bytes.EMPTY);
+        service.call.send(large);
+        service.call.finish(new Status(Code.UNAVAILABLE, "gone"));
+        assertThat(exchange.body.toUtf8())
+                .isEqualTo(
+                        line + line + "{\"result\":{}}\n" + line + "{\"error\":{\"code\":14,\"message\":\"gone\"}}\n");
+        assertThat(exchange.heldBytes).isZero();
+    }
+
+    @Test
+    void aLargeBodyIsReadOnlyWhenItIsItsTurn() {
+        Intake intake = new Intake(4000);
+        List<RpcMethod> paced = JsonMethods.of(method -> call -> {
+                    calls.add(new Service(call));
+                    return calls.getLast();
+                })
+                .stream()
+                .map(each -> new RpcMethod(each.service(), each.method(), each.kind(), each.handler(), intake))
+                .toList();
+        JsonApi gateway = new JsonApi(paced, RpcObserver.NONE, 1, 10_000, 0);
+        String large = "{}" + " ".repeat(4998);
+        intake.hold(4000);
+
+        post(gateway, "/v3/kv/put", large, "Content-Length", "5000").leave();
+        post(gateway, "/v3/kv/put", large, "Content-Length", "5000");
+        post(gateway, "/v3/kv/put", large, "Transfer-Encoding", "chunked");
+        post(gateway, "/v3/kv/put", "{}", "Content-Length", "2");
+        assertThat(calls).hasSize(1);
+
+        intake.release(4000);
+        assertThat(calls).hasSize(3);
+        assertThat(intake.isOpen()).isTrue();
     }
 
     @Test

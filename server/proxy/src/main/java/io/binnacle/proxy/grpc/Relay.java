@@ -7,8 +7,8 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Intake;
-import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.RoomWait;
+import io.binnacle.rpc.SlicedBody;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,21 +95,7 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
         private void sendWhenThereIsRoom(Bytes response) {
             int bytes = response.length();
             if (!room.admits(Math.min(bytes, QUEUED_BYTES_MAX), () -> sendWhenThereIsRoom(response))) return;
-            call.send(bytes, new MessageBody() {
-                private int sent;
-
-                @Override
-                public Bytes next(int maxBytes) {
-                    int from = sent;
-                    sent = Math.min(bytes, from + maxBytes);
-                    return response.slice(from, sent);
-                }
-
-                @Override
-                public void close() {
-                    relay.budget.give(bytes);
-                }
-            });
+            call.send(bytes, new SlicedBody(response, 0, () -> relay.budget.give(bytes)));
             call.finish(Status.OK);
         }
     }
