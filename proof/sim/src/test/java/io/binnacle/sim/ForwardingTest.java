@@ -5,8 +5,6 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
-import io.binnacle.member.setup.MemberLimits;
-import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.raft.MessageType;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
@@ -95,8 +93,7 @@ class ForwardingTest {
     }
 
     private Host found(int members, int inboxBytes) throws IOException {
-        var limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, inboxBytes, 5000, 1 << 30, 1 << 30);
-        script.found(members, host -> host.bounds(Bounds.WIDE.with(limits)));
+        script.found(members, host -> host.bounds(Bounds.of(inboxBytes, 1 << 30, 1 << 30)));
         script.run(SECOND);
         return script.leader();
     }

@@ -11,10 +11,8 @@ import io.binnacle.base.Seed;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.ConsensusProbe;
 import io.binnacle.member.log.KeptLog;
-import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.mvcc.KvExecutor;
-import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -54,8 +52,7 @@ class KeptLogTest {
 
     @Test
     void aTransferThatTheLogOutgrowsIsAbortedAndRepeated() throws Exception {
-        MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 10_000, 1 << 30);
-        script.found(3, host -> host.bounds(Bounds.WIDE.with(limits)));
+        script.found(3, host -> host.bounds(Bounds.of(1 << 20, 10_000, 1 << 30)));
         Host leader = script.leader();
         Host away = leaveBehind();
 
@@ -241,9 +238,8 @@ class KeptLogTest {
     @ParameterizedTest
     @CsvSource({"100, true", "1000000, false"})
     void aFollowerReopensOnTheSnapshotOnlyIfTwoIndexesDoNotFit(long indexBytes, boolean reopens) throws Exception {
-        MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 1 << 30, indexBytes);
         script.keepLog(50, 20, 40_000);
-        script.found(3, host -> host.bounds(Bounds.WIDE.with(limits)));
+        script.found(3, host -> host.bounds(Bounds.of(1 << 20, 1 << 30, indexBytes)));
         Host leader = script.leader();
         Host away = script.follower();
         script.core.putAll(leader, 10, "before");

@@ -8,8 +8,6 @@ import io.binnacle.backend.StoreDamage;
 import io.binnacle.base.Seed;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
-import io.binnacle.member.setup.MemberLimits;
-import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -105,8 +103,7 @@ class ReopeningTest {
         script.run(10 * SECOND); // all have agreed
         Host host = script.follower();
         long bytes = (long) (indexes * script.published(host).kv().index().heapBytes());
-        MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 1 << 20, 5000, 1 << 30, bytes);
-        host.bounds(Bounds.WIDE.with(limits));
+        host.bounds(Bounds.of(1 << 20, 1 << 30, bytes));
         host.stop();
         script.start(host);
         script.awaitReady();

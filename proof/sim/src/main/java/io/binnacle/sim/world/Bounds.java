@@ -61,6 +61,13 @@ public record Bounds(
                 sometimes(random, 64, wide.indexBytes())));
     }
 
+    /** Wide bounds, but for these three of the member's limits. */
+    public static Bounds of(long inboxBytes, long catchupBytes, long indexBytes) {
+        RaftLimits raft = WIDE.member.raft();
+        return WIDE.with(new MemberLimits(
+                StoreLimits.DEFAULT, raft, 256, 1 << 20, inboxBytes, inboxBytes, 5000, catchupBytes, indexBytes));
+    }
+
     /** These bounds, with other limits for the member itself. */
     public Bounds with(MemberLimits limits) {
         return new Bounds(limits, loopKeys, uncommittedBytes, turnNanosMax, pieceBytes, backlog);

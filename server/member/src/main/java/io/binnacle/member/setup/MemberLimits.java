@@ -50,23 +50,13 @@ public record MemberLimits(
         Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
     }
 
-    /** Allows as many bytes of proposals in the inbox as of appends. */
-    public MemberLimits(
-            StoreLimits store,
-            int logBatches,
-            long logBytes,
-            long inboxBytes,
-            long applyLag,
-            long catchupBytes,
-            long indexBytes) {
-        this(store, RAFT, logBatches, logBytes, inboxBytes, inboxBytes, applyLag, catchupBytes, indexBytes);
-    }
-
     /** Allows 4 KiB a batch on average, and as much in the inbox. Uses the production limits for snapshots. */
     public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
         this(
                 store,
+                RAFT,
                 logBatches,
+                logBatches * 4096L,
                 logBatches * 4096L,
                 logBatches * 4096L,
                 applyLag,
