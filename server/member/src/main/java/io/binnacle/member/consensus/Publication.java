@@ -11,6 +11,7 @@ import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.raft.NodeId;
 import java.util.List;
@@ -97,9 +98,12 @@ final class Publication implements Agent {
         return due && (member.published().appliedTerm() > 1 || isAlone());
     }
 
+    /** A founder whose own addition comes first is the only member until it has applied the next. */
     private boolean isAlone() {
-        List<Member> members = member.membership().members();
-        return members.size() == 1 && members.getFirst().id() == member.id();
+        Published now = member.published();
+        List<Member> members = now.membership().members();
+        boolean knowsAll = now.appliedIndex() >= member.raft().committed();
+        return knowsAll && members.size() == 1 && members.getFirst().id() == member.id();
     }
 
     /**

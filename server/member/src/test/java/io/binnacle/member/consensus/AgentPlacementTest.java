@@ -152,7 +152,8 @@ class AgentPlacementTest {
         Waker all = () -> threads.forEach(AgentThread::wake);
         BackendConfig backend = BackendConfig.defaults(all, all, failures::add);
         WalConfig log = new WalConfig(1 << 20, 64 << 10);
-        var world = SimMember.alone(SystemDisk.unsynced(), clock, new Random(1), all, backend, log, Runnable::run);
+        var world = SimMember.alone(
+                SystemDisk.unsynced(), clock, new Random(1), all, backend, log, Runnable::run, MemberLimits.DEFAULT);
         return new MemberStart(setup, world).start();
     }
 }

@@ -18,6 +18,7 @@ import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.MemberStart;
@@ -168,7 +169,14 @@ class RecordedGroupTest {
         BackendConfig backend = BackendConfig.defaults(none, none, why -> failures.add(new IllegalStateException(why)))
                 .withFile(0, false);
         MemberWorld world = SimMember.alone(
-                new SystemDisk(), clock, new Random(2), none, backend, WalConfig.DEFAULT, Runnable::run);
+                new SystemDisk(),
+                clock,
+                new Random(2),
+                none,
+                backend,
+                WalConfig.DEFAULT,
+                Runnable::run,
+                MemberLimits.DEFAULT);
         LocalMember member = new MemberStart(setup, world).start();
         agents.clear();
         agents.addAll(List.of(

@@ -70,6 +70,8 @@ public final class SimMember {
     private @Nullable Agent stalled;
     private long turns;
 
+    MemberLimits limits = MemberLimits.DEFAULT;
+
     /** For a test that needs neither its own seed nor the time. */
     public SimMember() {
         this(new Random(1), new SimTime());
@@ -154,12 +156,19 @@ public final class SimMember {
         BackendConfig backend = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
                 .withBytes(1 << 20, 2 << 10, 4 << 10)
                 .withFile(0, false);
-        return alone(disk, clock, random, () -> {}, backend, WalConfig.DEFAULT, Runnable::run);
+        return alone(disk, clock, random, () -> {}, backend, WalConfig.DEFAULT, Runnable::run, limits);
     }
 
     /** The surroundings of a member that has no peers. {@code waker} wakes all of its threads. */
     public static MemberWorld alone(
-            Disk disk, Clock clock, Random random, Waker waker, BackendConfig backend, WalConfig log, Offload offload) {
+            Disk disk,
+            Clock clock,
+            Random random,
+            Waker waker,
+            BackendConfig backend,
+            WalConfig log,
+            Offload offload,
+            MemberLimits limits) {
         return new MemberWorld(
                 disk,
                 clock,
@@ -172,7 +181,7 @@ public final class SimMember {
                 ReadAhead.BY_TURNS,
                 TransportFactory.NONE,
                 RemoteCluster.NONE,
-                MemberLimits.DEFAULT);
+                limits);
     }
 
     /** Opens the member from its directory without running any agent. */

@@ -15,6 +15,7 @@ import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.member.health.Reopening;
+import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
@@ -44,7 +45,8 @@ class EarlyReadingTest {
             () -> {},
             BackendConfig.defaults(() -> {}, () -> {}, why -> {}),
             WalConfig.DEFAULT,
-            work::add);
+            work::add,
+            MemberLimits.DEFAULT);
     private final IndexRoom room = new IndexRoom(1000);
     private final EarlyReading early = new EarlyReading(world, room);
 

@@ -1,0 +1,38 @@
+package io.binnacle.member.consensus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.raft.RaftLimits;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A published member with a blank log has lost its data, so a founder with peers must not publish itself early. */
+class PublicationTest {
+
+    /** With one of these tokens, the member's own addition is the first entry. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c", "d"})
+    void aFounderThatHasAppliedOnlyItsOwnAdditionDoesNotTakeItselfForAlone(String token) throws Exception {
+        SimMember sim = new SimMember();
+        RaftLimits oneEntryAtATime = new RaftLimits(1 << 20, 1, 1 << 20, 512, 1 << 20);
+        MemberLimits wide = MemberLimits.DEFAULT;
+        sim.limits = new MemberLimits(
+                wide.store(), oneEntryAtATime, 256, 1 << 20, 1 << 20, 1 << 20, 5000, 1 << 20, wide.indexBytes());
+        MemberSetup alone = SimMember.setup(10_000);
+        List<String> own = List.of(SimMember.PEER_URL);
+        var founders = Map.of("m1", own, "m2", List.of("http://127.0.0.1:12004"));
+        var cluster = new MemberSetup.Cluster(own, founders, token, false, 1, false);
+        LocalMember member = sim.open(
+                SimMember.emptyDisk(),
+                new MemberSetup(alone.attributes(), cluster, alone.timing(), alone.log(), alone.storage()));
+
+        member.publish();
+        sim.run(() -> member.membership().members().size() == 2);
+
+        assertThat(member.proposals().pendingBytes()).isZero();
+    }
+}
