@@ -22,6 +22,8 @@ import java.util.SplittableRandom;
 record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom random, Runnable done) {
 
     private static final long SECOND = 1_000_000_000L;
+    /** The operator's clock is right. One that goes back between two restores takes the term with it. */
+    private static final Instant START = Instant.parse("2023-11-14T22:13:20Z");
 
     List<Host> shuffledHosts() {
         List<Host> hosts = new ArrayList<>(cluster.hosts());
@@ -48,9 +50,7 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
         long seen = random.nextBoolean()
                 ? 0
                 : cluster.hosts().stream().mapToLong(Disaster::termOf).max().orElse(0);
-        long term = seen == 0
-                ? FIRST_TERM
-                : RestoredTerm.after(0, Instant.ofEpochMilli(host.clock().wallMillis()));
+        long term = seen == 0 ? FIRST_TERM : RestoredTerm.after(0, START.plusNanos(world.now()));
         cluster.fork(backup.revision(), backup.revision());
         others.forEach(cluster::retire);
         cluster.setups().found(List.of(host), random.nextInt(4) > 0);

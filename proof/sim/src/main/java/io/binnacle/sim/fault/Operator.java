@@ -67,10 +67,10 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
     /** The other of two may need a removed member to hear that the removal is committed, as with etcd. */
     private boolean maySwitchOff(long id) {
         Stream<Life> lives = cluster.hosts().stream().flatMap(host -> Stream.ofNullable(host.life()));
-        return cluster.hosts().size() > 2
-                || lives.map(Life::member)
-                        .anyMatch(
-                                other -> other.id() != id && other.membership().member(id) == null);
+        return lives.map(Life::member).filter(other -> other.id() != id).anyMatch(other -> {
+            var known = other.membership();
+            return known.voters() > (known.member(id) == null ? 1 : 2) || known.isLastVoter(other.id());
+        });
     }
 
     /** Removes a member, and adds a voter on a new machine in its place. */
