@@ -33,6 +33,14 @@ public record HeapShares(long heapBytes) {
         return Math.min(heapBytes / 16, 256 * MIB);
     }
 
+    /**
+     * For large writes, from their first byte until they are applied. They pass through {@link #bufferBytes} and
+     * {@link #proposalBytes}, and leave room in both. More than 16 MiB would only delay the small writes behind them.
+     */
+    public long intakeBytes() {
+        return Math.min(Math.min(bufferBytes() / 5, proposalBytes() / 2), 16 * MIB);
+    }
+
     /** For entries that have arrived from other members. */
     public long peerInboxBytes() {
         return Math.min(heapBytes / 16, 64 * MIB);

@@ -104,8 +104,9 @@ public final class BufferBudget {
         for (Consumer<Eviction> listener : listeners) listener.accept(eviction);
     }
 
-    boolean isHalfFull() {
-        return heldBytes.sum() > heap.max() / 2;
+    /** Whether more than so many quarters of the heap's share are held. */
+    boolean exceeds(int quarters) {
+        return heldBytes.sum() > heap.max() / 4 * quarters;
     }
 
     /** The number of bytes that may currently be handed to a socket. */

@@ -86,6 +86,11 @@ final class Deframer {
         if (bytes > 0) target.consumed(bytes);
     }
 
+    /** The bytes that have come and are not read yet. */
+    int heldBytes() {
+        return heldBytes;
+    }
+
     private void report() {
         byte[] begun = message;
         int bytes = heldBytes + (begun == null ? 0 : begun.length);

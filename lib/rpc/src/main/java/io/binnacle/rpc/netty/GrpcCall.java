@@ -141,7 +141,12 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     @Override
     public int data(ByteBuf data, boolean end) {
         clientDone |= end;
-        return inbound.data(data, end);
+        int consumed = inbound.data(data, end);
+        if (upload != null && upload.overflows(inbound.heldBytes())) {
+            connection.windows().narrow(true); // first, so that the client's next attempt stays in the client
+            connection.reset(stream, Http2Error.REFUSED_STREAM);
+        }
+        return consumed;
     }
 
     @Override

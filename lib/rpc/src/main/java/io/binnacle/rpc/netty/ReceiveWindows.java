@@ -15,7 +15,7 @@ final class ReceiveWindows {
     /** The window that all streams share. It is refilled on arrival, so it costs no memory. */
     private static final int CONNECTION_BYTES = 16 << 20;
     /** A request that needs no turn still fits, with its prefix. */
-    private static final int NARROW_BYTES = Intake.PACED_BYTES_MIN + Deframer.PREFIX_BYTES;
+    static final int NARROW_BYTES = Intake.PACED_BYTES_MIN + Deframer.PREFIX_BYTES;
 
     private final GrpcConnection connection;
     private boolean opened;

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A stream's window is not refilled before its turn.
- *   <li>While many wait, all streams get a narrow window, since their first windows alone could fill the heap.
+ *   <li>First windows alone could fill the heap. So while many wait, or the buffers are half full, all streams get a
+ *       narrow one.
  *   <li>While the buffers are half full, the socket is not read unless a request has its turn.
+ *   <li>If what was sent before that takes a third quarter, its stream is refused, which spares the connection.
  * </ul>
  *
  * Owned by the connection's loop.
@@ -48,8 +50,9 @@ final class Uploads {
         while (!waiting.isEmpty() && waiting.getFirst().ask())
             waiting.getFirst().read();
         advancing = false;
-        if (waiting.isEmpty() || waiting.size() >= CROWD) windows.narrow(!waiting.isEmpty());
-        reads.pause(!waiting.isEmpty() && arrivingBytes == 0 && budget.isHalfFull());
+        boolean tight = !waiting.isEmpty() && budget.exceeds(2);
+        if (tight || waiting.size() >= CROWD) windows.narrow(true);
+        reads.pause(tight && arrivingBytes == 0);
     }
 
     /** One request, from its length prefix until the service has seen it. */
@@ -90,12 +93,18 @@ final class Uploads {
             then.run();
         }
 
+        /** Whether it must be refused, now that this much of it has come. */
+        boolean overflows(int heldBytes) {
+            return !arriving && heldBytes > ReceiveWindows.NARROW_BYTES && budget.exceeds(3);
+        }
+
         /** Call once, when the service has seen the request or its call has ended. */
         void end() {
             if (turn != null) turn.end();
             if (arriving) arrivingBytes -= bytes;
             waiting.remove(this);
             advance();
+            if (waiting.isEmpty() && !budget.exceeds(2)) windows.narrow(false);
         }
     }
 }

@@ -33,17 +33,13 @@ final class Writes {
     /** The writes that may wait for old values. Further ones are proposed at once. */
     private static final long LOADING_BYTES_MAX = 2 << 20;
 
-    /** Enough to keep any disk busy. More would only lengthen the log in front of every small write. */
-    private static final long INTAKE_BYTES_MAX = 16 << 20;
-
     private final Services services;
     private final LocalMember member;
     private final LongReads longReads;
     /** By the index of their loops. */
     private final Map<Integer, WriteLane> lanes = new ConcurrentHashMap<>();
 
-    /** The other half of the share is for small writes, and for the last large one that is let in. */
-    private final Intake intake = new Intake(Math.min(HeapShares.PROCESS.proposalBytes() / 2, INTAKE_BYTES_MAX));
+    private final Intake intake = new Intake(HeapShares.PROCESS.intakeBytes());
 
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong loadingBytes = new AtomicLong();

@@ -35,9 +35,7 @@ public final class GrpcProxy implements AutoCloseable {
     private final Registration registration;
     private final LeasingKv leasing;
     private final Allowance budget = new Allowance(HeapShares.PROCESS.relayBytes());
-    /** Half of what the budget keeps for requests. */
-    private final Intake intake = new Intake(budget.max() / 8);
-
+    private final Intake intake = new Intake(HeapShares.PROCESS.intakeBytes());
     private final Semaphore slots = new Semaphore(STREAMS_MAX);
 
     /** Forwards calls to {@code upstream}, which is closed with the proxy. */
