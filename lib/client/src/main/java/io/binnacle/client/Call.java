@@ -3,6 +3,7 @@ package io.binnacle.client;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One call. A single thread receives the responses; any thread may send, one at a time. */
@@ -36,6 +37,7 @@ public final class Call {
 
     private long sendBytes;
     private boolean answered;
+    private IntPredicate hasMemoryFor = bytes -> true;
     private @Nullable Status status;
 
     Call(Connection connection, int id, long sendBytes, long deadline, int messageBytesMax) {
@@ -71,6 +73,11 @@ public final class Call {
     /** Sends a message; does nothing if the call has ended. {@code last} marks the final message. */
     public void send(byte[] message, boolean last) throws InterruptedException {
         if (connection != null) connection.send(this, message, last);
+    }
+
+    /** Ends the call, instead of receiving a message, if the test refuses its length. The test must not block. */
+    public synchronized void receiveOnlyIf(IntPredicate test) {
+        hasMemoryFor = test;
     }
 
     /** Signals that no more messages will be sent. */
@@ -219,11 +226,17 @@ public final class Call {
             end(new Status(
                     Code.RESOURCE_EXHAUSTED,
                     "grpc: received message larger than max (" + length + " vs. " + messageBytesMax + ")"));
+        } else if (!hasMemoryFor.test((int) length)) {
+            endForMemory(length);
         } else {
             bodyLength = (int) length;
             bodyBytes = 0;
             body = new byte[Math.min(bodyLength, BODY_BYTES_AT_ONCE)];
         }
+    }
+
+    private void endForMemory(long length) {
+        end(new Status(Code.RESOURCE_EXHAUSTED, "grpc: no memory for a received message of " + length + " bytes"));
     }
 
     private int fill(byte[] bytes, int at, int end) {
@@ -232,8 +245,7 @@ public final class Call {
             try {
                 body = Arrays.copyOf(body, (int) Math.min(bodyLength, Math.max(2L * body.length, bodyBytes + count)));
             } catch (OutOfMemoryError e) { // a retry would need just as much
-                end(new Status(
-                        Code.RESOURCE_EXHAUSTED, "grpc: no memory for a received message of " + bodyLength + " bytes"));
+                endForMemory(bodyLength);
                 return end - at;
             }
         }

@@ -169,14 +169,14 @@ final class Connections {
         pipeline.addLast(gate);
         pipeline.addLast(new ProtocolSniffer(timer, new PartialInput(writes), () -> shedding, (ctx, protocol) -> {
             switch (protocol) {
-                case HTTP2 -> http2(ctx, loop, writes, gate);
+                case HTTP2 -> http2(ctx, loop, writes);
                 case HTTP1 -> http1(ctx, loop, writes, gate, timer);
             }
         }));
         if (draining) channel.close(); // the drain may have run before this channel was in the set
     }
 
-    private void http2(ChannelHandlerContext ctx, NettyLoop loop, WriteGate writes, ReadGate gate) {
+    private void http2(ChannelHandlerContext ctx, NettyLoop loop, WriteGate writes) {
         Peer peer = Peer.of(ctx.channel(), spare.mayAsk(ctx.channel()));
         HttpHandler handler = http;
         if (!peer.secure()
@@ -188,8 +188,7 @@ final class Connections {
         HttpHandler others = peer.secure() ? handler : null;
         Http2Codec codec = Http2Codec.of(config, peer.secure(), limits.callBytes(), loops.buffers());
         ctx.pipeline().addLast(codec.batch());
-        MethodTable methods = tables.get(loop.index());
-        ctx.pipeline().addLast(new GrpcConnection(codec, config, loop, writes, gate, methods, peer, others));
+        ctx.pipeline().addLast(new GrpcConnection(codec, config, loop, writes, tables.get(loop.index()), peer, others));
         ctx.pipeline().addLast(new CloseOnHalfClose());
     }
 

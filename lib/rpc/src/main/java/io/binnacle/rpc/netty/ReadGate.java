@@ -15,8 +15,7 @@ final class ReadGate extends ChannelDuplexHandler {
     private @Nullable ChannelHandlerContext context;
     private boolean wanted = true;
     private boolean shut; // too much output is queued for the client
-    private boolean paused;
-    private boolean heldBack; // a read was requested while the gate was shut or paused
+    private boolean heldBack; // a read was requested while the gate was shut
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
@@ -29,21 +28,14 @@ final class ReadGate extends ChannelDuplexHandler {
         apply();
     }
 
-    /** Stops all reads until called with false, also those that a decoder asks for by itself. */
-    void pause(boolean pause) {
-        if (pause == paused) return;
-        paused = pause;
-        reopen();
-    }
-
     /** Enabling auto-read itself triggers a read. */
     private void apply() {
-        Check.present(context).channel().config().setAutoRead(wanted && !shut && !paused);
+        Check.present(context).channel().config().setAutoRead(wanted && !shut);
     }
 
     @Override
     public void read(ChannelHandlerContext ctx) {
-        if (shut || paused) {
+        if (shut) {
             heldBack = true;
         } else {
             ctx.read();
@@ -64,13 +56,9 @@ final class ReadGate extends ChannelDuplexHandler {
         ctx.fireChannelWritabilityChanged();
         if (!shut || !ctx.channel().isWritable()) return;
         shut = false;
-        reopen();
-    }
-
-    private void reopen() {
         boolean asked = heldBack;
         heldBack = false;
         apply();
-        if (asked && !wanted) read(Check.present(context));
+        if (asked && !wanted) ctx.read();
     }
 }

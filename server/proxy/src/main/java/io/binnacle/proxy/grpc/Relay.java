@@ -44,6 +44,11 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
         return new Relayed(this, call, CallContext.of(call), new RoomWait(call));
     }
 
+    /** A long array takes whole regions of the collector, which are at least a MiB, and so up to twice its length. */
+    private static long heapBytes(int length) {
+        return length < 500_000 ? length : 2L * length;
+    }
+
     /** One call. Apart from {@link #answer}, it runs on the call's loop. */
     private record Relayed(Relay relay, Call call, CallContext caller, RoomWait room) implements CallReceiver {
 
@@ -83,8 +88,8 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
             Allowance budget = relay.budget;
             int bytes = response.length();
             // The last quarter is for requests, so that clients that do not read keep no others out.
-            if (bytes >= RoomWait.WAITING_BYTES_MIN && budget.used() + bytes <= budget.max() / 4 * 3) {
-                budget.take(bytes);
+            if (bytes >= RoomWait.WAITING_BYTES_MIN && budget.used() + heapBytes(bytes) <= budget.max() / 4 * 3) {
+                budget.take(heapBytes(bytes));
                 sendWhenThereIsRoom(response);
             } else if (!relay.repeatable || room.admits(bytes, () -> message(request))) {
                 call.reply(response);
@@ -95,7 +100,7 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
         private void sendWhenThereIsRoom(Bytes response) {
             int bytes = response.length();
             if (!room.admits(Math.min(bytes, QUEUED_BYTES_MAX), () -> sendWhenThereIsRoom(response))) return;
-            call.send(bytes, new SlicedBody(response, 0, () -> relay.budget.give(bytes)));
+            call.send(bytes, new SlicedBody(response, 0, () -> relay.budget.give(heapBytes(bytes))));
             call.finish(Status.OK);
         }
     }

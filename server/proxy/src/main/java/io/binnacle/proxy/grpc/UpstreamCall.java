@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.client.Call;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** An upstream call to a member. One thread reads the responses; any thread may send or cancel. */
@@ -34,6 +35,11 @@ final class UpstreamCall {
         synchronized (this) { // serializes sends
             call.send(bytes, last);
         }
+    }
+
+    /** See {@link Call#receiveOnlyIf}. */
+    void receiveOnlyIf(IntPredicate test) {
+        call.receiveOnlyIf(test);
     }
 
     void halfClose() {

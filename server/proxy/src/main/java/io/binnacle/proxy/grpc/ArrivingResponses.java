@@ -1,0 +1,65 @@
+package io.binnacle.proxy.grpc;
+
+import java.util.concurrent.Semaphore;
+
+/**
+ * Bounds the responses to reads that are on their way from the members. A member sends all of a burst at once, and the
+ * length of a response is known only when it begins. Thread-safe.
+ */
+final class ArrivingResponses {
+
+    /** Smaller responses are covered by the fixed cost of their calls. */
+    private static final int UNIT_BYTES = 16 << 10;
+
+    private final int unitsMax;
+    private final Semaphore units;
+
+    /** A response that is longer than {@code bytesMax} arrives alone. */
+    ArrivingResponses(long bytesMax) {
+        unitsMax = Math.clamp(bytesMax / UNIT_BYTES, 1, Integer.MAX_VALUE);
+        units = new Semaphore(unitsMax, true);
+    }
+
+    /** The room of one read, over all of its attempts. */
+    final class Claim implements AutoCloseable {
+        // Guarded by this.
+        private int taken;
+        private int refused;
+        private boolean closed;
+
+        /** Takes room for a response that has begun, unless there is none or others wait for it. Never blocks. */
+        synchronized boolean tryTake(int bytes) {
+            int wanted = Math.min(bytes / UNIT_BYTES, unitsMax);
+            if (wanted <= taken) return true;
+            if (closed || units.hasQueuedThreads() || !units.tryAcquire(wanted - taken)) {
+                refused = wanted;
+                return false;
+            }
+            taken = wanted;
+            return true;
+        }
+
+        /** Waits for the room that was refused. Returns false if none was. Call between two attempts. */
+        boolean awaitRefused() throws InterruptedException {
+            int wanted;
+            synchronized (this) {
+                wanted = refused;
+                if (wanted == 0) return false;
+                units.release(taken); // or two that wait could each hold what the other needs
+                taken = refused = 0;
+            }
+            units.acquire(wanted);
+            synchronized (this) {
+                taken = wanted;
+            }
+            return true;
+        }
+
+        @Override
+        public synchronized void close() {
+            closed = true;
+            units.release(taken);
+            taken = 0;
+        }
+    }
+}
