@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A client's way to a server. It never repeats a call. Thread-safe. */
+/** A client's way to a server. It never repeats a call that has begun. Thread-safe. */
 sealed interface Connection extends AutoCloseable permits GrpcConnection, JsonConnection {
 
     /** The responses of one call. Only flow control's window is read ahead. For one thread. */

@@ -131,7 +131,8 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
             int calls = Math.clamp(bytes / callBytes, 1, heavy && route != Route.JSON ? 1500 : 300);
             int rounds = heavy ? 1 : Math.min(calls, oneOf(1, 20));
             boolean reads = request != Request.PUT && request != Request.TXN;
-            Pace pace = reads ? PACES.get(random.nextInt(PACES.size())) : Pace.FAST;
+            Pace pace = PACES.get(random.nextInt(PACES.size()));
+            if (!reads && pace == Pace.PAUSED) pace = Pace.SLOW; // a writer has nothing to leave unread
             int connections = Math.min(calls / rounds, oneOf(1, 1, 8, heavy ? 300 : 30));
             // the gateway has no route for a streamed list
             Access access = new Access(connections, route == Route.JSON && request != Request.STREAMED_LIST, pace);

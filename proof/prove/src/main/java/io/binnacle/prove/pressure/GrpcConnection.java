@@ -18,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One channel of grpc-java, with its default limit of 4 MiB for a response. */
+/** One channel of grpc-java. As by default, it takes responses of 4 MiB, and sends a refused stream once more. */
 final class GrpcConnection implements Connection {
     private final ManagedChannel channel;
 
@@ -26,7 +26,6 @@ final class GrpcConnection implements Connection {
     GrpcConnection(InetSocketAddress address, UnaryOperator<NettyChannelBuilder> settings, Runnable onLoss) {
         channel = settings.apply(NettyChannelBuilder.forAddress(address))
                 .usePlaintext()
-                .disableRetry()
                 .directExecutor() // listeners only fill a queue
                 .build();
         follow(onLoss);

@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.time.Duration;
 
 /**
- * A relay on loopback that passes each connection's responses at 128 kB/s for its first seconds. gRPC's own flow
+ * A relay on loopback that passes 128 kB/s each way on each connection, for its first seconds. gRPC's own flow
  * control takes whole messages, so a client that used it to be slow would look like one that has stopped reading.
  */
 final class SlowLink implements AutoCloseable {
@@ -48,14 +48,14 @@ final class SlowLink implements AutoCloseable {
                 Socket onward = new Socket(Proxy.NO_PROXY)) {
             onward.setReceiveBufferSize(1 << 16); // or the kernel would read megabytes ahead
             onward.connect(server);
-            Thread.startVirtualThread(() -> copy(client, onward, System.nanoTime()));
-            copy(onward, client, fastFromNanos);
+            Thread.startVirtualThread(() -> copy(client, onward));
+            copy(onward, client);
         } catch (IOException refused) {
             // the client sees its connection end
         }
     }
 
-    private static void copy(Socket from, Socket to, long fastFromNanos) {
+    private void copy(Socket from, Socket to) {
         byte[] piece = new byte[4 * PIECE_BYTES];
         try (to) {
             to.setTcpNoDelay(true);
