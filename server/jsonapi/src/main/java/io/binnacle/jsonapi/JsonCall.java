@@ -9,7 +9,6 @@ import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
-import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
@@ -17,7 +16,6 @@ import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +27,6 @@ final class JsonCall implements Call, HttpBody {
 
     private static final Status LEFT = new Status(Code.CANCELLED, "context canceled");
     private static final Status LATE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
-    private static final Pattern LENGTH = Pattern.compile("[0-9]{1,9}");
 
     private final HttpExchange exchange;
     private final Route route;
@@ -39,7 +36,7 @@ final class JsonCall implements Call, HttpBody {
     private final int messageBytesMax;
     private final JsonValues values;
     private final CallAnswer answer;
-    private Intake.@Nullable Turn turn;
+    private final PacedBody pacing;
     private Loop.@Nullable Timer timer;
     private @Nullable CallReceiver receiver; // null until the call has begun
     private @Nullable Bytes only; // the request of a single-request call
@@ -57,6 +54,7 @@ final class JsonCall implements Call, HttpBody {
         this.exchange = exchange;
         this.route = route;
         this.metadata = headers.metadata();
+        this.pacing = new PacedBody(exchange, route.method().intake(), messageBytesMax);
         this.slots = slots;
         this.messageBytesMax = messageBytesMax;
         this.values = new JsonValues(JsonApi.jsonBytesMax(messageBytesMax));
@@ -71,20 +69,7 @@ final class JsonCall implements Call, HttpBody {
     void begin() {
         exchange.onClosed(this::left);
         if (route.method().kind().clientStreams()) call();
-        if (!ended && hasTurn()) exchange.read(this);
-    }
-
-    /** Whether the body may be read now. If not, it stays in the client and is read when it is its turn. */
-    private boolean hasTurn() {
-        Intake intake = route.method().intake();
-        if (intake == null) return true;
-        String length = exchange.headers().get("content-length");
-        // A body of unknown length may be the longest.
-        boolean known = length != null && LENGTH.matcher(length).matches();
-        int bytes = known ? Math.min(Integer.parseInt(length), messageBytesMax) : messageBytesMax;
-        if (bytes < Intake.PACED_BYTES_MIN) return true;
-        turn = intake.new Turn(loop(), bytes, () -> exchange.read(this));
-        return turn.begin();
+        if (!ended) exchange.read(this);
     }
 
     /** Handles a client disconnect or half-close. After a half-close, a response in progress continues. */
@@ -111,6 +96,7 @@ final class JsonCall implements Call, HttpBody {
             deliver();
         } else {
             readOnly();
+            if (!ended) pacing.arrived(bytes.length());
         }
     }
 
@@ -131,8 +117,7 @@ final class JsonCall implements Call, HttpBody {
             return;
         }
         if (only == null) readOnly();
-        if (!ended) call();
-        if (turn != null) turn.end();
+        if (!ended) pacing.complete(this::call);
     }
 
     /** Reads the request of a single-request call. A body with no value is an empty message. */
@@ -275,7 +260,7 @@ final class JsonCall implements Call, HttpBody {
     private void over() {
         ended = true;
         if (timer != null) timer.cancel();
-        if (turn != null) turn.end();
+        pacing.end();
         // An idle connection may keep referring to its last call.
         only = null;
         values.discard();

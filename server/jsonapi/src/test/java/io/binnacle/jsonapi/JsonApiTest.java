@@ -185,7 +185,7 @@ class JsonApiTest {
     }
 
     @Test
-    void aLargeBodyIsReadOnlyWhenItIsItsTurn() {
+    void aLargeRequestWaitsForItsTurnAndASmallOneOfUnknownLengthDoesNot() {
         Intake intake = new Intake(4000);
         List<RpcMethod> paced = JsonMethods.of(method -> call -> {
                     calls.add(new Service(call));
@@ -201,7 +201,7 @@ class JsonApiTest {
         post(gateway, "/v3/kv/put", large, "Content-Length", "5000").leave();
         post(gateway, "/v3/kv/put", large, "Content-Length", "5000");
         post(gateway, "/v3/kv/put", large, "Transfer-Encoding", "chunked");
-        post(gateway, "/v3/kv/put", "{}", "Content-Length", "2");
+        post(gateway, "/v3/kv/put", "{}", "Transfer-Encoding", "chunked");
         assertThat(calls).hasSize(1);
 
         intake.release(4000);

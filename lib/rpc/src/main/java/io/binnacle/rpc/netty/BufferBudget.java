@@ -199,7 +199,7 @@ public final class BufferBudget {
             if (more > 0 && after >= CHECKED_BYTES && heldBytes.sum() > heap.max()) makeRoom(this);
         }
 
-        /** Call when the client takes a part of a message. */
+        /** Call when the client takes or sends a part of a large message. */
         void progressed() {
             if (bytes >= LARGE_BYTES) progressNanos = nanoTime.getAsLong();
         }

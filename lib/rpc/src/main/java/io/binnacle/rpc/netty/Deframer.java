@@ -39,7 +39,7 @@ final class Deframer {
         void consumed(int bytes);
 
         /**
-         * The call's only message has declared its length. It is read once {@link #admit} is called, usually at once.
+         * The call's only message has declared its length. It is read once {@link #admit} is called.
          *
          * @param whole whether all of it has arrived
          */

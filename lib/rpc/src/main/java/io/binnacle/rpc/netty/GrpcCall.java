@@ -142,8 +142,9 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     public int data(ByteBuf data, boolean end) {
         clientDone |= end;
         int consumed = inbound.data(data, end);
-        if (upload != null && upload.overflows(inbound.heldBytes())) {
-            connection.windows().narrow(true); // first, so that the client's next attempt stays in the client
+        if (upload == null) return consumed;
+        connection.progressed();
+        if (!upload.arrived(inbound.heldBytes(), end)) {
             connection.reset(stream, Http2Error.REFUSED_STREAM);
         }
         return consumed;
@@ -151,8 +152,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     @Override
     public void clientEnded() {
-        clientDone = true;
-        inbound.data(Unpooled.EMPTY_BUFFER, true);
+        data(Unpooled.EMPTY_BUFFER, true);
     }
 
     @Override
@@ -252,11 +252,10 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     public void expects(int bytes, boolean whole) {
         Intake intake = method.method().intake();
         Uploads uploads = connection.uploads();
-        if (intake == null || bytes < Intake.PACED_BYTES_MIN || (whole && uploads.isEmpty() && intake.isOpen())) {
+        if (intake == null || bytes < Intake.PACED_BYTES_MIN || (whole && !uploads.anyWaits() && intake.isOpen())) {
             read(bytes, whole);
         } else {
-            upload = uploads.new Upload(intake, loop, bytes, () -> read(bytes, whole));
-            upload.begin();
+            upload = uploads.new Upload(intake, loop, bytes, () -> read(bytes, inbound.heldBytes() >= bytes));
         }
     }
 

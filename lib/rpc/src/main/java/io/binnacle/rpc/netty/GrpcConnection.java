@@ -65,7 +65,6 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
             RpcConfig config,
             NettyLoop loop,
             WriteGate gate,
-            ReadGate reads,
             MethodTable methods,
             Peer peer,
             @Nullable HttpHandler http) {
@@ -82,7 +81,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         this.gate = gate;
         this.undecoded = new PartialInput(gate);
         this.windows = new ReceiveWindows(this);
-        this.uploads = new Uploads(windows, reads, gate.budget());
+        this.uploads = new Uploads(windows, gate.budget());
         this.lastReadNanos = loop.nanoTime();
         codec.decoder().frameListener(new GrpcFrames(this));
         connection().addListener(new Http2ConnectionAdapter() {
@@ -381,6 +380,11 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     /** See {@link BufferBudget.Account#hasRoomFor}. */
     boolean hasRoomFor(long messageBytes, long waitedNanos) {
         return gate.hasRoomFor(messageBytes, waitedNanos);
+    }
+
+    /** Call when a request has come further, so that its client does not count as stalled. */
+    void progressed() {
+        gate.progressed();
     }
 
     /** See {@link WriteGate#givenUp}. */

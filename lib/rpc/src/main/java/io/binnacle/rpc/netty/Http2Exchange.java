@@ -5,6 +5,7 @@ import io.binnacle.base.Check;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RequestFailure;
@@ -66,6 +67,8 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private long queuedBytes;
     private @Nullable Runnable resumed;
     private @Nullable Runnable gone;
+    private long readBytes;
+    private boolean widened;
 
     Http2Exchange(GrpcConnection connection, Http2Stream stream, Http2Headers head, int heapBytes) {
         this.heapBytes = heapBytes;
@@ -148,6 +151,12 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
             unread.reset();
             giveBack();
             receiver.chunk(chunk);
+            readBytes += chunk.length();
+        }
+        // Only now, since a handler may pause once it has seen the beginning.
+        if (!widened && readBytes >= Intake.SAMPLE_BYTES && !paused && !bodyEnded && !ended && !left) {
+            widened = true;
+            connection.windows().widen(stream, WINDOW_BYTES);
         }
         if (!bodyEnded || bodyEndTold || ended || left) return;
         bodyEndTold = true;
@@ -245,7 +254,6 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     public void read(HttpBody receiver) {
         Check.that(body == null, "the body is already being read");
         body = receiver;
-        if (!bodyEnded) connection.windows().widen(stream, WINDOW_BYTES);
         loop.execute(this::deliver);
     }
 

@@ -52,6 +52,10 @@ final class ReceiveWindows {
         }
     }
 
+    boolean isNarrow() {
+        return narrow;
+    }
+
     /** Sets whether the windows of all streams, open or future, are narrow or of the protocol's default size. */
     void narrow(boolean wanted) {
         ChannelHandlerContext ctx = connection.context();

@@ -3,22 +3,22 @@ package io.binnacle.rpc.netty;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Loop;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of one HTTP/2 connection that need a turn of an {@link Intake}. Only the oldest asks for one, so that
- * connections take turns. The others stay in the client as far as the protocol allows:
+ * connections get equal shares. The others stay in the client as far as the protocol allows:
  *
  * <ul>
  *   <li>A stream's window is not refilled before its turn.
- *   <li>First windows alone could fill the heap. So while many wait, or the buffers are half full, all streams get a
- *       narrow one.
- *   <li>While the buffers are half full, the socket is not read unless a request has its turn.
- *   <li>If what was sent before that takes a third quarter, its stream is refused, which spares the connection.
+ *   <li>First windows alone could fill the heap. So while many wait, or any waits and the buffers are half full, all
+ *       streams get a narrow one.
+ *   <li>If what was sent before that fills a third quarter, its stream is refused. gRPC's clients then send it again,
+ *       unless it is very long.
  * </ul>
  *
- * Owned by the connection's loop.
+ * The socket is always read, since it also carries renewals of leases. Owned by the connection's loop.
  */
 final class Uploads {
 
@@ -28,20 +28,21 @@ final class Uploads {
     private static final int CROWD = 16;
 
     private final ReceiveWindows windows;
-    private final ReadGate reads;
     private final BufferBudget budget;
+    /** Those whose beginning is still coming. Unless memory is short, they ask for no turn before it is there. */
+    private final SequencedSet<Upload> sampling = new LinkedHashSet<>(0);
+
     private final SequencedSet<Upload> waiting = new LinkedHashSet<>(0);
     private long arrivingBytes;
     private boolean advancing;
 
-    Uploads(ReceiveWindows windows, ReadGate reads, BufferBudget budget) {
+    Uploads(ReceiveWindows windows, BufferBudget budget) {
         this.windows = windows;
-        this.reads = reads;
         this.budget = budget;
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty();
+    boolean anyWaits() {
+        return !waiting.isEmpty();
     }
 
     private void advance() {
@@ -50,40 +51,67 @@ final class Uploads {
         while (!waiting.isEmpty() && waiting.getFirst().ask())
             waiting.getFirst().read();
         advancing = false;
-        boolean tight = !waiting.isEmpty() && budget.exceeds(2);
-        if (tight || waiting.size() >= CROWD) windows.narrow(true);
-        reads.pause(tight && arrivingBytes == 0);
+        if (waiting.size() >= CROWD || (!waiting.isEmpty() && budget.exceeds(2))) narrow();
+    }
+
+    /** Call only while a request waits, whose turn will advance the others. */
+    private void narrow() {
+        windows.narrow(true);
+        List.copyOf(sampling).forEach(Upload::queue); // the rest of their beginnings will not come
     }
 
     /** One request, from its length prefix until the service has seen it. */
     final class Upload {
-        private final Intake intake;
-        private final Loop loop;
+        private final Intake.Turn turn;
         private final int bytes;
         private final Runnable then;
-        private Intake.@Nullable Turn turn;
+        private int heldBytes;
+        private boolean asked;
         private boolean arriving;
 
+        /** {@code then} runs when it is the request's turn. */
         Upload(Intake intake, Loop loop, int bytes, Runnable then) {
-            this.intake = intake;
-            this.loop = loop;
+            this.turn = intake.new Turn(loop, bytes, this::given, this::end);
             this.bytes = bytes;
             this.then = then;
+            sampling.add(this);
         }
 
-        /** Runs {@code then} when it is the request's turn, which may be at once. */
-        void begin() {
+        /**
+         * Call after each frame of the request, with the bytes that have come and are not read.
+         *
+         * @param last whether the client has finished sending
+         * @return false if the stream must be refused
+         */
+        boolean arrived(int held, boolean last) {
+            heldBytes = held;
+            if (arriving) turn.progressed();
+            boolean sampled = last || held >= Math.min(bytes, Intake.SAMPLE_BYTES);
+            if (sampling.contains(this)
+                    && (sampled || sampling.size() > CROWD || windows.isNarrow() || budget.exceeds(3))) {
+                queue();
+                advance();
+            }
+            if (!waiting.contains(this) || held <= ReceiveWindows.NARROW_BYTES || !budget.exceeds(3)) return true;
+            narrow(); // first, so that the next attempt stays in the client
+            return false;
+        }
+
+        private void queue() {
+            if (heldBytes < bytes) turn.provesSlow(heldBytes);
+            sampling.remove(this);
             waiting.add(this);
-            advance();
         }
 
         private boolean ask() {
-            if (turn != null || arrivingBytes >= ARRIVING_BYTES_MAX) return false;
-            turn = intake.new Turn(loop, bytes, () -> {
-                read();
-                advance();
-            });
+            if (asked || arrivingBytes >= ARRIVING_BYTES_MAX) return false;
+            asked = true;
             return turn.begin();
+        }
+
+        private void given() {
+            read();
+            advance();
         }
 
         private void read() {
@@ -93,15 +121,12 @@ final class Uploads {
             then.run();
         }
 
-        /** Whether it must be refused, now that this much of it has come. */
-        boolean overflows(int heldBytes) {
-            return !arriving && heldBytes > ReceiveWindows.NARROW_BYTES && budget.exceeds(3);
-        }
-
-        /** Call once, when the service has seen the request or its call has ended. */
+        /** Call when the service has seen the request or its call has ended. */
         void end() {
-            if (turn != null) turn.end();
+            turn.end();
             if (arriving) arrivingBytes -= bytes;
+            arriving = false;
+            sampling.remove(this);
             waiting.remove(this);
             advance();
             if (waiting.isEmpty() && !budget.exceeds(2)) windows.narrow(false);

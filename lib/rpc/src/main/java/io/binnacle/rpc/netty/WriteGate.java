@@ -44,6 +44,11 @@ final class WriteGate extends ChannelDuplexHandler {
         context = ctx;
     }
 
+    /** See {@link BufferBudget.Account#progressed}. */
+    void progressed() {
+        account.progressed();
+    }
+
     BufferBudget budget() {
         return budget;
     }

@@ -81,6 +81,13 @@ class PacedRequestsTest {
         return frames;
     }
 
+    /** Three frames are a whole sample. */
+    private static void beginMebibyte(RawClient client, int stream, int frames) throws IOException {
+        client.begin(stream, PACED);
+        client.send(RawClient.DATA, 0, stream, PREFIX_OF_A_MEBIBYTE);
+        for (int sent = 0; sent < frames; sent++) client.send(RawClient.DATA, 0, stream, new byte[16_000]);
+    }
+
     private static int awaitWindow(RawClient client, int stream) throws IOException {
         RawClient.Frame update = client.next(RawClient.WINDOW_UPDATE);
         while (update.stream() != stream) update = client.next(RawClient.WINDOW_UPDATE);
@@ -91,9 +98,7 @@ class PacedRequestsTest {
     void aLargeRequestGetsNoWindowUntilThereIsRoomAndASmallOnePassesIt() throws IOException {
         intake.hold(ROOM_BYTES);
         try (RawClient client = RawClient.open(server.port())) {
-            client.begin(1, PACED);
-            client.send(RawClient.DATA, 0, 1, PREFIX_OF_A_MEBIBYTE);
-            for (int sent = 0; sent < 3; sent++) client.send(RawClient.DATA, 0, 1, new byte[16_000]);
+            beginMebibyte(client, 1, 3);
             client.call(3, PACED, 3000);
             client.call(5, PACED, 2000);
             assertThat(settle(client)).noneMatch(frame -> frame.stream() == 1);
@@ -121,27 +126,62 @@ class PacedRequestsTest {
     }
 
     @Test
-    void aClientThatStopsSendingKeepsNoOtherOut() throws IOException {
-        try (RawClient stopped = RawClient.open(server.port());
-                RawClient other = RawClient.open(server.port())) {
-            stopped.begin(1, PACED);
-            stopped.send(RawClient.DATA, 0, 1, PREFIX_OF_A_MEBIBYTE);
-            awaitWindow(stopped, 1);
-            assertThat(intake.isOpen()).isFalse();
+    void requestsThatStopArrivingKeepNoOtherOutEvenOnTheirOwnConnection() throws IOException {
+        try (RawClient client = RawClient.open(server.port())) {
+            beginMebibyte(client, 1, 1);
+            client.send(RawClient.PING, 0, 0, new byte[8]);
+            client.next(RawClient.PING);
+            assertThat(intake.isOpen()).as("without a whole sample").isTrue();
 
-            other.call(1, PACED, 5000);
-            assertThat(other.answer(1).trailers()).containsEntry("grpc-status", "0");
+            for (int stream = 3; stream < 11; stream += 2) beginMebibyte(client, stream, 3);
+            client.call(11, PACED, 5000);
+            assertThat(client.answer(11).trailers()).containsEntry("grpc-status", "0");
+        }
+    }
+
+    @Test
+    void aRequestThatArrivesSlowlyTakesNoRoomOfTheQuickOnes() throws Exception {
+        try (RawClient client = RawClient.open(server.port())) {
+            beginMebibyte(client, 1, 1);
+            client.send(RawClient.PING, 0, 0, new byte[8]);
+            client.next(RawClient.PING);
+            Thread.sleep(100); // the client's pace, at which the request would take two seconds
+            for (int sent = 0; sent < 2; sent++) client.send(RawClient.DATA, 0, 1, new byte[16_000]);
+
+            awaitWindow(client, 1);
+            assertThat(intake.isOpen()).isTrue();
+        }
+    }
+
+    @Test
+    void aRequestThatIsCutShortWithinItsBeginningFails() throws IOException {
+        try (RawClient client = RawClient.open(server.port())) {
+            beginMebibyte(client, 1, 1);
+            client.send(RawClient.DATA, RawClient.END_STREAM, 1);
+            assertThat(client.answer(1).headers()).containsEntry("grpc-message", "unexpected EOF");
+        }
+    }
+
+    @Test
+    void aWaitingRequestThatFindsTheBuffersNearlyFullIsRefusedAfterTheWindowsAreNarrowed() throws IOException {
+        BufferBudget budget = server.loops.buffers();
+        BufferBudget.Account others = budget.new Account(0, false, () -> {});
+        others.add(budget.heap().max() / 5 * 4);
+        try (RawClient client = RawClient.open(server.port())) {
+            client.call(1, PACED, 10_000);
+            assertThat(client.answer(1).trailers()).as("one that need not wait").containsEntry("grpc-status", "0");
+
+            intake.hold(ROOM_BYTES);
+            client.call(3, PACED, 10_000);
+            client.next(RawClient.SETTINGS);
+            assertThat(client.next(RawClient.RST_STREAM).payload()).containsExactly(0, 0, 0, 7);
         }
     }
 
     @Test
     void cancelledRequestsLeaveNothingBehind() throws IOException {
         try (RawClient client = RawClient.open(server.port())) {
-            for (int stream = 1; stream < 60; stream += 2) {
-                client.begin(stream, PACED);
-                client.send(RawClient.DATA, 0, stream, PREFIX_OF_A_MEBIBYTE);
-                client.send(RawClient.DATA, 0, stream, new byte[1000]);
-            }
+            for (int stream = 1; stream < 60; stream += 2) beginMebibyte(client, stream, stream % 4);
             for (int stream = 1; stream < 60; stream += 2) client.cancel(stream);
             settle(client);
             assertThat(intake.isOpen()).isTrue();

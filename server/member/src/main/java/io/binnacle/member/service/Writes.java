@@ -12,6 +12,7 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Permissions;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Metadata;
@@ -59,6 +60,10 @@ final class Writes {
     void inTurn(UnaryCall call, Op write, long costBytes, Runnable propose) {
         int bytes = call.requestMessage().length();
         if (bytes >= Intake.PACED_BYTES_MIN) {
+            if (hasWaitedInVain(call)) {
+                Services.refuse(call, Refusal.TIMEOUT);
+                return;
+            }
             intake.hold(bytes);
             call.onEnd(succeeded -> intake.release(bytes));
         }
@@ -68,6 +73,16 @@ final class Writes {
             lanes.put(call.loop().index(), lane);
         }
         lane.enter(call, write, costBytes, propose);
+    }
+
+    /**
+     * Whether a write has waited for its turn behind others that have timed out for lack of a leader. With a timeout
+     * of its own it would keep the next ones waiting as long again.
+     */
+    private boolean hasWaitedInVain(UnaryCall call) {
+        if (!member.raft().missesLeader()) return false;
+        MemberSetup.Timing timing = member.setup().timing();
+        return call.loop().nanoTime() - call.beganNanos() > timing.requestTimeoutNanos() - timing.electionNanos();
     }
 
     /** Rejects the call unless its prefix and the database have space. A full prefix raises no alarm. */
