@@ -7,16 +7,13 @@ import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.raft.RaftLimits;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** A published member with a blank log has lost its data, so a founder with peers must not publish itself early. */
 class PublicationTest {
 
-    /** With one of these tokens, the member's own addition is the first entry. */
-    @ParameterizedTest
-    @ValueSource(strings = {"a", "b", "c", "d"})
-    void aFounderThatHasAppliedOnlyItsOwnAdditionDoesNotTakeItselfForAlone(String token) throws Exception {
+    @Test
+    void aFounderThatHasAppliedOnlyItsOwnAdditionDoesNotTakeItselfForAlone() throws Exception {
         SimMember sim = new SimMember();
         RaftLimits oneEntryAtATime = new RaftLimits(1 << 20, 1, 1 << 20, 512, 1 << 20);
         MemberLimits wide = MemberLimits.DEFAULT;
@@ -25,7 +22,7 @@ class PublicationTest {
         MemberSetup alone = SimMember.setup(10_000);
         List<String> own = List.of(SimMember.PEER_URL);
         var founders = Map.of("m1", own, "m2", List.of("http://127.0.0.1:12004"));
-        var cluster = new MemberSetup.Cluster(own, founders, token, false, 1, false);
+        var cluster = new MemberSetup.Cluster(own, founders, "b", false, 1, false);
         LocalMember member = sim.open(
                 SimMember.emptyDisk(),
                 new MemberSetup(alone.attributes(), cluster, alone.timing(), alone.log(), alone.storage()));
@@ -33,6 +30,9 @@ class PublicationTest {
         member.publish();
         sim.run(() -> member.membership().members().size() == 2);
 
+        assertThat(member.membership().members().getFirst().id())
+                .as("the first addition")
+                .isEqualTo(member.id());
         assertThat(member.proposals().pendingBytes()).isZero();
     }
 }
