@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>For a wipe or a rollback, wait until the peers have stored enough of the victim's progress to detect it.
  *   <li>In three cases of four, let some peers lag and take down the rest, which have the victim's newest writes.
- *   <li>Replace the victim's disk, and start it. A wiped victim whose flags name only itself starts only once a peer
+ *   <li>Replace the victim's disk, and start it. A wiped victim whose flags name only itself runs only while a peer
  *       can call it and be called back, since it may otherwise take itself for a new cluster's founder. Or it
  *       starts at once, perhaps with a new token, and the clients avoid it.
  *   <li>In mode {@code full}, wait until it votes again. Otherwise replace it, unless it has caught up by itself.
@@ -176,6 +176,7 @@ final class AmnesiaFault {
         faults.replaceDisk(victim, image);
         world.note("host " + victim.number() + " has lost its memory: " + kind);
         faults.restart(victim);
+        stopWhileUnwarned();
         if (!victim.rejoins()) {
             world.after(3 * SECOND + random.nextLong(4 * SECOND), this::repair);
         } else if (image == null) {
@@ -183,6 +184,13 @@ final class AmnesiaFault {
         } else { // no member is added meanwhile, since a new voter could not tell that the victim's disk is old
             world.await(victim::votes, done);
         }
+    }
+
+    private void stopWhileUnwarned() {
+        Life life = victim.life();
+        if (faults.isOver() || (life != null && life.member().membership().voters() > 1)) return;
+        if (keepsDown(victim)) takeDown(victim, 0);
+        world.after(SECOND / 10, this::stopWhileUnwarned);
     }
 
     /** A wiped member starts with the flags of its first start, or with those of another guess. */

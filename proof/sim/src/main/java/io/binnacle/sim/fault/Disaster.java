@@ -5,6 +5,7 @@ import static io.binnacle.restore.RestoredMember.FIRST_TERM;
 import io.binnacle.restore.RestoredTerm;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
 import java.time.Instant;
@@ -47,9 +48,8 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
     private void restoreAlone(Backup backup, Host host) {
         List<Host> others = shuffledHosts();
         others.remove(host);
-        long seen = random.nextBoolean()
-                ? 0
-                : cluster.hosts().stream().mapToLong(Disaster::termOf).max().orElse(0);
+        long newest = cluster.hosts().stream().mapToLong(Disaster::termOf).max().orElse(0);
+        long seen = random.nextBoolean() ? 0 : newest;
         long term = seen == 0 ? FIRST_TERM : RestoredTerm.after(0, START.plusNanos(world.now()));
         cluster.fork(backup.revision(), backup.revision());
         others.forEach(cluster::retire);
@@ -62,9 +62,8 @@ record Disaster(World world, Cluster cluster, Faults faults, SplittableRandom ra
     }
 
     private static long termOf(Host host) {
-        return host.life() == null
-                ? 0
-                : host.life().member().raft().leadership().term();
+        Life life = host.life();
+        return life == null ? 0 : life.member().raft().leadership().term();
     }
 
     /**
