@@ -115,7 +115,7 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
                 case SLOW_WATCHERS -> {
                     int writes = oneOf(8, 12);
                     int watchers = bytes / (writes * 300_000);
-                    Access access = access(heavy ? watchers : 1, Pace.SLOW);
+                    Access access = heavy ? access(watchers, Pace.LASTINGLY_SLOW) : access(1, Pace.SLOW);
                     yield new Role.Watches(access, watchers, false, true, writes, 100, 3000);
                 }
                 case DELETIONS -> {

@@ -35,8 +35,8 @@ final class Group implements AutoCloseable {
     Group(InetSocketAddress server, Access access, Tally tally) throws IOException {
         paused = access.pace() == Pace.PAUSED;
         readsFromNanos = System.nanoTime() + (paused ? PAUSE.toNanos() : 0);
-        boolean slow = access.pace() == Pace.SLOW;
-        link = slow ? new SlowLink(server) : null;
+        boolean slow = access.pace() == Pace.SLOW || access.pace() == Pace.LASTINGLY_SLOW;
+        link = slow ? new SlowLink(server, Duration.ofSeconds(access.pace() == Pace.SLOW ? 4 : 14)) : null;
         InetSocketAddress address = link == null ? server : link.address();
         if (access.json()) connections.add(new JsonConnection(address));
         while (!access.json() && connections.size() < access.connections()) {

@@ -10,6 +10,8 @@ sealed interface Role {
         FAST,
         /** Through a {@link SlowLink}. */
         SLOW,
+        /** The same, but for longer than any patience of a member's. */
+        LASTINGLY_SLOW,
         /** They first ask for no message, as in a long garbage collection. */
         PAUSED
     }

@@ -13,16 +13,16 @@ import java.time.Duration;
  * control takes whole messages, so a client that used it to be slow would look like one that has stopped reading.
  */
 final class SlowLink implements AutoCloseable {
-    private static final Duration SLOW = Duration.ofSeconds(4);
     private static final Duration PER_PIECE = Duration.ofMillis(125);
     private static final int PIECE_BYTES = 16_000;
     private static final int BACKLOG = 2048;
 
     private final InetSocketAddress server;
     private final ServerSocket listener;
-    private final long fastFromNanos = System.nanoTime() + SLOW.toNanos();
+    private final long fastFromNanos;
 
-    SlowLink(InetSocketAddress server) throws IOException {
+    SlowLink(InetSocketAddress server, Duration slow) throws IOException {
+        this.fastFromNanos = System.nanoTime() + slow.toNanos();
         this.server = server;
         listener = new ServerSocket(0, BACKLOG, server.getAddress());
         Thread.startVirtualThread(this::accept);
