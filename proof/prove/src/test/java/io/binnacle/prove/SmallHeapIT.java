@@ -149,7 +149,10 @@ final class SmallHeapIT {
             List<Future<String>> answers = threads.invokeAll(Collections.nCopies(2 * REQUESTS, write));
 
             assertThat(member.exit()).as(member.log().tail(3)).isNull();
-            assertThat(answers).anyMatch(answer -> answer.resultNow().contains("too many requests"));
+            assertThat(answers)
+                    .extracting(Future::resultNow)
+                    .as("they wait in their clients, and end as on etcd")
+                    .allMatch(answer -> answer.contains("request timed out") || answer.contains("deadline exceeded"));
             client.status().orThrow();
         }
     }

@@ -104,11 +104,6 @@ public final class BufferBudget {
         for (Consumer<Eviction> listener : listeners) listener.accept(eviction);
     }
 
-    /** Whether more than so many quarters of the heap's share are held. */
-    boolean exceeds(int quarters) {
-        return heldBytes.sum() > heap.max() / 4 * quarters;
-    }
-
     /** The number of bytes that may currently be handed to a socket. */
     int pieceBytes() {
         return socketBytes.get() < socketBytesMax ? PIECE_BYTES : PIECE_BYTES_TIGHT;
@@ -149,6 +144,8 @@ public final class BufferBudget {
         /** When it became large, or its client last took something. */
         private volatile long progressNanos;
 
+        private volatile boolean waits;
+
         private long bytesWhenChosen; // guarded by the budget
 
         /** {@code evict} runs at most once, on any loop. It must have the connection closed and released later. */
@@ -185,6 +182,18 @@ public final class BufferBudget {
             return (overdue || !stalled) && held - stalledBytes() + (stalled ? bytes : 0) <= heldMax;
         }
 
+        /** Whether all clients that have not stalled hold more than so many quarters of the share. */
+        boolean allExceed(int quarters) {
+            long limit = heap.max() / 4 * quarters;
+            return heldBytes.sum() > limit && heldBytes.sum() - stalledBytes() > limit;
+        }
+
+        /** Sets whether the client waits for the server to take a request, and so has not stalled. */
+        void waits(boolean now) {
+            if (waits && !now) progressed();
+            waits = now;
+        }
+
         void add(long more) {
             if (closing) return;
             long before = bytes;
@@ -218,7 +227,7 @@ public final class BufferBudget {
         }
 
         private boolean isStalled(long nowNanos) {
-            return nowNanos - progressNanos >= STALL_NANOS;
+            return !waits && nowNanos - progressNanos >= STALL_NANOS;
         }
 
         /** As much of what it holds as one request and its response can explain. */

@@ -142,9 +142,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     public int data(ByteBuf data, boolean end) {
         clientDone |= end;
         int consumed = inbound.data(data, end);
-        if (upload == null) return consumed;
-        connection.progressed();
-        if (!upload.arrived(inbound.heldBytes(), end)) {
+        if (upload != null && !upload.arrived(inbound.heldBytes(), end)) {
             connection.reset(stream, Http2Error.REFUSED_STREAM);
         }
         return consumed;

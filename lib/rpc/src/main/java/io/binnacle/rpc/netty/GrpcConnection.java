@@ -81,7 +81,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         this.gate = gate;
         this.undecoded = new PartialInput(gate);
         this.windows = new ReceiveWindows(this);
-        this.uploads = new Uploads(windows, gate.budget());
+        this.uploads = new Uploads(windows, gate.account());
         this.lastReadNanos = loop.nanoTime();
         codec.decoder().frameListener(new GrpcFrames(this));
         connection().addListener(new Http2ConnectionAdapter() {
@@ -380,11 +380,6 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     /** See {@link BufferBudget.Account#hasRoomFor}. */
     boolean hasRoomFor(long messageBytes, long waitedNanos) {
         return gate.hasRoomFor(messageBytes, waitedNanos);
-    }
-
-    /** Call when a request has come further, so that its client does not count as stalled. */
-    void progressed() {
-        gate.progressed();
     }
 
     /** See {@link WriteGate#givenUp}. */

@@ -28,7 +28,7 @@ final class Uploads {
     private static final int CROWD = 16;
 
     private final ReceiveWindows windows;
-    private final BufferBudget budget;
+    private final BufferBudget.Account account;
     /** Those whose beginning is still coming. Unless memory is short, they ask for no turn before it is there. */
     private final SequencedSet<Upload> sampling = new LinkedHashSet<>(0);
 
@@ -36,9 +36,9 @@ final class Uploads {
     private long arrivingBytes;
     private boolean advancing;
 
-    Uploads(ReceiveWindows windows, BufferBudget budget) {
+    Uploads(ReceiveWindows windows, BufferBudget.Account account) {
         this.windows = windows;
-        this.budget = budget;
+        this.account = account;
     }
 
     boolean anyWaits() {
@@ -48,10 +48,12 @@ final class Uploads {
     private void advance() {
         if (advancing) return; // a request that has arrived whole ends within this loop
         advancing = true;
-        while (!waiting.isEmpty() && waiting.getFirst().ask())
+        while (!waiting.isEmpty() && waiting.getFirst().ask()) {
             waiting.getFirst().read();
+        }
         advancing = false;
-        if (waiting.size() >= CROWD || (!waiting.isEmpty() && budget.exceeds(2))) narrow();
+        account.waits(!waiting.isEmpty());
+        if (waiting.size() >= CROWD || (!waiting.isEmpty() && account.allExceed(2))) narrow();
     }
 
     /** Call only while a request waits, whose turn will advance the others. */
@@ -85,14 +87,15 @@ final class Uploads {
          */
         boolean arrived(int held, boolean last) {
             heldBytes = held;
+            account.progressed();
             if (arriving) turn.progressed();
             boolean sampled = last || held >= Math.min(bytes, Intake.SAMPLE_BYTES);
             if (sampling.contains(this)
-                    && (sampled || sampling.size() > CROWD || windows.isNarrow() || budget.exceeds(3))) {
+                    && (sampled || sampling.size() > CROWD || windows.isNarrow() || account.allExceed(3))) {
                 queue();
                 advance();
             }
-            if (!waiting.contains(this) || held <= ReceiveWindows.NARROW_BYTES || !budget.exceeds(3)) return true;
+            if (!waiting.contains(this) || held <= ReceiveWindows.NARROW_BYTES || !account.allExceed(3)) return true;
             narrow(); // first, so that the next attempt stays in the client
             return false;
         }
@@ -129,7 +132,7 @@ final class Uploads {
             sampling.remove(this);
             waiting.remove(this);
             advance();
-            if (waiting.isEmpty() && !budget.exceeds(2)) windows.narrow(false);
+            if (waiting.isEmpty() && !account.allExceed(2)) windows.narrow(false);
         }
     }
 }

@@ -44,13 +44,8 @@ final class WriteGate extends ChannelDuplexHandler {
         context = ctx;
     }
 
-    /** See {@link BufferBudget.Account#progressed}. */
-    void progressed() {
-        account.progressed();
-    }
-
-    BufferBudget budget() {
-        return budget;
+    BufferBudget.Account account() {
+        return account;
     }
 
     /** Accounts for additional bytes buffered for this client upstream of this handler. */
