@@ -29,6 +29,14 @@ public interface Loop {
         return true;
     }
 
+    /**
+     * Whether much is queued for this request's connection already. Its response then gains nothing by haste, and
+     * should {@link #giveWay}. Call only on the loop.
+     */
+    default boolean hasBacklog() {
+        return false;
+    }
+
     /** Whether the caller runs on this loop. */
     boolean inLoop();
 

@@ -17,6 +17,11 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
             return true;
         }
 
+        /** See {@link Loop#hasBacklog}. */
+        default boolean hasBacklog() {
+            return false;
+        }
+
         /** Called when work for this request starts on another thread. Thread-safe. */
         default void asideBegins() {}
 
@@ -67,6 +72,11 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
     @Override
     public boolean hasRoomFor(long messageBytes, long waitedNanos) {
         return owner.hasRoomFor(messageBytes, waitedNanos);
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        return owner.hasBacklog();
     }
 
     @Override

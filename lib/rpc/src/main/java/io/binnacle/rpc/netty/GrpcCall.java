@@ -119,6 +119,11 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     }
 
     @Override
+    public boolean hasBacklog() {
+        return connection.hasBacklog();
+    }
+
+    @Override
     public void asideBegins() {
         aside.begin();
     }

@@ -35,6 +35,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     private static final long DRAIN_PING = 0x0106010813060202L; // arbitrary, but distinct from keep-alive pings
     private static final long KEEP_ALIVE_PING = 0;
+    private static final int BACKLOG_BYTES = 1 << 20; // about a millisecond of a loop's work
     private static final long LINGER_MILLIS = 1000; // lets the last frames arrive, as in etcd
 
     private final RpcConfig config;
@@ -380,6 +381,10 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     /** See {@link BufferBudget.Account#hasRoomFor}. */
     boolean hasRoomFor(long messageBytes, long waitedNanos) {
         return gate.hasRoomFor(messageBytes, waitedNanos);
+    }
+
+    boolean hasBacklog() {
+        return gate.account().bytes() > BACKLOG_BYTES;
     }
 
     /** See {@link WriteGate#givenUp}. */

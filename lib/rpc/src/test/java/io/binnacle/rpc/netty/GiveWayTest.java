@@ -2,10 +2,13 @@ package io.binnacle.rpc.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.RpcMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,22 @@ class GiveWayTest {
             });
 
             assertThat(passedAfter.get(1, TimeUnit.MINUTES)).isLessThan(10_000);
+        }
+    }
+
+    @Test
+    void aConnectionHasABacklogOnceAMebibyteIsQueuedForIt() throws Exception {
+        var backlogs = new LinkedBlockingQueue<Boolean>();
+        RpcMethod large = TestServer.unary("Large", (call, message) -> {
+            backlogs.add(call.loop().hasBacklog());
+            call.reply(Bytes.of(new byte[600_000]));
+        });
+        try (TestServer server = new TestServer(large);
+                RawClient client = RawClient.open(server.port())) {
+            for (int stream = 1; stream <= 5; stream += 2) client.call(stream, "/test.Test/Large", 1);
+            client.flush();
+            assertThat(List.of(backlogs.take(), backlogs.take(), backlogs.take()))
+                    .containsExactly(false, false, true);
         }
     }
 }

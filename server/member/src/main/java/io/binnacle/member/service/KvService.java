@@ -96,11 +96,16 @@ public final class KvService {
     }
 
     private void readInTurn(UnaryCall call, Range request) {
-        if (KvExecutor.keysToVisit(services.member().published().kv(), request) <= PROMPT_KEYS_MAX) {
+        if (isPrompt(call, KvExecutor.keysToVisit(services.member().published().kv(), request))) {
             readRange(call, request, false);
         } else {
             call.loop().giveWay(() -> readRange(call, request, false));
         }
+    }
+
+    /** A burst of gets of large values is as long as a list. */
+    private static boolean isPrompt(Call call, long keys) {
+        return keys <= PROMPT_KEYS_MAX && !call.loop().hasBacklog();
     }
 
     /** {@code loaded} says that the read has already waited for the disk once. */
@@ -183,7 +188,7 @@ public final class KvService {
     }
 
     private void readInTurn(UnaryCall call, Txn request) {
-        if (KvExecutor.keysToVisit(services.member().published().kv(), request) <= PROMPT_KEYS_MAX) {
+        if (isPrompt(call, KvExecutor.keysToVisit(services.member().published().kv(), request))) {
             readTxn(call, request, false);
         } else {
             call.loop().giveWay(() -> readTxn(call, request, false));
