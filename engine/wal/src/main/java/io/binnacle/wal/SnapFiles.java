@@ -139,8 +139,11 @@ public final class SnapFiles {
         return null;
     }
 
-    /** Deletes the oldest {@code .snap} and {@code .snap.db} files until at most {@code max} of each kind remain. */
-    public List<String> purge(int max) throws IOException {
+    /**
+     * Deletes the oldest {@code .snap} and {@code .snap.db} files until at most {@code max} of each kind remain. A
+     * database beyond the applied index stays, since its install may still be waiting.
+     */
+    public List<String> purge(int max, long appliedIndex) throws IOException {
         List<String> deleted = new ArrayList<>();
         for (String suffix : List.of(SUFFIX, DataLayout.RECEIVED_SUFFIX)) {
             List<String> names = new ArrayList<>();
@@ -148,7 +151,8 @@ public final class SnapFiles {
                 if (name.endsWith(suffix)) names.add(name);
             }
             for (String name : names.subList(0, Math.max(0, names.size() - max))) {
-                if (delete(name)) deleted.add(name);
+                boolean awaited = !suffix.equals(SUFFIX) && name.compareTo(databaseName(appliedIndex)) > 0;
+                if (!awaited && delete(name)) deleted.add(name);
             }
         }
         return deleted;

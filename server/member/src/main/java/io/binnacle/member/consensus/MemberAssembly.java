@@ -178,7 +178,7 @@ public final class MemberAssembly {
                 transport,
                 selfRemoval,
                 compactor,
-                logFiles(),
+                logFiles(apply),
                 counts,
                 slow,
                 install);
@@ -273,12 +273,13 @@ public final class MemberAssembly {
         return known;
     }
 
-    private Agent logFiles() {
+    private Agent logFiles(ApplyLoop apply) {
         LogPurge purge = new LogPurge(
                 clock,
                 setup.log().walDir(),
                 world.disk(),
                 snapFiles,
+                () -> apply.published().appliedIndex(),
                 setup.log().snapshotsMax(),
                 setup.log().walsMax());
         return new AgentGroup("wal-files", List.of(log.wal().pipeline(), purge));

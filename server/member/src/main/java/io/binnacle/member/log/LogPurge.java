@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +27,21 @@ public final class LogPurge implements Agent {
     private final Path wal;
     private final Disk disk;
     private final SnapFiles snapFiles;
+    private final LongSupplier appliedIndex;
     private final int snapshotsMax;
     private final int walsMax;
     private long nextNanos;
 
     /** A limit of 0 keeps everything. */
-    public LogPurge(Clock clock, Path wal, Disk disk, SnapFiles snapFiles, int snapshotsMax, int walsMax) {
+    public LogPurge(
+            Clock clock,
+            Path wal,
+            Disk disk,
+            SnapFiles snapFiles,
+            LongSupplier appliedIndex,
+            int snapshotsMax,
+            int walsMax) {
+        this.appliedIndex = appliedIndex;
         this.clock = clock;
         this.wal = wal;
         this.disk = disk;
@@ -51,7 +61,7 @@ public final class LogPurge implements Agent {
         if (clock.nanoTime() - nextNanos < 0) return 0;
         nextNanos = clock.nanoTime() + PERIOD_NANOS;
         int removed = 0;
-        if (snapshotsMax > 0) removed += report(snapFiles.purge(snapshotsMax));
+        if (snapshotsMax > 0) removed += report(snapFiles.purge(snapshotsMax, appliedIndex.getAsLong()));
         if (walsMax > 0) removed += report(Wal.purge(disk, wal, walsMax));
         return removed;
     }
