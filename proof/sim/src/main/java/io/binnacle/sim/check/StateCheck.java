@@ -1,11 +1,8 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.consensus.RaftControl;
 import io.binnacle.member.health.LogEnd;
 import io.binnacle.member.health.MemberState;
 import io.binnacle.raft.Message;
-import io.binnacle.raft.NodeId;
-import io.binnacle.raft.SnapshotStage;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
 import java.util.HashMap;
@@ -52,13 +49,6 @@ public final class StateCheck {
             default -> false;
         };
         if (forbidden) throw violation(life, "sends " + message);
-        // A vote leaves after its sync. Only a leader can have sent a snapshot in the meantime.
-        RaftControl raft = life.member().raft();
-        boolean campaigns =
-                raft.leadership().term() == message.term() && raft.leadership().leader() == NodeId.NONE;
-        if (message.isTransferCampaign() && campaigns && raft.snapshotStage() != SnapshotStage.INSTALLED) {
-            throw violation(life, "takes a hand-over before it has installed its snapshot");
-        }
     }
 
     private Seen observe(Life life) {

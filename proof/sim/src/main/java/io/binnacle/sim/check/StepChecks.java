@@ -6,6 +6,7 @@ import io.binnacle.member.apply.Membership;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.Message;
+import io.binnacle.raft.NodeId;
 import io.binnacle.raft.SnapshotStage;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;
@@ -51,6 +52,14 @@ public final class StepChecks {
         wire.sent(message);
         states.sent(life, message);
         loyalty.sent(life, message, nowNanos);
+        // A vote leaves after its sync. Only a leader can have sent a snapshot in the meantime.
+        var raft = life.member().raft();
+        var now = raft.leadership();
+        boolean takesOver = message.isTransferCampaign() && now.term() == message.term() && now.leader() == NodeId.NONE;
+        if (takesOver && raft.snapshotStage() != SnapshotStage.INSTALLED) {
+            throw new Violation(
+                    "member-state", "host " + life.host().number() + " takes a hand-over during an install");
+        }
     }
 
     /** Inspects a message that a member receives. */
