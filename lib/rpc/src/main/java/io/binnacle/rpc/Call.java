@@ -15,6 +15,9 @@ public interface Call {
     /** The longest message that is sent, as in etcd. No client accepts more. */
     int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
 
+    /** A smaller message fits the memory that each connection and stream has to itself, so it never waits for room. */
+    int LARGE_BYTES = 2048;
+
     /** The path of the request: {@code /service/method}. */
     String path();
 

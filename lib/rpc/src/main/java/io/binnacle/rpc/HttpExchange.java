@@ -96,6 +96,9 @@ public interface HttpExchange {
         return true;
     }
 
+    /** Sets how much of a response will be written as soon as the client has room, so that memory is kept for it. */
+    default void coming(long bytes) {}
+
     /** Called each time {@link #writable} becomes true again. */
     void onWritable(Runnable resumed);
 

@@ -8,15 +8,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Paces the large requests of some methods. A request needs a <em>turn</em> before the transport reads more than its
+ * Paces the {@linkplain Call#LARGE_BYTES large} requests of some methods. A request needs a <em>turn</em> before the transport reads more than its
  * beginning, and waits in its client until then. Turns are given as long as the requests that are arriving and those
  * that the service {@linkplain #hold holds} leave room. Requests that arrive slowly have a lane of their own, so that
  * they keep no others out. Thread-safe.
  */
 public final class Intake {
 
-    /** Smaller requests fit the memory that each stream has to itself. They never wait, and do not count. */
-    public static final int PACED_BYTES_MIN = 2048;
     /** A beginning of this length shows how fast a client sends. It fits the first window of HTTP/2. */
     public static final int SAMPLE_BYTES = 48_000;
 
@@ -39,13 +37,13 @@ public final class Intake {
         return quick.isOpen();
     }
 
-    /** Counts a request until {@link #release}. That must follow in a bounded time, whatever the client does. */
+    /** Counts a large request until {@link #release}. That must follow in a bounded time, whatever the client does. */
     public void hold(int requestBytes) {
-        if (requestBytes >= PACED_BYTES_MIN) quick.bytes.take(requestBytes);
+        quick.bytes.take(requestBytes);
     }
 
     public void release(int requestBytes) {
-        if (requestBytes >= PACED_BYTES_MIN) quick.bytes.give(requestBytes);
+        quick.bytes.give(requestBytes);
     }
 
     /**
@@ -113,6 +111,7 @@ public final class Intake {
         private Lane lane = quick;
         private long dueBytes;
         private long number; // tells the waiting turns of a lane apart, from 1
+        private boolean begun;
         private boolean open; // it waits or counts
         private boolean progressed;
         private Loop.@Nullable Timer look;
@@ -147,15 +146,26 @@ public final class Intake {
 
         /** Whether the request may be read now. If not, it waits. */
         public boolean begin() {
+            begun = true;
             open = true;
             if (!lane.enter(this)) return false;
             look = loop.schedule(this::look, SLOW_NANOS);
             return true;
         }
 
+        /** Whether {@link #begin} was ever called. */
+        public boolean hasBegun() {
+            return begun;
+        }
+
+        /** Call when the request is read again, after the server has made it wait. */
+        public void restartClock() {
+            beganNanos = loop.nanoTime();
+        }
+
         private void given() {
             if (!open) return;
-            beganNanos = loop.nanoTime();
+            restartClock();
             look = loop.schedule(this::look, SLOW_NANOS);
             then.run();
         }

@@ -30,12 +30,18 @@ public interface Loop {
     }
 
     /**
-     * Whether much is queued for this request's connection already. Its response then gains nothing by haste, and
+     * Whether many responses are queued for this request's connection already. Its response then gains nothing by haste, and
      * should {@link #giveWay}. Call only on the loop.
      */
     default boolean hasBacklog() {
         return false;
     }
+
+    /**
+     * Keeps room for a response that will not be able to wait; a negative amount gives it back. That must follow in a
+     * bounded time, whatever the client does. Call only on the loop.
+     */
+    default void expects(long moreBytes) {}
 
     /** Whether the caller runs on this loop. */
     boolean inLoop();

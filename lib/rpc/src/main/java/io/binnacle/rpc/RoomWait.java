@@ -8,11 +8,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RoomWait {
 
-    /** Smaller messages fit the memory that each connection and stream has to itself. */
-    public static final int WAITING_BYTES_MIN = 2048;
-
     /** The least that a call holds which is not writable. */
-    private static final int BACKLOG_BYTES = 64 << 10;
+    private static final int UNWRITABLE_BYTES = 64 << 10;
 
     private static final long LOOK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
     /** Thousands of calls may wait, so each looks less often as its wait grows. */
@@ -38,7 +35,7 @@ public final class RoomWait {
      * once the call has ended.
      */
     public boolean admits(long bytes, Runnable then) {
-        if (bytes < WAITING_BYTES_MIN) return true;
+        if (bytes < Call.LARGE_BYTES) return true;
         wantedBytes = bytes;
         waiting = !isDue();
         if (!waiting) {
@@ -56,7 +53,7 @@ public final class RoomWait {
         if (call.ended()) return true;
         return call.writable()
                 ? call.loop().hasRoomFor(wantedBytes, waitedNanos)
-                : call.loop().hasRoomFor(Math.max(wantedBytes, BACKLOG_BYTES), 0);
+                : call.loop().hasRoomFor(Math.max(wantedBytes, UNWRITABLE_BYTES), 0);
     }
 
     private void lookLater() {

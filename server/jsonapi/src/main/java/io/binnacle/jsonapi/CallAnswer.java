@@ -136,13 +136,14 @@ final class CallAnswer {
     private boolean bodyHolds(int bytes) {
         int more = bytes - bodyHeldBytes;
         bodyHeldBytes = bytes;
+        exchange.coming(body == null ? 0 : bodyLeft);
         return exchange.holds(more);
     }
 
     void closeBody() {
-        bodyHolds(0);
         MessageBody source = body;
         body = null;
+        bodyHolds(0);
         bodyJson = null;
         if (source != null) source.close();
     }

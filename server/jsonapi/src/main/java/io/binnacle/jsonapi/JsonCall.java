@@ -54,7 +54,7 @@ final class JsonCall implements Call, HttpBody {
         this.exchange = exchange;
         this.route = route;
         this.metadata = headers.metadata();
-        this.pacing = new PacedBody(exchange, route.method().intake(), messageBytesMax);
+        this.pacing = new PacedBody(exchange, this, route.method().intake(), messageBytesMax, this::reserve);
         this.slots = slots;
         this.messageBytesMax = messageBytesMax;
         this.values = new JsonValues(JsonApi.jsonBytesMax(messageBytesMax));
@@ -90,7 +90,7 @@ final class JsonCall implements Call, HttpBody {
         // ignore input after the single request or after an error
         if (ended || only != null || halfCloseTold) return;
         values.feed(bytes);
-        if (!hold(values.heldBytes())) {
+        if (!hold(Math.max(heldBytes, values.heldBytes()))) {
             fail(LEFT);
         } else if (route.method().kind().clientStreams()) {
             deliver();
@@ -98,6 +98,10 @@ final class JsonCall implements Call, HttpBody {
             readOnly();
             if (!ended) pacing.arrived(bytes.length());
         }
+    }
+
+    private void reserve(int bytes) {
+        if (!hold(Math.max(heldBytes, bytes))) fail(LEFT);
     }
 
     /** Returns false if the connection is being closed to free memory. */

@@ -256,6 +256,11 @@ final class WebSocketExchange implements HttpExchange {
     }
 
     @Override
+    public void coming(long bytes) {
+        outer.coming(bytes);
+    }
+
+    @Override
     public boolean holds(int moreBytes) {
         return outer.holds(moreBytes);
     }

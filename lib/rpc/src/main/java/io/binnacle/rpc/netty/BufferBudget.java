@@ -51,6 +51,9 @@ public final class BufferBudget {
     /** A large connection counts as stalled once its client has taken nothing for this long. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** Sending this much takes a loop about a millisecond. */
+    private static final int BACKLOG_BYTES = 1 << 20;
+
     private static final long RECOUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** A connection that was closed for lack of room: its client's address, and what was buffered for it. */
@@ -145,6 +148,8 @@ public final class BufferBudget {
         private volatile long progressNanos;
 
         private volatile boolean waits;
+        private volatile long expectedBytes;
+        private long responseBytes;
 
         private long bytesWhenChosen; // guarded by the budget
 
@@ -194,6 +199,21 @@ public final class BufferBudget {
             waits = now;
         }
 
+        /** See {@link io.binnacle.rpc.Loop#expects}. */
+        void expects(long more) {
+            expectedBytes += more;
+            add(more);
+        }
+
+        /** Tells that so many more of the counted bytes are responses to unary calls. */
+        void responses(long more) {
+            responseBytes += more;
+        }
+
+        boolean hasBacklog() {
+            return responseBytes > BACKLOG_BYTES;
+        }
+
         void add(long more) {
             if (closing) return;
             long before = bytes;
@@ -227,7 +247,7 @@ public final class BufferBudget {
         }
 
         private boolean isStalled(long nowNanos) {
-            return !waits && nowNanos - progressNanos >= STALL_NANOS;
+            return !waits && expectedBytes == 0 && nowNanos - progressNanos >= STALL_NANOS;
         }
 
         /** As much of what it holds as one request and its response can explain. */

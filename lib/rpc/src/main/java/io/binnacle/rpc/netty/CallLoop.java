@@ -1,27 +1,19 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.rpc.Loop;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A per-request view of an event loop: an exception thrown by one of its tasks fails that request.
  *
  * @param whole the underlying loop
  * @param owner the request
+ * @param account that of the request's connection; null for a request that this process makes
  */
-record CallLoop(NettyLoop whole, Owner owner) implements Loop {
+record CallLoop(NettyLoop whole, Owner owner, BufferBudget.@Nullable Account account) implements Loop {
 
     /** A request whose tasks run on a loop. */
     interface Owner {
-        /** See {@link Loop#hasRoomFor}. */
-        default boolean hasRoomFor(long messageBytes, long waitedNanos) {
-            return true;
-        }
-
-        /** See {@link Loop#hasBacklog}. */
-        default boolean hasBacklog() {
-            return false;
-        }
-
         /** Called when work for this request starts on another thread. Thread-safe. */
         default void asideBegins() {}
 
@@ -71,12 +63,17 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
 
     @Override
     public boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return owner.hasRoomFor(messageBytes, waitedNanos);
+        return account == null || account.hasRoomFor(messageBytes, waitedNanos);
     }
 
     @Override
     public boolean hasBacklog() {
-        return owner.hasBacklog();
+        return account != null && account.hasBacklog();
+    }
+
+    @Override
+    public void expects(long moreBytes) {
+        if (account != null) account.expects(moreBytes);
     }
 
     @Override

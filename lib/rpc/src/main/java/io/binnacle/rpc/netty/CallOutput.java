@@ -23,8 +23,8 @@ final class CallOutput {
     private final Http2Stream stream;
     private final boolean gzip;
     private final boolean unary;
+    private final QueuedOutput queued; // handed to the connection, not yet to the socket
     private boolean refill; // not writable; the service is waiting to be notified
-    private long queuedBytes; // handed to the connection, not yet to the socket
     private @Nullable MessageBody body; // the message that is being pulled
     private long bodyLeft;
     private int bodyHeldBytes;
@@ -35,6 +35,7 @@ final class CallOutput {
         this.stream = stream;
         this.gzip = gzip;
         this.unary = unary;
+        this.queued = new QueuedOutput(connection.account());
     }
 
     /** Sends a whole message. */
@@ -77,7 +78,7 @@ final class CallOutput {
         MessageBody source = body;
         if (source == null) return;
         int high = RpcConfig.QUEUE_BYTES_HIGH;
-        while (bodyLeft > 0 && queuedBytes < high && !connection.givenUp()) {
+        while (bodyLeft > 0 && queued.bytes() < high && !connection.givenUp()) {
             int bytesMax = (int) Math.min(bodyLeft, PIECE_BYTES);
             Bytes piece;
             try {
@@ -106,6 +107,7 @@ final class CallOutput {
     private void bodyHolds(int bytes) {
         connection.holds(bytes - bodyHeldBytes);
         bodyHeldBytes = bytes;
+        queued.coming(body == null ? 0 : bodyLeft);
     }
 
     /** Releases the message being pulled. */
@@ -129,18 +131,21 @@ final class CallOutput {
         ChannelPromise written = connection.promise();
         if (!unary || buffer.readableBytes() > COPY_BYTES_MAX) {
             int bytes = buffer.readableBytes();
-            queuedBytes += bytes;
-            connection.holds(bytes);
-            if (queuedBytes >= RpcConfig.QUEUE_BYTES_HIGH) refill = true;
+            queued(bytes);
+            if (queued.bytes() >= RpcConfig.QUEUE_BYTES_HIGH) refill = true;
             written.addListener((ChannelFutureListener) unused -> drained(bytes));
         }
         connection.writeData(stream, buffer, written);
     }
 
+    private void queued(int more) {
+        queued.add(more);
+        if (unary) connection.account().responses(more);
+    }
+
     private void drained(int bytes) {
-        queuedBytes -= bytes;
-        connection.holds(-bytes);
-        if (refill && queuedBytes <= RpcConfig.QUEUE_BYTES_LOW && !call.gone()) {
+        queued(-bytes);
+        if (refill && queued.bytes() <= RpcConfig.QUEUE_BYTES_LOW && !call.gone()) {
             refill = false;
             // not from within a write
             if (pulls()) {
@@ -153,7 +158,7 @@ final class CallOutput {
 
     /** Whether the client can accept more data; see {@link io.binnacle.rpc.Call#writable}. */
     boolean writable() {
-        if (queuedBytes >= RpcConfig.QUEUE_BYTES_HIGH || body != null || connection.givenUp()) {
+        if (queued.bytes() >= RpcConfig.QUEUE_BYTES_HIGH || body != null || connection.givenUp()) {
             refill = true;
             return false;
         }

@@ -79,7 +79,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
                 !method.method().kind().clientStreams());
         this.output =
                 new CallOutput(this, connection, stream, gzip, method.method().kind() == CallKind.UNARY);
-        this.loop = new CallLoop(connection.loop(), this);
+        this.loop = new CallLoop(connection.loop(), this, connection.account());
         this.aside = connection.limits().new Aside();
     }
 
@@ -111,16 +111,6 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
             report(again);
             connection.abort();
         }
-    }
-
-    @Override
-    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return connection.hasRoomFor(messageBytes, waitedNanos);
-    }
-
-    @Override
-    public boolean hasBacklog() {
-        return connection.hasBacklog();
     }
 
     @Override
@@ -255,7 +245,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     public void expects(int bytes, boolean whole) {
         Intake intake = method.method().intake();
         Uploads uploads = connection.uploads();
-        if (intake == null || bytes < Intake.PACED_BYTES_MIN || (whole && !uploads.anyWaits() && intake.isOpen())) {
+        if (intake == null || bytes < Call.LARGE_BYTES || (whole && !uploads.anyWaits() && intake.isOpen())) {
             read(bytes, whole);
         } else {
             upload = uploads.new Upload(intake, loop, bytes, () -> read(bytes, inbound.heldBytes() >= bytes));

@@ -35,7 +35,6 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     private static final long DRAIN_PING = 0x0106010813060202L; // arbitrary, but distinct from keep-alive pings
     private static final long KEEP_ALIVE_PING = 0;
-    private static final int BACKLOG_BYTES = 1 << 20; // about a millisecond of a loop's work
     private static final long LINGER_MILLIS = 1000; // lets the last frames arrive, as in etcd
 
     private final RpcConfig config;
@@ -375,16 +374,11 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     /** Accounts for additional heap bytes held for the client: queued responses, or incomplete or unread requests. */
     void holds(long more) {
-        gate.holdsBefore(more);
+        account().add(more);
     }
 
-    /** See {@link BufferBudget.Account#hasRoomFor}. */
-    boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return gate.hasRoomFor(messageBytes, waitedNanos);
-    }
-
-    boolean hasBacklog() {
-        return gate.account().bytes() > BACKLOG_BYTES;
+    BufferBudget.Account account() {
+        return gate.account();
     }
 
     /** See {@link WriteGate#givenUp}. */

@@ -52,6 +52,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private final String target;
     private final Metadata headers;
     private final CallLoop loop;
+    private final QueuedOutput queued;
     private final int heapBytes;
     private final long startedNanos;
     private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
@@ -64,7 +65,6 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private boolean started;
     private boolean ended;
     private boolean left;
-    private long queuedBytes;
     private @Nullable Runnable resumed;
     private @Nullable Runnable gone;
     private long readBytes;
@@ -84,7 +84,8 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
             }
         });
         this.headers = fields.build();
-        this.loop = new CallLoop(connection.loop(), this);
+        this.loop = new CallLoop(connection.loop(), this, connection.account());
+        this.queued = new QueuedOutput(connection.account());
         this.startedNanos = loop.nanoTime();
     }
 
@@ -314,13 +315,11 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         if (ended || left || bytes.isEmpty() || method.equals("HEAD")) return;
         Check.that(started, "the response has not started");
         int length = bytes.length();
-        queuedBytes += length;
-        connection.holds(length);
+        queued.add(length);
         ChannelPromise written = connection.promise();
         written.addListener((ChannelFutureListener) unused -> {
             boolean was = writable();
-            queuedBytes -= length;
-            connection.holds(-length);
+            queued.add(-length);
             if (!was && writable()) loop.execute(this::resume);
         });
         connection.writeData(stream, wrapped(bytes), written);
@@ -334,12 +333,12 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
 
     @Override
     public boolean writable() {
-        return !left && queuedBytes < RpcConfig.QUEUE_BYTES_HIGH;
+        return !left && queued.bytes() < RpcConfig.QUEUE_BYTES_HIGH;
     }
 
     @Override
-    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return connection.hasRoomFor(messageBytes, waitedNanos);
+    public void coming(long bytes) {
+        queued.coming(bytes);
     }
 
     @Override

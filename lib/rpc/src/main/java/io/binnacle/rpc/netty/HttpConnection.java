@@ -93,6 +93,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         return loop;
     }
 
+    WriteGate writes() {
+        return writes;
+    }
+
     Peer peer() {
         return peer;
     }
@@ -350,7 +354,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private void countAhead(long bytes) {
         long more = bytes - aheadBytes;
         aheadBytes = bytes;
-        if (more != 0) writes.holdsBefore(more);
+        if (more != 0) writes.account().add(more);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     private static final Metadata PLAIN_TEXT = Metadata.of("Content-Type", "text/plain; charset=utf-8");
 
     private final HttpConnection connection;
-    private final @Nullable WriteGate gate;
+    private final WriteGate gate;
     private final String method;
     private final String target;
     private final boolean http10;
@@ -65,7 +65,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     NettyExchange(HttpConnection connection, HttpRequest request, boolean http10) {
         this.connection = connection;
-        this.gate = connection.context().pipeline().get(WriteGate.class);
+        this.gate = connection.writes();
         this.method = request.method().name();
         this.target = request.uri();
         this.http10 = http10;
@@ -74,7 +74,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         Metadata.Builder fields = Metadata.builder();
         for (Map.Entry<String, String> field : request.headers()) fields.add(field.getKey(), field.getValue());
         this.headers = fields.build();
-        this.loop = new CallLoop(connection.loop(), this);
+        this.loop = new CallLoop(connection.loop(), this, gate.account());
     }
 
     void begin(HttpHandler handler) {
@@ -191,6 +191,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     @Override
     public void pauseBody(boolean pause) {
         paused = pause;
+        gate.account().waits(pause && !started); // later, only a client that does not read is paused
         connection.bodyWanted(pause);
     }
 
@@ -207,6 +208,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     void chunk(ByteBuf bytes) {
         HttpBody receiver = body;
         if (receiver == null || ended || left) return;
+        gate.account().progressed();
         try {
             receiver.chunk(bytes.retain().nioBuffer(), bytes::release);
         } catch (RuntimeException | Error thrown) {
@@ -331,14 +333,13 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     @Override
-    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return gate == null || gate.hasRoomFor(messageBytes, waitedNanos);
+    public void coming(long bytes) {
+        gate.coming(bytes);
     }
 
     @Override
     public boolean holds(int moreBytes) {
-        if (gate == null) return true;
-        gate.holdsBefore(moreBytes);
+        gate.account().add(moreBytes);
         return !gate.givenUp();
     }
 
@@ -367,6 +368,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     private void complete() {
         ended = true;
+        gate.account().waits(false);
         connection.touch();
         connection.answered(this);
     }

@@ -57,6 +57,6 @@ final class PartialInput {
     private void count(long bytes) {
         long more = bytes - countedBytes;
         countedBytes = bytes;
-        if (more != 0) gate.holdsBefore(more);
+        if (more != 0) gate.account().add(more);
     }
 }

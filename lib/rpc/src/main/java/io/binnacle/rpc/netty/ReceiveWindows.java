@@ -2,7 +2,7 @@ package io.binnacle.rpc.netty;
 
 import static io.netty.handler.codec.http2.Http2CodecUtil.DEFAULT_WINDOW_SIZE;
 
-import io.binnacle.rpc.Intake;
+import io.binnacle.rpc.Call;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2LocalFlowController;
@@ -15,7 +15,7 @@ final class ReceiveWindows {
     /** The window that all streams share. It is refilled on arrival, so it costs no memory. */
     private static final int CONNECTION_BYTES = 16 << 20;
     /** A request that needs no turn still fits, with its prefix. */
-    static final int NARROW_BYTES = Intake.PACED_BYTES_MIN + Deframer.PREFIX_BYTES;
+    static final int NARROW_BYTES = Call.LARGE_BYTES + Deframer.PREFIX_BYTES;
 
     private final GrpcConnection connection;
     private boolean opened;

@@ -68,7 +68,6 @@ final class Uploads {
         private final int bytes;
         private final Runnable then;
         private int heldBytes;
-        private boolean asked;
         private boolean arriving;
 
         /** {@code then} runs when it is the request's turn. */
@@ -107,9 +106,7 @@ final class Uploads {
         }
 
         private boolean ask() {
-            if (asked || arrivingBytes >= ARRIVING_BYTES_MAX) return false;
-            asked = true;
-            return turn.begin();
+            return !turn.hasBegun() && arrivingBytes < ARRIVING_BYTES_MAX && turn.begin();
         }
 
         private void given() {

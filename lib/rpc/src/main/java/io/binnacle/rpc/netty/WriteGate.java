@@ -8,8 +8,10 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.epoll.EpollSocketChannel;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +24,15 @@ final class WriteGate extends ChannelDuplexHandler {
 
     private static final int WRITABILITY = 1; // this handler's writability flag on the channel
     private static final int DATA_BYTES_MIN = 1024; // less may be a ping's answer, which passes a shut window
+    private static final int LOOK_MILLIS = 500;
 
     private final BufferBudget budget;
     private final BufferBudget.Account account;
     private final ArrayDeque<Held> queue = new ArrayDeque<>(0);
-    private long queuedBytes;
+    private final QueuedOutput queued;
     private long given; // bytes handed to the socket and possibly still pending
     private boolean slow; // the socket has a backlog and notifies us when drained
+    private boolean watching;
     private boolean full;
     private @Nullable ChannelHandlerContext context;
 
@@ -37,6 +41,7 @@ final class WriteGate extends ChannelDuplexHandler {
     WriteGate(BufferBudget budget, int requestBytesMax, boolean peer) {
         this.budget = budget;
         this.account = budget.new Account(requestBytesMax, peer, this::giveUp);
+        this.queued = new QueuedOutput(account);
     }
 
     @Override
@@ -48,19 +53,9 @@ final class WriteGate extends ChannelDuplexHandler {
         return account;
     }
 
-    /** Accounts for additional bytes buffered for this client upstream of this handler. */
-    void holdsBefore(long more) {
-        account.add(more);
-    }
-
-    /** See {@link BufferBudget.Account#hasRoomFor}. */
-    boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return account.hasRoomFor(messageBytes, waitedNanos);
-    }
-
-    private void queued(long more) {
-        queuedBytes += more;
-        account.add(more);
+    /** See {@link QueuedOutput#coming}. */
+    void coming(long bytes) {
+        queued.coming(bytes);
     }
 
     /** Schedules the connection to close, never from within a write. Runs on any loop. */
@@ -90,11 +85,11 @@ final class WriteGate extends ChannelDuplexHandler {
             ctx.write(bytes, promise);
             return;
         }
-        queued(length);
+        queued.add(length);
         boolean dropped = givenUp();
         if (dropped) bytes.release(); // the promise fails when the connection closes
         queue.add(new Held(dropped ? Unpooled.EMPTY_BUFFER : bytes, promise));
-        if (!full && queuedBytes >= RpcConfig.SOCKET_BYTES_HIGH) writable(ctx, false);
+        if (!full && queued.bytes() >= RpcConfig.SOCKET_BYTES_HIGH) writable(ctx, false);
     }
 
     @Override
@@ -106,6 +101,7 @@ final class WriteGate extends ChannelDuplexHandler {
                 slow = true;
                 given = pending;
                 budget.inSockets(given);
+                watchSocket(ctx);
                 // An empty write completes once all earlier writes have. It bypasses TLS, which would turn it into a
                 // record.
                 ctx.pipeline()
@@ -119,6 +115,22 @@ final class WriteGate extends ChannelDuplexHandler {
             give(ctx);
             ctx.flush();
         }
+    }
+
+    /**
+     * A socket takes more only when a third of its buffer is free, which can take a slow client many seconds. So the
+     * kernel is asked whether it is still sending.
+     */
+    private void watchSocket(ChannelHandlerContext ctx) {
+        if (watching || !(ctx.channel() instanceof EpollSocketChannel socket)) return;
+        watching = true;
+        Runnable look = () -> {
+            watching = false;
+            if (!slow || !socket.isOpen()) return;
+            if (socket.tcpInfo().lastDataSent() < LOOK_MILLIS) account.progressed();
+            watchSocket(ctx);
+        };
+        ctx.executor().schedule(look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private static long pending(ChannelHandlerContext ctx) {
@@ -139,8 +151,8 @@ final class WriteGate extends ChannelDuplexHandler {
     /** Hands the socket the next chunk of queued data. */
     private void give(ChannelHandlerContext ctx) {
         int room = budget.pieceBytes();
-        long before = queuedBytes;
-        long left = queuedBytes;
+        long before = queued.bytes();
+        long left = queued.bytes();
         for (Held first = queue.peek(); first != null && room > 0; first = queue.peek()) {
             int length = first.bytes().readableBytes();
             if (length <= room) {
@@ -154,8 +166,8 @@ final class WriteGate extends ChannelDuplexHandler {
             left -= length;
             given += length;
         }
-        queued(left - before);
-        if (full && queuedBytes <= RpcConfig.SOCKET_BYTES_LOW) writable(ctx, true);
+        queued.add(left - before);
+        if (full && queued.bytes() <= RpcConfig.SOCKET_BYTES_LOW) writable(ctx, true);
     }
 
     private void writable(ChannelHandlerContext ctx, boolean now) {
@@ -179,7 +191,7 @@ final class WriteGate extends ChannelDuplexHandler {
     private void drop() {
         if (queue.isEmpty()) return;
         ClosedChannelException gone = new ClosedChannelException();
-        queued(-queuedBytes);
+        queued.add(-queued.bytes());
         for (Held held = queue.poll(); held != null; held = queue.poll()) {
             held.bytes().release();
             held.promise().tryFailure(gone);

@@ -6,6 +6,7 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.RpcMethod;
@@ -119,7 +120,7 @@ class PacedRequestsTest {
             for (int stream = 1; stream < 30; stream += 2) busy.call(stream, PACED, 3000);
             settle(busy);
 
-            intake.release(Intake.PACED_BYTES_MIN); // room for one at a time
+            intake.release(Call.LARGE_BYTES); // room for one at a time
             large.next(RawClient.DATA);
             assertThat(seen).startsWith(3000, 3000, 3000, 3000, 3000, 10_000);
         }

@@ -70,6 +70,31 @@ class WriteGateTest {
         }
     }
 
+    @Test
+    void aMessageThatIsProducedAsItIsReadKeepsItsRoomWhileItsQueueIsEmpty() {
+        BufferBudget.Account account = budget.new Account(0, false, () -> {});
+        QueuedOutput output = new QueuedOutput(account);
+        output.add(5 * PIECE);
+        output.coming(1_000_000);
+        output.add(-5 * PIECE);
+        assertThat(account.bytes()).isEqualTo(5 * PIECE);
+
+        output.coming(1000);
+        assertThat(account.bytes()).isEqualTo(1000);
+    }
+
+    @Test
+    void aClientWhoseWritesAreStillBeingCommittedHasNotStalled() {
+        BufferBudget.Account writer = budget.new Account(0, false, () -> {});
+        BufferBudget.Account other = budget.new Account(0, false, () -> {});
+        writer.expects(8_000_000);
+        nowNanos += 60_000_000_000L;
+        assertThat(other.hasRoomFor(1_000_000, 0)).isFalse();
+
+        writer.expects(-8_000_000);
+        assertThat(other.hasRoomFor(1_000_000, 0)).isTrue();
+    }
+
     private static byte[] random(int length) {
         byte[] bytes = new byte[length];
         new SplittableRandom(length).nextBytes(bytes);
@@ -136,7 +161,7 @@ class WriteGateTest {
         SlowChannel almostAll = holding(10, 1_000_000);
         WriteGate gate = new WriteGate(budget, 20_000_000, false);
         EmbeddedChannel uploading = new EmbeddedChannel(gate);
-        for (int piece = 0; piece < 200; piece++) gate.holdsBefore(100_000);
+        for (int piece = 0; piece < 200; piece++) gate.account().add(100_000);
         uploading.runPendingTasks();
         assertThat(uploading.isOpen()).isTrue();
         assertThat(almostAll.staysOpen()).isTrue();
@@ -154,7 +179,10 @@ class WriteGateTest {
     }
 
     private static boolean hasRoom(SlowChannel channel, long bytes, int waitedSeconds) {
-        return channel.pipeline().get(WriteGate.class).hasRoomFor(bytes, TimeUnit.SECONDS.toNanos(waitedSeconds));
+        return channel.pipeline()
+                .get(WriteGate.class)
+                .account()
+                .hasRoomFor(bytes, TimeUnit.SECONDS.toNanos(waitedSeconds));
     }
 
     @Test

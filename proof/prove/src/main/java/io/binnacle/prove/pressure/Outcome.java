@@ -13,9 +13,15 @@ import java.util.stream.Collectors;
  *
  * @param tallies by the words for each role, and for the light client
  * @param outage why the server did not stay up
+ * @param closedReader whether it closed a connection for lack of room, although no client had paused
  */
 record Outcome(
-        Map<String, Tally> tallies, Duration took, LightClient.Wait longest, Optional<String> outage, String warnings) {
+        Map<String, Tally> tallies,
+        Duration took,
+        LightClient.Wait longest,
+        Optional<String> outage,
+        boolean closedReader,
+        String warnings) {
     static final String LIGHT = "the light client";
     private static final long LATER_MILLIS_MAX = 1000;
 
@@ -23,6 +29,7 @@ record Outcome(
     List<String> shortfalls(Outcome etcd) {
         List<String> found = new ArrayList<>();
         outage.ifPresent(why -> found.add("did not stay up: " + why));
+        if (closedReader) found.add("closed a client that was reading or sending");
         tallies.forEach((role, tally) ->
                 tally.shortfall(etcd.tally(role)).ifPresent(shortfall -> found.add(role + ": " + shortfall)));
         // A light client that etcd failed has no time to compare with.

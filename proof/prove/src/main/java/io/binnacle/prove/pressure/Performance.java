@@ -73,7 +73,9 @@ final class Performance implements AutoCloseable {
         long beganNanos = System.nanoTime();
         run(List.of(crowd, () -> lightTally.count(() -> accompany(() -> playing.get() > 0))));
         Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
-        return new Outcome(tallies, took, light.longest(), site.outage(), site.warnings());
+        boolean allRead = parts.stream().noneMatch(part -> part.role.access().pace() == Role.Pace.PAUSED);
+        return new Outcome(
+                tallies, took, light.longest(), site.outage(), allRead && site.hasEvicted(), site.warnings());
     }
 
     private void play(Part part) {

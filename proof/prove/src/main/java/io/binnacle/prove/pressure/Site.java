@@ -87,6 +87,13 @@ final class Site implements AutoCloseable {
         }
     }
 
+    /** Whether a process of Binnacle has closed a connection for lack of room. */
+    boolean hasEvicted() {
+        return running.stream()
+                .flatMap(each -> each.log.lines().stream())
+                .anyMatch(line -> line.contains("unread responses; closing a connection"));
+    }
+
     /** The latest warnings and errors of each process, to append to a failure. */
     String warnings() {
         StringBuilder text = new StringBuilder();

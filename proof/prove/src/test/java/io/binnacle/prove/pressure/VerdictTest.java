@@ -30,7 +30,7 @@ final class VerdictTest {
 
     private static Outcome outcome(Tally role, long lightMillis, Optional<String> outage) {
         var tallies = Map.of("role", role, Outcome.LIGHT, tally(1));
-        return new Outcome(tallies, Duration.ZERO, new LightClient.Wait("a put", lightMillis), outage, "");
+        return new Outcome(tallies, Duration.ZERO, new LightClient.Wait("a put", lightMillis), outage, false, "");
     }
 
     @Test
@@ -61,6 +61,13 @@ final class VerdictTest {
         Outcome etcd = outcome(tally(0), 200, KILLED);
         assertThat(outcome(tally(0), 5000, UP).shortfalls(etcd)).isEmpty();
         assertThat(outcome(tally(0), 200, KILLED).shortfalls(etcd)).containsExactly("did not stay up: killed");
+    }
+
+    @Test
+    void aClosedReaderFailsEvenWhereEtcdIsKilled() {
+        Outcome etcd = outcome(tally(0), 200, KILLED);
+        Outcome closed = new Outcome(etcd.tallies(), Duration.ZERO, etcd.longest(), UP, true, "");
+        assertThat(closed.shortfalls(etcd)).containsExactly("closed a client that was reading or sending");
     }
 
     @Test

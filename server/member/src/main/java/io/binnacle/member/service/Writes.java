@@ -14,6 +14,8 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.MvccView;
+import io.binnacle.mvcc.PreviousValues;
+import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
@@ -59,7 +61,7 @@ final class Writes {
     /** Runs {@code propose} when it is the write's turn, usually at once, or else ends the call. */
     void inTurn(UnaryCall call, Op write, long costBytes, Runnable propose) {
         int bytes = call.requestMessage().length();
-        if (bytes >= Intake.PACED_BYTES_MIN) {
+        if (bytes >= Call.LARGE_BYTES) {
             if (hasWaitedInVain(call)) {
                 Services.refuse(call, Refusal.TIMEOUT);
                 return;
@@ -106,9 +108,33 @@ final class Writes {
     void propose(UnaryCall call, Op write, Kind kind, Bytes request, UnaryOperator<Outcome> mapper) {
         Identity who = services.identify(call);
         if (who == null) return;
-        Runnable propose = () -> propose(call, who, write, kind, request, mapper);
+        Runnable propose =
+                () -> withRoomForResponse(call, who, write, () -> propose(call, who, write, kind, request, mapper));
         boolean mayWait = member.published().kv().backend().isCold() && loadingBytes.get() < LOADING_BYTES_MAX;
         if (!mayWait || !isPermitted(who, write) || !loadsFirst(call, write, request.length(), propose)) propose.run();
+    }
+
+    /** Once a write is applied, its response cannot wait. A large write does not wait here, as it holds the intake. */
+    private void withRoomForResponse(UnaryCall call, Identity who, Op write, Runnable propose) {
+        PreviousValues previous = PreviousValues.of(write);
+        if (!previous.ranges().isEmpty() && isPermitted(who, write)) {
+            if (call.ended()) return;
+            long bytes = estimateBytes(previous);
+            boolean mayWait = call.requestMessage().length() < Call.LARGE_BYTES;
+            if (mayWait && !call.room().admits(bytes, () -> withRoomForResponse(call, who, write, propose))) return;
+            call.loop().expects(bytes);
+            call.onEnd(succeeded -> call.loop().expects(-bytes));
+        }
+        propose.run();
+    }
+
+    private long estimateBytes(PreviousValues previous) {
+        MvccView view = member.database().hold().kv();
+        try {
+            return Math.min(previous.estimateBytes(view), HeapShares.PROCESS.responseBytes());
+        } finally {
+            view.release();
+        }
     }
 
     private boolean loadsFirst(UnaryCall call, Op write, int bytes, Runnable then) {

@@ -61,7 +61,7 @@ public final class GrpcProxy implements AutoCloseable {
         for (MethodDescriptor method : ApiDescriptors.methods()) {
             String service = method.getService().getFullName();
             String path = "/" + service + "/" + method.getName();
-            CallHandler handler = special.getOrDefault(path, plain(method, path));
+            CallHandler handler = special.computeIfAbsent(path, unused -> plain(method, path));
             Intake pacing = handler instanceof Relay relay ? relay.intake() : null;
             methods.add(new RpcMethod(service, method.getName(), kindOf(method), handler, pacing));
         }

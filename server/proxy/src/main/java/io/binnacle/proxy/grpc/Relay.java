@@ -88,7 +88,7 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
             Allowance budget = relay.budget;
             int bytes = response.length();
             // The last quarter is for requests, so that clients that do not read keep no others out.
-            if (bytes >= RoomWait.WAITING_BYTES_MIN && budget.used() + heapBytes(bytes) <= budget.max() / 4 * 3) {
+            if (bytes >= Call.LARGE_BYTES && budget.used() + heapBytes(bytes) <= budget.max() / 4 * 3) {
                 budget.take(heapBytes(bytes));
                 sendWhenThereIsRoom(response);
             } else if (!relay.repeatable || room.admits(bytes, () -> message(request))) {
