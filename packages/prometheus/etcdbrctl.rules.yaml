@@ -20,7 +20,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "two clusters back up to one store, and one is refused; run etcdbrctl status"
+          summary: "two clusters back up to one store, and one is refused or in doubt; run etcdbrctl status"
       - alert: EtcdBackupStale
         # An idle cluster's backup does not age, because idle periods are recorded too.
         expr: etcdbr_backup_age_seconds{job="etcdbrctl"} > 600

@@ -1,6 +1,10 @@
 package io.binnacle.archive;
 
+import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Lineage;
+import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.RestorePlanner;
@@ -21,7 +25,6 @@ import io.binnacle.archive.journal.Observation;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Bytes;
 import io.binnacle.objects.ObjectStore;
-import io.binnacle.objects.StoredObject;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,21 +33,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The backups under one prefix of a store. Any number of processes may use it at once: an object is stored first, and
+ * The backups under one prefix of a store. It writes to the trunk and reads the main branch, unless it is told another.
+ * Any number of processes may use it at once: an object is stored first, and
  * counts once its record is in the journal. Thread-safe.
  *
  * <p>A write that returns null or false was overtaken by another writer and has removed its object; go on from
@@ -64,40 +67,73 @@ public final class Archive implements Closeable {
     /** How often a decision is made anew because the journal changed under it. */
     static final int ATTEMPTS_MAX = 16;
 
-    private static final int NAMES_MAX = 600;
-
     private final ObjectStore store;
     private final Settings settings;
-    private final @Nullable Journal journal;
+    private final Journals journals;
     private final @Nullable Secondary secondary;
     private final ArchiveReader reader;
+    /** The branch that is written to. */
+    private final long branch;
+    /** Chooses the branch that is read, or leaves that to the archive. */
+    private final Function<Lineage, @Nullable Branch> choice;
 
     /** Takes over the store. Reads nothing yet. */
     public Archive(ObjectStore store, Settings settings) {
-        this(store, settings, new Journal(store, Journal.CHECKPOINT_RECORDS), null);
+        this(store, settings, new Journals(store, Journal.CHECKPOINT_RECORDS, false));
     }
 
-    Archive(ObjectStore store, Settings settings, @Nullable Journal journal, @Nullable Secondary secondary) {
+    Archive(ObjectStore store, Settings settings, Journals journals) {
+        this(store, settings, journals, null, 0, unused -> null);
+    }
+
+    private Archive(
+            ObjectStore store,
+            Settings settings,
+            Journals journals,
+            @Nullable Secondary secondary,
+            long branch,
+            Function<Lineage, @Nullable Branch> choice) {
         this.store = store;
         this.settings = settings;
-        this.journal = journal;
+        this.journals = journals;
         this.secondary = secondary;
+        this.branch = branch;
+        this.choice = choice;
         reader = new ArchiveReader(store, settings.keys(), secondary);
     }
 
     /** A read-only archive that goes by names alone, for when the journal is not to be believed. */
     public static Archive withoutJournal(ObjectStore store, Settings settings) {
-        return new Archive(store, settings, null, null);
+        return new Archive(store, settings, new Journals(store, Journal.CHECKPOINT_RECORDS, true));
     }
 
     /** An archive to use in place of both, which reads from the copy, with a warning, what it cannot read here. */
     public Archive backedBy(Archive copy, Consumer<String> warnings) {
-        return new Archive(store, settings, journal, new Secondary(copy, warnings));
+        return new Archive(store, settings, journals, new Secondary(copy, warnings), branch, choice);
     }
 
     /** This archive without its secondary store, for judging what the first one holds. Do not close it. */
     public Archive alone() {
-        return new Archive(store, settings, journal, null);
+        return new Archive(store, settings, journals, null, branch, choice);
+    }
+
+    /** This archive as the writer of one branch sees it. Do not close it. */
+    public Archive at(long number) {
+        return new Archive(store, settings, journals, secondary, number, lineage -> lineage.numbered(number));
+    }
+
+    /** This archive for a reader who knows its own branch, unless {@code own} gives null. Do not close it. */
+    public Archive seenBy(Function<Lineage, @Nullable Branch> own) {
+        return new Archive(store, settings, journals, secondary, branch, own);
+    }
+
+    /** This archive for a reader who has a cluster, whose own branch then counts. Do not close it. */
+    public Archive seenBy(long clusterId) {
+        return seenBy(lineage -> lineage.ofCluster(clusterId));
+    }
+
+    public long branch() {
+        return branch;
     }
 
     /**
@@ -118,7 +154,7 @@ public final class Archive implements Closeable {
             if (secondary.archive.hasBackups()) {
                 secondary.warnings.accept(why + "; using " + secondary.archive.location()
                         + ", which lacks what came after its last update");
-                return secondary.archive;
+                return secondary.archive.seenBy(choice);
             }
         } catch (IOException failed) {
             throw new IOException(why + ", and the secondary store cannot be read: " + failed.getMessage(), failed);
@@ -128,7 +164,8 @@ public final class Archive implements Closeable {
     }
 
     private boolean hasBackups() throws IOException {
-        return (journal != null && tip() != null) || catalog().current() != null;
+        return (!journals.areIgnored() && tip() != null)
+                || !catalog().timelines().isEmpty();
     }
 
     /** Where the archive is, for messages. */
@@ -146,11 +183,8 @@ public final class Archive implements Closeable {
 
     /** Reads the new records and lists all objects. */
     public Catalog catalog() throws IOException {
-        Journal.State before = journal == null ? Journal.State.EMPTY : journal.audit();
-        Queue<StoredObject> listing = new ArrayDeque<>(store.list("v1/", ""));
-        listing.addAll(store.list("v2/", ""));
-        Journal.State after = journal == null ? before : journal.state();
-        return new Catalog(before, listing, after, item -> Upload.exists(store, item));
+        Lineage lineage = journals.readAll(branch);
+        return new Catalog(lineage, choice.apply(lineage));
     }
 
     /** Whether the newest state can be restored now without the secondary store, and if not, what to do. */
@@ -164,7 +198,7 @@ public final class Archive implements Closeable {
 
     /** Reads the new records and returns the archive's settings. */
     public Profile profile() throws IOException {
-        return journal == null ? Profile.NONE : journal.current(Profile::of);
+        return journals.areIgnored() ? Profile.NONE : journal().current(Profile::of);
     }
 
     /** Records the size of a cluster that continues the newest timeline, and its id if the timeline has none yet. */
@@ -173,24 +207,8 @@ public final class Archive implements Closeable {
         if (tip != null && tip.clusterId() == 0) {
             journal().append(ledger -> ledger.timeline() == tip.timeline() ? ledger.claim(clusterId) : List.of());
         }
+        if (tip == null) return;
         configure(profile -> profile.clusterId() == clusterId ? profile.withMembers(members) : profile);
-    }
-
-    /** Vouches for the newest timeline, or lets any cluster begin the next one. */
-    public void accept(long timeline) throws IOException {
-        adopt();
-        long newest = journal().known(Ledger::timeline);
-        if (timeline != newest && timeline != newest + 1) {
-            throw new SettingsConflict("the newest timeline in " + location() + " is " + newest
-                    + "; only that or the next can be accepted");
-        }
-        configure(profile -> profile.confirming(timeline));
-    }
-
-    /** Lets the next object be written with any key, or with none. */
-    public void acceptOtherKey() throws IOException {
-        adopt();
-        configure(profile -> profile.withKey(null));
     }
 
     /** Changes the settings, provided that a timeline is still the newest. */
@@ -201,16 +219,13 @@ public final class Archive implements Closeable {
                         : List.of());
     }
 
-    /** An archive gets its first settings with its first backup. */
-    private void configure(UnaryOperator<Profile> change) throws IOException {
-        journal()
-                .append(ledger -> ledger.timeline() == 0
-                        ? List.of()
-                        : change.apply(profile(ledger)).facts());
+    /** Changes the settings, also before the first backup. */
+    void configure(UnaryOperator<Profile> change) throws IOException {
+        journal().append(ledger -> change.apply(profile(ledger)).facts());
     }
 
     Profile profile(Ledger ledger) {
-        return Profile.of(ledger).inheriting(now());
+        return ledger.timeline() == 0 ? Profile.of(ledger) : Profile.of(ledger).inheriting(now());
     }
 
     /**
@@ -234,18 +249,20 @@ public final class Archive implements Closeable {
 
     /** Reads the whole journal, including its spare records, and names what is damaged. */
     public List<String> checkJournal() throws IOException {
-        return journal == null ? List.of() : journal.check();
+        return journals.areIgnored()
+                ? List.of()
+                : journals.of(catalog().own().number()).check();
     }
 
     /**
      * Chooses the objects that restore a target.
      *
-     * @param timeline 0 for the newest, or for a time the one that was newest then
+     * @param timeline 0 for the catalog's current one, or for a time the one that led to it then
      * @param avoid the paths of objects that proved damaged
      * @throws Unrestorable if the target cannot be had
      */
     public Plan plan(Target target, long timeline, Set<String> avoid) throws IOException {
-        Catalog catalog = catalog();
+        Catalog catalog = timeline == 0 ? catalog() : catalog().seenFrom(timeline);
         Predicate<Item> usable = item ->
                 (avoid.isEmpty() || !avoid.contains(item.path())) && (!catalog.missing(item) || reader.hasCopy(item));
         Plan plan = new RestorePlanner(catalog, location(), usable, reader::openDelta).plan(target, timeline);
@@ -263,38 +280,46 @@ public final class Archive implements Closeable {
      * @throws Unrestorable if pruning came first
      */
     public Pin pin(Plan plan, Duration ttl) throws IOException {
-        Pin pin = new Pin(this, plan, ttl);
+        Pin pin = new Pin(at(plan.base().name().branch()), plan, ttl);
         pin.renewIfDue();
         return pin;
     }
 
     /** Records a test restore. The failure is empty if it passed, and must not quote the cluster's keys or values. */
     public void verified(Plan plan, String failure) throws IOException {
-        append(new Fact.Verified(plan.base().name(), plan.revision(), now(), failure));
+        at(plan.base().name().branch()).append(new Fact.Verified(plan.base().name(), plan.revision(), now(), failure));
     }
 
     /** Records a restore, so that the new cluster's timeline can name its origin. */
     public void restored(Plan plan, long newRevision, long clusterId) throws IOException {
-        append(new Fact.Restored(plan.timeline(), plan.revision(), newRevision, clusterId, now()));
+        at(0).append(new Fact.Restored(plan.timeline(), plan.revision(), newRevision, clusterId, now()));
     }
 
     /** Records the objects that have no record but belong to a timeline, so that a writer goes on after them. */
     public void adopt() throws IOException {
+        adopt(each -> each.number() == branch);
+    }
+
+    /** The same in all branches that pass a test. */
+    public void adopt(Predicate<Branch> wanted) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            Catalog catalog = catalog();
-            if (journal().append(ledger -> adoptions(catalog, ledger))) return;
+            boolean done = true;
+            for (Branch each : catalog().lineage().branches()) {
+                if (wanted.test(each)) done &= journals.of(each.number()).append(ledger -> adoptions(each, ledger));
+            }
+            if (done) return;
         }
         throw journal().busy();
     }
 
-    private static @Nullable List<Fact> adoptions(Catalog catalog, Ledger ledger) {
-        List<Item> items = catalog.unrecorded().stream()
+    private static @Nullable List<Fact> adoptions(Branch listed, Ledger ledger) {
+        List<Item> items = listed.unrecorded().stream()
                 .filter(item -> item.timeline() != 0)
                 .toList();
         if (items.isEmpty()) return List.of();
-        if (!catalog.holdsFor(ledger) || items.stream().anyMatch(item -> ledger.item(item.name()) != null)) return null;
+        if (!listed.holdsFor(ledger) || items.stream().anyMatch(item -> ledger.item(item.name()) != null)) return null;
         List<Fact> facts = new ArrayList<>();
-        for (Timeline timeline : catalog.timelines()) {
+        for (Timeline timeline : listed.timelines()) {
             if (timeline.id() > ledger.timeline()) facts.add(timeline.origin());
         }
         // Without this, what was accepted for lost timelines would apply to the adopted ones.
@@ -313,22 +338,64 @@ public final class Archive implements Closeable {
         return keys().matches(tip.digest(), digest);
     }
 
-    /** Stores the first base of a new timeline, provided that {@code after} is still the newest (0 for none). */
-    public @Nullable Item beginTimeline(long after, long clusterId, String reason, BaseFile base, Observation observed)
-            throws IOException {
-        return putBase(after + 1, base, observed, ledger -> {
-            if (ledger.timeline() != after) return null;
-            return List.of(
-                    ledger.descent(new Fact.Began(after + 1, clusterId, 0, 0, reason, base.taken()), base.revision()));
+    /** Whether this branch's cluster is to go on in the trunk, or already does. */
+    public boolean isMoving(long timeline) throws IOException {
+        return branch != 0
+                && journals.of(0)
+                        .current(trunk -> Profile.of(trunk).acceptedBranch() == branch || trunk.hasTakenOver(timeline));
+    }
+
+    /** Stores the first base of a new timeline, provided that what the opening rests on still holds. */
+    public @Nullable Item beginTimeline(Opening opening, BaseFile base, Observation observed) throws IOException {
+        long timeline = opening.branch() == 0 ? opening.lastNumber() + 1 : reserve(opening);
+        Archive home = at(opening.branch() == Opening.NEW_BRANCH ? timeline : opening.branch());
+        if (opening.branch() == Opening.NEW_BRANCH) {
+            Profile trunk = at(0).profile();
+            home.configure(0, own -> own.keepingLike(trunk, now()).withoutInherited());
+        }
+        Fact.Began began = new Fact.Began(
+                timeline,
+                opening.clusterId(),
+                opening.parent(),
+                opening.parentRevision(),
+                opening.reason(),
+                base.taken());
+        Consent consent = opening.consent();
+        Commit.Condition condition = (ledger, profile) -> {
+            if (ledger.timeline() != opening.after() || profile.lastReserved() >= timeline) return null;
+            if (consent != null && !consent.equals(profile.consent())) return null;
+            boolean vouched = consent != null || opening.parent() != 0;
+            Profile begun = profile.beginning(timeline, ledger.foreign(began, base.revision()), vouched);
+            if (home.branch != 0) return begun.forking(opening.fork());
+            return consent == null
+                    ? begun
+                    : begun.choosing(0, timeline, opening.clusterId(), began.isMove() ? profile.settled() : timeline);
+        };
+        return home.putBase(timeline, base, observed, new Commit(home, condition, List.of(began)));
+    }
+
+    /** Has the trunk give a number. Two writers of one cluster get the same, so that only one of them begins. */
+    private long reserve(Opening opening) throws IOException {
+        AtomicLong number = new AtomicLong();
+        Archive trunk = at(0);
+        trunk.journal().append(ledger -> {
+            Profile profile = trunk.profile(ledger);
+            long last = Math.max(Math.max(opening.lastNumber(), ledger.timeline()), profile.lastReserved());
+            boolean unused = last == profile.lastReserved()
+                    && last > opening.lastBegun()
+                    && profile.isReservedFor(opening.clusterId());
+            number.set(unused ? last : last + 1);
+            return profile.reserving(number.get(), opening.clusterId()).facts();
         });
+        return number.get();
     }
 
     /** Stores a base, provided that its timeline is still the newest. */
     public @Nullable Item putBase(long timeline, BaseFile base, Observation observed) throws IOException {
-        return putBase(timeline, base, observed, ledger -> ledger.timeline() == timeline ? List.of() : null);
+        return putBase(timeline, base, observed, new Commit(this, ledger -> ledger.timeline() == timeline));
     }
 
-    private @Nullable Item putBase(long timeline, BaseFile base, Observation observed, Journal.Decision condition)
+    private @Nullable Item putBase(long timeline, BaseFile base, Observation observed, Commit commit)
             throws IOException {
         // Names order the bases of one revision, so a clock that was set back must not make this one seem older.
         Item newest = journal()
@@ -342,14 +409,14 @@ public final class Archive implements Closeable {
                 && newest.name().created().isAfter(created)) {
             created = newest.name().created().plusSeconds(1);
         }
-        ObjectName name = ObjectName.ofBase(base.revision(), created, settings.codec(), base.isFinal());
+        ObjectName name = ObjectName.ofBase(base.revision(), created, settings.codec(), base.isFinal())
+                .in(branch);
         long rawBytes = Files.size(base.file()) + (base.hasTrailer() ? 0 : Sha256.BYTES);
         long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, base.taken());
-        Item item = put(
+        Item item = commit.put(
                 new Item(timeline, name, 0, rawBytes, null, "", settings.writer(), 0, nanos, nanos),
                 out -> BaseStream.pack(base.file(), base.hasTrailer(), settings.codec(), out, base.notes()),
-                facts(timeline, base.revision(), base.taken(), observed, true),
-                condition);
+                facts(timeline, base.revision(), base.taken(), observed, true));
         if (item != null) journal().leaveDamageBehind();
         return item;
     }
@@ -367,7 +434,8 @@ public final class Archive implements Closeable {
     public @Nullable Item putDelta(long timeline, long clusterId, DeltaWriter delta, Observation observed)
             throws IOException {
         delta.finish();
-        ObjectName name = ObjectName.ofDelta(delta.first(), delta.last(), now(), settings.codec());
+        ObjectName name = ObjectName.ofDelta(delta.first(), delta.last(), now(), settings.codec())
+                .in(branch);
         Item draft = new Item(
                 timeline,
                 name,
@@ -379,11 +447,8 @@ public final class Archive implements Closeable {
                 delta.events(),
                 delta.firstNanos(),
                 delta.lastNanos());
-        return put(
-                draft,
-                delta::writeTo,
-                facts(timeline, delta.last(), now(), observed, false),
-                ledger -> ledger.endsAt(timeline, clusterId, delta.first() - 1) ? List.of() : null);
+        return new Commit(this, ledger -> ledger.endsAt(timeline, clusterId, delta.first() - 1))
+                .put(draft, delta::writeTo, facts(timeline, delta.last(), now(), observed, false));
     }
 
     /** Records that nothing has changed since a revision, provided that a delta could follow it. */
@@ -408,65 +473,12 @@ public final class Archive implements Closeable {
         return List.of(seen, new Fact.Digest(ofBase, revision, keys().blind(observed.digest())));
     }
 
-    private @Nullable Item put(Item draft, ObjectStore.Content content, List<Fact> observed, Journal.Decision condition)
-            throws IOException {
-        Keyring keys = keys();
-        // A writer has read the journal for its last delta, so a delta needs no further request.
-        requireKeys(draft.name().base() ? profile() : journal().known(Profile::of), keys);
-        long generation = journal().known(Ledger::generation);
-        Item item = upload(draft, content, keys);
-        boolean committed = journal().append(ledger -> {
-            if (item.equals(ledger.item(item.name()))) return List.of();
-            List<Fact> opening = condition.decide(ledger);
-            if (opening == null || ledger.knows(item.name())) return null;
-            // While it had no record, the object may have been pruned, deleted and forgotten.
-            if (ledger.generation() != generation && !Upload.exists(store, item)) return null;
-            Profile profile = profile(ledger, opening, item);
-            if (profile == null) return null;
-            return Stream.of(opening, profile.facts(), List.<Fact>of(item), observed)
-                    .flatMap(List::stream)
-                    .toList();
-        });
-        if (committed) return item;
-        // The journal decides, since others may be adopting or reading the object.
-        Fact discarded = Fact.Pruned.of(List.of(item.name()));
-        if (journal().append(ledger -> ledger.needs(item.name()) ? null : List.of(discarded))) {
-            store.delete(item.path());
-        }
-        return null;
-    }
-
-    /** The settings once an object and the facts that open its record count; null if encryption began meanwhile. */
-    private @Nullable Profile profile(Ledger ledger, List<Fact> opening, Item item) {
-        Profile profile = ledger.timeline() == 0 ? Profile.of(ledger) : profile(ledger);
-        if (profile.encrypted() && !item.name().encrypted()) return null;
-        for (Fact fact : opening) {
-            if (fact instanceof Fact.Began began) {
-                profile = profile.beginning(began.timeline(), ledger.foreign(began, item.last()), began.parent() != 0);
-            }
-        }
-        return item.name().encrypted() ? profile.withKey(item.keyId()) : profile;
-    }
-
-    private Item upload(Item draft, ObjectStore.Content content, Keyring keys) throws IOException {
-        ObjectName wanted = keys.isEmpty() ? draft.name() : draft.name().withEncryption();
-        for (int attempt = 0; attempt < NAMES_MAX; attempt++) {
-            ObjectName name = wanted.later(attempt);
-            if (journal().known(ledger -> ledger.knows(name))) continue;
-            Item item = new Upload(store, keys).put(draft, name, content);
-            if (item != null) return item;
-        }
-        throw new IOException(
-                "cannot store " + wanted + " in " + location() + ": the name and those after it are taken");
-    }
-
     void append(Fact fact) throws IOException {
         journal().append(unused -> List.of(fact));
     }
 
     Journal journal() throws IOException {
-        if (journal == null) throw new IOException("cannot write to " + location() + " while its journal is ignored");
-        return journal;
+        return journals.of(branch);
     }
 
     ObjectStore store() {

@@ -1,9 +1,9 @@
 package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.RestorePlanner;
-import io.binnacle.archive.catalog.Takeover;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -88,8 +88,8 @@ public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String
         }
         List<String> damage = catalog.acuteProblems();
         if (!damage.isEmpty()) faults.add(new Fault(Kind.DAMAGE, String.join("; ", damage), NEW_BASE));
-        Takeover takeover = catalog.takeover();
-        if (takeover != null) faults.add(new Fault(Kind.STRANGER, takeover.what(), takeover.remedy()));
+        Doubt doubt = catalog.doubt();
+        if (doubt != null) faults.add(new Fault(Kind.STRANGER, doubt.what(), doubt.remedy()));
         return new ArchiveHealth(plan, List.copyOf(faults), catalog.pastProblems());
     }
 

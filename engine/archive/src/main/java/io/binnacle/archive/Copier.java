@@ -1,6 +1,8 @@
 package io.binnacle.archive;
 
+import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.DamagedObject;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -49,7 +52,17 @@ public final class Copier {
      * @param damaged why objects that the newest state needs were left out
      * @param passedOver why objects that a newer, verified base replaces were left out
      */
-    public record Result(int copied, long bytes, int present, List<String> damaged, List<String> passedOver) {}
+    public record Result(int copied, long bytes, int present, List<String> damaged, List<String> passedOver) {
+        private Result plus(Result other) {
+            return new Result(
+                    copied + other.copied,
+                    bytes + other.bytes,
+                    present + other.present,
+                    Stream.concat(damaged.stream(), other.damaged.stream()).toList(),
+                    Stream.concat(passedOver.stream(), other.passedOver.stream())
+                            .toList());
+        }
+    }
 
     private static final int BATCH_OBJECTS = 256;
     private static final int IN_FLIGHT_BYTES_MAX = 24 << 20;
@@ -66,17 +79,40 @@ public final class Copier {
     }
 
     /**
-     * Copies bases with the deltas that follow them.
+     * Copies bases with the deltas that follow them, each branch into the one with its number.
      *
      * @param basesMax how many of the newest bases; negative for all
      * @param notBefore older bases are left out
      */
     public Result copy(int basesMax, Instant notBefore) throws IOException {
+        return copy(catalog -> catalog.lineage().branches(), basesMax, notBefore);
+    }
+
+    /** Copies all of the source's own branch, and of those that it has taken over. */
+    public Result copyLine() throws IOException {
+        return copy(Catalog::lineBranches, -1, Instant.MIN);
+    }
+
+    private Result copy(Function<Catalog, List<Branch>> branches, int basesMax, Instant notBefore) throws IOException {
         Catalog source = from.catalog();
+        Result all = new Result(0, 0, 0, List.of(), List.of());
+        for (Branch each : branches.apply(source)) {
+            if (basesMax >= 0 && source.lineage().hasMoved(each)) continue;
+            Copier copier = new Copier(from, to.at(each.number()), parallel);
+            all = all.plus(copier.copyBranch(only(each), basesMax, notBefore));
+        }
+        return all;
+    }
+
+    private static Catalog only(Branch branch) {
+        return new Catalog(new Lineage(List.of(branch)), branch);
+    }
+
+    private Result copyBranch(Catalog source, int basesMax, Instant notBefore) throws IOException {
         List<Item> wanted = select(source, basesMax, notBefore);
         if (wanted.isEmpty()) return new Result(0, 0, 0, List.of(), List.of());
         if (to.tip() == null) to.adopt();
-        Catalog target = to.catalog();
+        Catalog target = only(to.catalog().own());
         Map<String, Item> there = new HashMap<>();
         for (Item item : target.facts(Item.class)) there.put(item.name().stem(), item);
         List<Item> lacking = lacking(wanted, target);
@@ -180,7 +216,9 @@ public final class Copier {
                         new Fact.Began(
                                 id,
                                 origin.clusterId(),
-                                ids.getOrDefault(origin.parent(), 0L),
+                                source.lineage().holderOf(origin.parent()) == null
+                                        ? origin.parent()
+                                        : ids.getOrDefault(origin.parent(), 0L),
                                 origin.parentRevision(),
                                 origin.reason(),
                                 origin.time()));
@@ -217,8 +255,7 @@ public final class Copier {
         if (Check.present(ids.get(current)) == newest) {
             if (theirs.members() > 0) profile = profile.withMembers(theirs.members());
             if (theirs.stranger() == 0 && theirs.accepted() == current) profile = profile.accepting(newest);
-            Long disputed = ids.get(theirs.stranger());
-            if (disputed != null) profile = profile.disputing(disputed);
+            if (current == newest) profile = profile.mirroring(source.own());
         }
         facts.addAll(profile.facts());
         return facts;
@@ -311,7 +348,7 @@ public final class Copier {
         }
         for (Fact.Restored restore : source.restores()) {
             news.add(new Fact.Restored(
-                    ids.getOrDefault(restore.timeline(), 0L),
+                    ids.getOrDefault(restore.timeline(), restore.timeline()),
                     restore.revision(),
                     restore.newRevision(),
                     restore.clusterId(),

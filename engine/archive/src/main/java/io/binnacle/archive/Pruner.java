@@ -1,14 +1,18 @@
 package io.binnacle.archive;
 
+import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.PruneSelection;
 import io.binnacle.archive.catalog.Retention;
+import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Journal;
 import io.binnacle.archive.journal.Ledger;
 import io.binnacle.archive.journal.Parallel;
+import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -95,13 +100,67 @@ public final class Pruner {
         // Trimming needs no new record, so it can make room for one in a full store.
         for (List<String> spare : archive.journal().spare()) delete(spare, failures);
         Decision decision = record();
-        List<ObjectName> locked = deletePruned(failures);
+        List<ObjectName> locked = new ArrayList<>();
+        for (Branch branch : decision.catalog.lineBranches()) {
+            locked.addAll(deletePruned(branch, failures));
+            if (!branch.equals(decision.catalog.own())) removeIfEmpty(branch, failures);
+        }
         int chunks = delete(decision.selection.chunks(), failures).size();
         List<String> news = decision.notes.stream()
                 .filter(note -> !reportedNotes.contains(note))
                 .toList();
         reportedNotes = decision.notes;
         return result(decision, news, locked, chunks, List.copyOf(failures.values()));
+    }
+
+    /**
+     * Deletes the branch whose newest timeline this is, whatever the retention.
+     *
+     * @throws SettingsConflict unless there is one, other than the trunk and the main branch
+     */
+    public Result drop(long timeline, boolean preview) throws IOException {
+        archive.adopt(each -> !preview && each.head() != null && each.head().id() == timeline);
+        Catalog catalog = archive.catalog();
+        Branch branch = catalog.lineage().holderOf(timeline);
+        Timeline head = branch == null ? null : branch.head();
+        if (branch == null
+                || branch.number() == 0
+                || branch.equals(catalog.lineage().main())
+                || (head != null && head.id() != timeline)) {
+            throw new SettingsConflict("only the newest timeline of a copy can be dropped, and timeline " + timeline
+                    + " in " + archive.location() + " is none; see etcdbrctl list");
+        }
+        List<Item> items = catalog.items().stream()
+                .filter(item -> item.name().branch() == branch.number())
+                .toList();
+        Map<String, String> failures = new ConcurrentSkipListMap<>();
+        List<ObjectName> locked = List.of();
+        if (!preview) {
+            journal(branch).append(unused -> pruning(items, branch));
+            locked = deletePruned(branch, failures);
+            removeIfEmpty(branch, failures);
+        }
+        return new Result(
+                items.stream().map(Item::name).toList(),
+                items.stream().mapToLong(Item::storedBytes).sum(),
+                locked,
+                0,
+                Map.of(),
+                Objects.requireNonNullElse(catalog.profile().retention(), Retention.DEFAULT),
+                List.of(),
+                List.copyOf(failures.values()));
+    }
+
+    private Journal journal(Branch branch) throws IOException {
+        return archive.at(branch.number()).journal();
+    }
+
+    /** Deletes the journal of a branch that has no object left. */
+    private void removeIfEmpty(Branch branch, Map<String, String> failures) throws IOException {
+        List<String> paths = archive.store().list(ObjectName.folderOf(branch.number()), "").stream()
+                .map(StoredObject::name)
+                .toList();
+        if (paths.stream().allMatch(path -> ObjectName.parse(path) == null)) delete(paths, failures);
     }
 
     private Decision decide(Catalog catalog, Instant now) {
@@ -151,18 +210,18 @@ public final class Pruner {
             Catalog catalog = archive.catalog();
             Decision decision = decide(catalog, now);
             if (catalog.current() == null) return decision;
-            List<Fact> facts = new ArrayList<>(decision.profile.facts());
-            List<ObjectName> names = decision.selection.expired().stream()
-                    .map(Item::name)
-                    .sorted(Comparator.comparingLong(ObjectName::seconds))
-                    .toList();
-            for (int from = 0; from < names.size(); from += BATCH_NAMES) {
-                facts.add(Fact.Pruned.of(names.subList(from, Math.min(names.size(), from + BATCH_NAMES))));
+            boolean recorded = true;
+            for (Branch branch : catalog.lineBranches()) { // the own one first, since it has the rules
+                List<Fact> facts = new ArrayList<>(branch.equals(catalog.own()) ? decision.profile.facts() : List.of());
+                facts.addAll(pruning(decision.selection.expired(), branch));
+                for (Fact.Pinned pin : branch.facts(Fact.Pinned.class)) {
+                    if (!pin.expires().isAfter(now.minus(catalog.clockLead()))) facts.add(pin.released());
+                }
+                recorded = recorded
+                        && (facts.isEmpty()
+                                || journal(branch).append(ledger -> branch.holdsFor(ledger) ? facts : null));
             }
-            for (Fact.Pinned pin : catalog.facts(Fact.Pinned.class)) {
-                if (!pin.expires().isAfter(now.minus(catalog.clockLead()))) facts.add(pin.released());
-            }
-            if (facts.isEmpty() || archive.journal().append(ledger -> catalog.holdsFor(ledger) ? facts : null)) {
+            if (recorded) {
                 requested = true;
                 return decision;
             }
@@ -170,10 +229,24 @@ public final class Pruner {
         throw archive.journal().busy();
     }
 
+    private static List<Fact> pruning(List<Item> items, Branch branch) {
+        List<ObjectName> names = items.stream()
+                .map(Item::name)
+                .filter(name -> name.branch() == branch.number())
+                .sorted(Comparator.comparingLong(ObjectName::seconds))
+                .toList();
+        List<Fact> facts = new ArrayList<>();
+        for (int from = 0; from < names.size(); from += BATCH_NAMES) {
+            facts.add(Fact.Pruned.of(names.subList(from, Math.min(names.size(), from + BATCH_NAMES))));
+        }
+        return facts;
+    }
+
     /** Returns the objects that are left, unless they failed. */
-    private List<ObjectName> deletePruned(Map<String, String> failures) throws IOException {
+    private List<ObjectName> deletePruned(Branch branch, Map<String, String> failures) throws IOException {
+        Journal journal = journal(branch);
         List<Fact> done = Collections.synchronizedList(new ArrayList<>());
-        Parallel.each(archive.journal().known(Ledger::pruned), REQUESTS_MAX, batch -> {
+        Parallel.each(journal.known(Ledger::pruned), REQUESTS_MAX, batch -> {
             Set<String> gone =
                     delete(batch.names().stream().map(ObjectName::path).toList(), failures);
             List<ObjectName> left = batch.names().stream()
@@ -181,8 +254,8 @@ public final class Pruner {
                     .toList();
             if (!gone.isEmpty()) done.add(new Fact.Pruned(batch.id(), left));
         });
-        if (!done.isEmpty()) archive.journal().append(unused -> done);
-        return archive.journal().known(Ledger::pruned).stream()
+        if (!done.isEmpty()) journal.append(unused -> done);
+        return journal.known(Ledger::pruned).stream()
                 .flatMap(batch -> batch.names().stream())
                 .filter(name -> !failures.containsKey(name.path()))
                 .toList();

@@ -31,13 +31,17 @@ final class Secondary {
             try {
                 Catalog catalog = archive.catalog();
                 for (Item copy : catalog.items()) {
-                    if (!catalog.missing(copy)) copies.put(copy.name().stem(), copy);
+                    if (!catalog.missing(copy)) copies.put(key(copy), copy);
                 }
             } catch (IOException failed) {
                 warnings.accept("cannot list the secondary store: " + failed.getMessage());
             }
             expires = archive.now().plus(LISTING_AGE_MAX);
         }
-        return copies.get(item.name().stem());
+        return copies.get(key(item));
+    }
+
+    private static String key(Item item) {
+        return item.name().branch() + "/" + item.name().stem();
     }
 }

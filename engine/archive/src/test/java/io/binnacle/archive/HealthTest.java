@@ -3,7 +3,8 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Opening;
+import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.journal.Fact;
@@ -47,7 +48,8 @@ class HealthTest extends ArchiveCase {
     }
 
     private void beginStranger(Archive where, long after, long cluster, long revision) throws IOException {
-        where.beginTimeline(after, cluster, "", history.file(after + 1, revision, false), Observation.NONE);
+        where.beginTimeline(
+                History.inTrunk(after, cluster, ""), history.file(after + 1, revision, false), Observation.NONE);
     }
 
     @Test
@@ -129,10 +131,10 @@ class HealthTest extends ArchiveCase {
                 .isInstanceOf(Unrestorable.class)
                 .hasMessageContainingAll("restore with --timeline 1", "accept --timeline 2");
         assertThat(archive.plan(new Target.Latest(), 1, Set.of()).revision()).isEqualTo(9);
-        assertThatThrownBy(() -> archive.accept(1)).isInstanceOf(SettingsConflict.class);
-        archive.accept(3);
+        assertThatThrownBy(() -> new Consents(archive).accept(1, 0)).isInstanceOf(SettingsConflict.class);
+        new Consents(archive).accept(3, 0xb);
         assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
-        archive.accept(2);
+        new Consents(archive).accept(2, 0);
         assertThat(restore().revision()).isEqualTo(19);
         assertThat(History.pruner(archive, NEWEST).prune().deleted()).hasSize(1);
     }
@@ -142,7 +144,7 @@ class HealthTest extends ArchiveCase {
     void anAcceptanceEndsWithTheRecordsOfItsTimeline(boolean aBaseIsLeft) throws IOException {
         Item base = history.begin(archive, 9);
         beginStranger(archive, 1, History.CLUSTER, 1);
-        archive.accept(2);
+        new Consents(archive).accept(2, 0);
         List<StoredObject> expired = store.list("", "");
         archive.configure(2, profile -> profile.withMembers(3)); // the surviving record repeats all settings
         for (StoredObject object : expired) {
@@ -171,14 +173,13 @@ class HealthTest extends ArchiveCase {
     }
 
     @Test
-    void restoringTheDisplacedTimelineEndsTheObjectionEvenAfterADrill() throws IOException {
+    void restoringTheDisplacedTimelineInPlaceEndsTheObjection() throws IOException {
         history.begin(archive, 9);
         beginStranger(archive, 1, 2, 20);
         assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
-        Plan wanted = archive.plan(new Target.Latest(), 1, Set.of());
-        archive.restored(wanted, 9, 3);
-        archive.restored(wanted, 9, 4);
-        beginStranger(archive, 2, 3, 9);
+        archive.configure(2, profile -> profile.withWriter("here", List.of()));
+        Opening inPlace = new Placement(archive.catalog().lineage(), 3, "here").restored(1, 9, "");
+        archive.beginTimeline(inPlace, history.file(3, 9, false), Observation.NONE);
         assertThat(faults()).isEmpty();
     }
 
@@ -203,7 +204,7 @@ class HealthTest extends ArchiveCase {
         Copier copier = new Copier(emptied, history.open(second), 1);
         copier.copy(-1, Instant.MIN);
         assertThat(faults(second)).containsExactly(ArchiveHealth.Kind.STRANGER);
-        emptied.accept(1);
+        new Consents(emptied).accept(1, 0);
         copier.copy(-1, Instant.MIN);
         assertThat(faults(second)).isEmpty();
     }

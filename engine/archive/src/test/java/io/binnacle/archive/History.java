@@ -3,6 +3,8 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Retention;
 import io.binnacle.archive.catalog.Target;
@@ -64,13 +66,17 @@ public final class History implements InstantSource {
         return now;
     }
 
+    /** The next timeline of a trunk that has no branches, which nothing vouches for. */
+    public static Opening inTrunk(long after, long cluster, String reason) {
+        return new Opening(0, after, after, after, cluster, 0, 0, reason, null, null);
+    }
+
     /** Opens an archive as another process would. */
     public Archive open(ObjectStore store) {
         return new Archive(
                 store,
                 new Archive.Settings(codec, () -> keys, "test", this),
-                new Journal(store, checkpointRecords),
-                null);
+                new Journals(store, checkpointRecords, false));
     }
 
     Instant pass(long seconds) {
@@ -96,12 +102,12 @@ public final class History implements InstantSource {
     @Nullable
     Item tryBegin(Archive archive, long revision) throws IOException {
         long after = timeline(archive);
-        if (after > 0) {
-            archive.journal()
-                    .append(ledger ->
-                            archive.profile(ledger).accepting(after + 1).facts());
-        }
-        return archive.beginTimeline(after, CLUSTER, "new cluster", file(after + 1, revision, false), Observation.NONE);
+        Consent consent = after == 0 ? null : new Consent(CLUSTER, null);
+        if (consent != null) archive.configure(profile -> profile.withConsent(consent));
+        return archive.beginTimeline(
+                new Opening(0, after, after, after, CLUSTER, 0, 0, "new cluster", null, consent),
+                file(after + 1, revision, false),
+                Observation.NONE);
     }
 
     /** Adds a base to the newest timeline. */

@@ -146,7 +146,7 @@ class ProfileTest extends ArchiveCase {
         history.begin(history.open(plain), 5);
         assertThatThrownBy(() -> new Copier(history.open(plain), careless, 1).copy(-1, Instant.MIN))
                 .isInstanceOf(SettingsConflict.class);
-        archive.acceptOtherKey();
+        new Consents(archive).acceptOtherKey();
         assertThat(history.base(archive, 2).name().encrypted()).isFalse();
     }
 

@@ -58,12 +58,14 @@ final class Adoption {
      * Returns the unrecorded objects in their timelines, which is 0 where in doubt.
      *
      * @param begun the timelines whose first record was read
+     * @param lastUsed new timelines get higher numbers
      * @param recordsLost whether the journal is damaged, in which case the objects may well have been committed
      */
-    static List<Item> place(List<Timeline> recorded, Set<Long> begun, boolean recordsLost, List<Item> unrecorded) {
+    static List<Item> place(
+            List<Timeline> recorded, Set<Long> begun, long lastUsed, boolean recordsLost, List<Item> unrecorded) {
         if (unrecorded.isEmpty()) return List.of();
         long lastId = Stream.concat(begun.stream(), recorded.stream().map(Timeline::id))
-                .reduce(0L, Math::max);
+                .reduce(lastUsed, Math::max);
         Adoption adoption = new Adoption(recorded, lastId, recordsLost);
         List<Item> left = new ArrayList<>(unrecorded);
         left.sort(BY_TIME);

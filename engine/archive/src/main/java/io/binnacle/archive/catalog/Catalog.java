@@ -3,26 +3,18 @@ package io.binnacle.archive.catalog;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
-import io.binnacle.archive.journal.Journal;
-import io.binnacle.archive.journal.Ledger;
-import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An archive's journal, compared with a listing of its objects. Immutable. */
+/** What an archive holds in all its branches, seen from one of them. Immutable. */
 public final class Catalog {
 
     /** Asks the store for an object that its listing lacks. */
@@ -33,95 +25,119 @@ public final class Catalog {
 
     private static final int MISSING_NAMED_MAX = 20;
 
-    private final Journal.State journal;
-    private final long generation;
-    private final Listing listing;
-    private final List<Timeline> timelines;
-    private final List<Item> unrecorded;
+    private final Lineage lineage;
+    private final Branch own;
+    private final boolean named;
     private final Map<ObjectName, Fact.Verified> verdicts = new HashMap<>();
 
-    /** Takes the journal as it was before and after the listing, so that work in progress is not taken for damage. */
-    public Catalog(Journal.State before, Queue<StoredObject> objects, Journal.State after, Probe probe)
-            throws IOException {
-        journal = after;
-        generation = before.generation();
-        listing = new Listing(before, objects, after, probe);
-        Map<Long, Fact.Began> origins = new HashMap<>();
-        for (Fact.Began began : facts(Fact.Began.class)) origins.put(began.timeline(), began);
-        List<Timeline> recorded = group(origins, List.of());
-        unrecorded =
-                Adoption.place(recorded, origins.keySet(), !after.problems().isEmpty(), listing.unrecorded);
-        timelines = unrecorded.isEmpty() ? recorded : group(origins, unrecorded);
+    /** Seen from the branch that the caller means, or without one from the main branch. */
+    public Catalog(Lineage lineage, @Nullable Branch meant) {
+        this.lineage = lineage;
+        own = meant == null ? lineage.main() : meant;
+        named = meant != null;
         for (Fact.Verified verdict : facts(Fact.Verified.class)) verdicts.put(verdict.base(), verdict);
     }
 
-    private List<Timeline> group(Map<Long, Fact.Began> origins, List<Item> adopted) {
-        Map<Long, List<Item>> items = Stream.concat(facts(Item.class).stream(), adopted.stream())
-                .filter(item -> item.timeline() != 0)
-                .sorted(Item.BY_REVISION)
-                .collect(Collectors.groupingBy(Item::timeline, TreeMap::new, Collectors.toList()));
-        Map<Long, List<Fact.Seen>> seen = facts(Fact.Seen.class).stream()
-                .sorted(Comparator.comparingLong(Fact.Seen::revision))
-                .collect(Collectors.groupingBy(Fact.Seen::timeline));
-        List<Timeline> grouped = new ArrayList<>();
-        items.forEach((id, own) -> grouped.add(new Timeline(
-                id,
-                origins.getOrDefault(id, Fact.Began.found(own.getFirst(), 0)),
-                own.stream().filter(item -> item.name().base()).toList(),
-                own.stream().filter(item -> !item.name().base()).toList(),
-                List.copyOf(seen.getOrDefault(id, List.of())))));
-        return List.copyOf(grouped);
+    public Lineage lineage() {
+        return lineage;
     }
 
-    /** The journal's facts of one kind, oldest first. */
+    /** The branch that it is seen from. */
+    public Branch own() {
+        return own;
+    }
+
+    /** The same, seen from the branch that has a timeline, or had it. */
+    public Catalog seenFrom(long timeline) {
+        return line().stream().anyMatch(one -> one.id() == timeline)
+                ? this
+                : new Catalog(lineage, lineage.holderOf(timeline));
+    }
+
+    /** The facts of one kind in all journals. Those of each are in order, oldest first. */
     public <T extends Fact> List<T> facts(Class<T> kind) {
-        return journal.facts().stream().filter(kind::isInstance).map(kind::cast).toList();
-    }
-
-    /** Whether a decision made on this catalog still holds for the journal that it came from. */
-    public boolean holdsFor(Ledger ledger) {
-        return ledger.generation() == generation;
+        return lineage.branches().stream()
+                .flatMap(each -> each.facts(kind).stream())
+                .toList();
     }
 
     public Profile profile() {
-        List<Fact.Configured> recorded = facts(Fact.Configured.class);
-        return Profile.of(recorded.isEmpty() ? Fact.Configured.NONE : recorded.getLast(), journal.tip());
+        return own.profile();
     }
 
-    /** Null unless the newest timeline is a stranger's. */
-    public @Nullable Takeover takeover() {
-        return Takeover.find(timelines, profile());
+    /** Why {@link #current} may not be the timeline that the caller wants; null if it is. */
+    public @Nullable Doubt doubt() {
+        Doubt between = named ? null : lineage.doubt();
+        return between != null ? between : Doubt.ofStranger(own);
     }
 
     /** How far the clock that named the last object was ahead of the store's; zero if they roughly agree. */
     public Duration clockLead() {
-        return listing.clockLead;
+        return own.listing.clockLead;
     }
 
     /** When the base that was recorded last arrived, by the store's clock. */
     Instant lastBaseArrival() {
-        return listing.lastBaseArrival;
+        return own.listing.lastBaseArrival;
     }
 
-    /** The timelines that have objects, oldest first. */
+    /** The timelines that have objects, in the order of their numbers. */
     public List<Timeline> timelines() {
-        return timelines;
+        return timelinesOf(lineage.branches());
     }
 
-    /** The newest timeline. */
+    /** The own branch, and those that it has taken over. */
+    public List<Branch> lineBranches() {
+        return lineage.branches().stream()
+                .filter(each -> each.equals(own) || (own.equals(lineage.trunk()) && lineage.hasMoved(each)))
+                .toList();
+    }
+
+    /** Their timelines, each of which has followed the one before. */
+    public List<Timeline> line() {
+        return timelinesOf(lineBranches());
+    }
+
+    private static List<Timeline> timelinesOf(List<Branch> branches) {
+        return branches.stream()
+                .flatMap(each -> each.timelines().stream())
+                .sorted(Comparator.comparingLong(Timeline::id))
+                .toList();
+    }
+
+    /** The newest timeline of the own branch. */
     public @Nullable Timeline current() {
-        return timelines.isEmpty() ? null : timelines.getLast();
+        return own.head();
+    }
+
+    public @Nullable Timeline timeline(long id) {
+        return Stream.concat(own.timelines().stream(), timelines().stream())
+                .filter(one -> one.id() == id)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The timeline that led to the current one at a time. Call only if there is a current one. */
+    public Timeline timelineAt(Instant time) {
+        List<Timeline> line = line();
+        for (Timeline timeline : line.reversed()) {
+            if (!timeline.origin().time().isAfter(time)) return timeline;
+        }
+        Timeline first = line.getFirst();
+        Timeline parent = timeline(first.origin().parent());
+        return parent != null && parent.id() < first.id() ? parent : first;
     }
 
     /** All bases and deltas, by timeline and revision, beginning with those of no timeline. */
     public List<Item> items() {
-        return Stream.concat(strays().stream(), timelines.stream().flatMap(one -> one.items().stream()))
+        Stream<Item> strays = unrecorded().stream().filter(item -> item.timeline() == 0);
+        return Stream.concat(strays, timelines().stream().flatMap(one -> one.items().stream()))
                 .toList();
     }
 
     /** The number of objects listed, including chunks and those that are pruned but still locked. */
     public int size() {
-        return listing.size;
+        return lineage.branches().stream().mapToInt(each -> each.listing.size).sum();
     }
 
     /** The object with this path or file name. */
@@ -133,21 +149,29 @@ public final class Catalog {
     }
 
     public List<Item> unrecorded() {
-        return Collections.unmodifiableList(unrecorded);
+        return lineage.branches().stream()
+                .flatMap(each -> each.unrecorded.stream())
+                .toList();
     }
 
     List<Item> strays() {
-        return unrecorded.stream().filter(item -> item.timeline() == 0).toList();
+        return lineBranches().stream()
+                .flatMap(each -> each.unrecorded.stream())
+                .filter(item -> item.timeline() == 0)
+                .toList();
     }
 
     /** The upload chunks whose object does not exist. Other chunks may be their object's data. */
     List<String> leftChunks() {
-        return listing.leftChunks;
+        return own.listing.leftChunks;
     }
 
     /** Whether the store lacks a recorded object, or has one of another size. */
     public boolean missing(Item item) {
-        return listing.flawed.containsKey(item);
+        for (Branch each : lineage.branches()) {
+            if (each.listing.flawed.containsKey(item)) return true;
+        }
+        return false;
     }
 
     /** The last verification that started from a base. */
@@ -180,7 +204,8 @@ public final class Catalog {
     }
 
     public Fact.@Nullable Verified lastVerdict() {
-        return verdicts.isEmpty() ? null : facts(Fact.Verified.class).getLast();
+        List<Fact.Verified> all = own.facts(Fact.Verified.class);
+        return all.isEmpty() ? null : all.getLast();
     }
 
     /** All restores, oldest first. */
@@ -188,14 +213,15 @@ public final class Catalog {
         return facts(Fact.Restored.class);
     }
 
-    /** Names the records and objects that are missing or visibly damaged. */
+    /** Names the own branch's records and objects that are missing or visibly damaged. */
     public List<String> problems() {
         return Stream.concat(acuteProblems().stream(), pastProblems().stream()).toList();
     }
 
     /** The problems that no newer, verified base makes up for. */
     public List<String> acuteProblems() {
-        return Stream.concat(journal.problems().stream(), describe(superseded().negate()).stream())
+        return Stream.concat(
+                        own.journal.problems().stream(), describe(superseded().negate()).stream())
                 .toList();
     }
 
@@ -214,11 +240,11 @@ public final class Catalog {
     }
 
     private List<String> describe(Predicate<Item> wanted) {
-        List<Item> items = listing.flawed.keySet().stream().filter(wanted).toList();
+        List<Item> items = own.listing.flawed.keySet().stream().filter(wanted).toList();
         Stream<String> rest = items.size() > MISSING_NAMED_MAX
                 ? Stream.of((items.size() - MISSING_NAMED_MAX) + " more objects are missing or damaged")
                 : Stream.empty();
-        return Stream.concat(items.stream().limit(MISSING_NAMED_MAX).map(listing::describe), rest)
+        return Stream.concat(items.stream().limit(MISSING_NAMED_MAX).map(own.listing::describe), rest)
                 .toList();
     }
 

@@ -1,22 +1,26 @@
 package io.binnacle.archive.catalog;
 
+import io.binnacle.archive.format.Sha256;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Ledger;
 import io.binnacle.archive.journal.Tip;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that an archive owns: whose it is, what it keeps and how it is encrypted. Immutable. A change gives
+ * The settings that a journal owns: whose it is, what it keeps and how it is encrypted. Immutable. A change gives
  * another profile, which counts once its {@link #facts} are in the journal.
  */
 public final class Profile {
@@ -34,12 +38,25 @@ public final class Profile {
     private static final String ACCEPTED = "accepted";
     private static final String CONFIRMED = "confirmed";
     private static final String PLACE = "place";
-    private static final String PERIOD = "period";
-    private static final String INTERVAL = "interval";
-    private static final String RIVALS = "rivals";
+    private static final String PEERS = "peers";
+    private static final String CONSENT = "consent";
+    private static final String BRANCH = "branch";
+    private static final String SETTLED = "settled";
+    private static final String RESERVED = "reserved";
+    private static final String RESERVED_FOR = "reserved-for";
+    private static final String FORK = "fork";
+    private static final String ALONE = "alone";
+    private static final String FINAL = "final";
+    private static final String REFUSED = "refused";
     private static final String NO_KEY = "none";
+
     /** All settings share one text of 2,000 characters. */
-    private static final int RIVALS_MAX = 8;
+    private static final int LISTED_MAX = 16;
+
+    /** A refused cluster that has not asked again while the timeline grew by this much is taken to be gone. */
+    private static final long PRESENCE_SECONDS = 600;
+
+    private static final Pattern REFUSAL = Pattern.compile("([0-9a-f]{1,16})/(\\d{1,12})");
 
     private final Fact.Configured recorded;
     private final Map<String, String> values;
@@ -56,10 +73,10 @@ public final class Profile {
     }
 
     static Profile of(Fact.Configured recorded, @Nullable Tip tip) {
-        long acceptableMax = tip == null ? 0 : tip.timeline() + 1;
+        long newest = tip == null ? 0 : tip.timeline();
         return new Profile(recorded, recorded.values(), tip)
-                .forgettingAbove(ACCEPTED, acceptableMax)
-                .forgettingAbove(CONFIRMED, acceptableMax);
+                .forgettingAbove(ACCEPTED, newest)
+                .forgettingAbove(CONFIRMED, newest);
     }
 
     /** Settings can outlive the records of their timelines, whose numbers are then given to new ones. */
@@ -107,7 +124,7 @@ public final class Profile {
 
     /** What to keep; null if no rules are recorded, or none that this release can read. */
     public @Nullable Retention retention() {
-        Retention.Policy policy = Retention.Policy.parse(values.getOrDefault(BASES, ""));
+        Retention.Policy policy = Retention.Policy.parse(text(BASES));
         if (policy == null) return null;
         try {
             return new Retention(policy, duration(DELTAS), duration(WINDOW), duration(OLD_TIMELINES));
@@ -160,77 +177,151 @@ public final class Profile {
         return number(STRANGER);
     }
 
-    /** The last timeline that an operator accepted or a restore explains. Any cluster may begin one that is to come. */
+    /** The last timeline that an operator accepted or a restore explains. */
     public long accepted() {
         return number(ACCEPTED);
     }
 
-    /** Records that an operator has accepted a timeline. */
+    /** Records that a timeline is known to be meant. */
     public Profile accepting(long timeline) {
-        Profile accepting = with(ACCEPTED, Math.max(timeline, accepted()));
-        return tip != null && timeline <= tip.timeline() ? accepting.with(STRANGER, 0) : accepting;
+        return with(ACCEPTED, Math.max(timeline, accepted())).with(STRANGER, 0);
     }
 
-    /** The last timeline that an operator accepted, which no returning cluster can put in doubt. */
-    public long confirmed() {
+    /** The last timeline of the trunk that an operator chose. The cluster of an earlier one raises no doubt. */
+    long confirmed() {
         return number(CONFIRMED);
     }
 
-    /** Like {@link #accepting}, on an operator's own word. */
-    public Profile confirming(long timeline) {
-        return accepting(timeline).with(CONFIRMED, Math.max(timeline, confirmed()));
+    /** An operator's choice has passed over the other timelines up to this one. */
+    public long settled() {
+        return number(SETTLED);
     }
 
-    /** Records that a restored cluster began this timeline although its original lives. */
-    public Profile disputing(long timeline) {
-        return stranger() == 0 && confirmed() < timeline ? with(STRANGER, timeline) : this;
+    /** The branch that an operator chose, until its cluster has moved to the trunk; 0 if there is none. */
+    public long acceptedBranch() {
+        return number(BRANCH);
     }
 
-    /** Stands for the machine and the endpoints of the newest timeline's last writer; empty if unknown. */
+    public @Nullable Consent consent() {
+        return Consent.parse(text(CONSENT));
+    }
+
+    public Profile withConsent(Consent consent) {
+        return with(CONSENT, consent.encoded());
+    }
+
+    /** With an operator's choice of a branch's newest timeline, over all others up to {@code lastNumber}. */
+    public Profile choosing(long branch, long timeline, long cluster, long lastNumber) {
+        Profile chosen = withConsent(new Consent(cluster, null))
+                .with(BRANCH, branch)
+                .with(SETTLED, lastNumber)
+                .with(REFUSED, "");
+        return branch == 0 ? chosen.accepting(timeline).with(CONFIRMED, timeline) : chosen;
+    }
+
+    /** The last number that the trunk has set aside for a timeline in a branch. */
+    public long lastReserved() {
+        return number(RESERVED);
+    }
+
+    public boolean isReservedFor(long cluster) {
+        return text(RESERVED_FOR).equals(Long.toHexString(cluster));
+    }
+
+    public Profile reserving(long timeline, long cluster) {
+        return with(RESERVED, timeline).with(RESERVED_FOR, Long.toHexString(cluster));
+    }
+
+    /**
+     * Where the main timeline ended when this branch's cluster was first backed up. Revision 0 says that the cluster is
+     * the one of that timeline, which has come back. Null if only an operator can settle the branch.
+     */
+    @Nullable
+    Position fork() {
+        return Position.parse(text(FORK));
+    }
+
+    public Profile forking(@Nullable Position fork) {
+        return Objects.equals(fork, fork())
+                ? this
+                : with(FORK, fork == null ? "" : fork.encoded()).with(ALONE, 0);
+    }
+
+    /** Whether {@link Lineage#runsAlone} has ever held since that fork. */
+    public boolean ranAlone() {
+        return number(ALONE) != 0;
+    }
+
+    public Profile runningAlone() {
+        return with(ALONE, 1);
+    }
+
+    /** Where a final base was, whose copy does not show that in its name. */
+    @Nullable
+    Position finalPosition() {
+        return Position.parse(text(FINAL));
+    }
+
+    /** With all that tells how a branch stands to the others, for its copy with the same numbers. */
+    public Profile mirroring(Branch source) {
+        Profile theirs = source.profile();
+        Profile mirror = this;
+        for (String name : List.of(CONSENT, BRANCH, SETTLED, CONFIRMED, FORK, ALONE, FINAL, PLACE, PEERS)) {
+            if (!theirs.text(name).isEmpty() || name.equals(BRANCH) || name.equals(FORK))
+                mirror = mirror.with(name, theirs.text(name));
+        }
+        if (theirs.stranger() > 0) mirror = mirror.with(STRANGER, theirs.stranger());
+        Timeline head = source.head();
+        return head != null && head.isFinal()
+                ? mirror.with(FINAL, Position.endOf(head).encoded())
+                : mirror;
+    }
+
+    /** Stands for where the newest timeline's last writer found the cluster; empty if unknown. */
     public String place() {
-        return values.getOrDefault(PLACE, "");
+        return text(PLACE);
     }
 
-    /** How often the last service was set to store something; zero if unknown. */
-    public Duration period() {
-        return Duration.ofSeconds(number(PERIOD));
+    /** True also if the members are not known. */
+    boolean mayHaveMember(String peerUrl) {
+        return text(PEERS).isEmpty() || List.of(text(PEERS).split(",", -1)).contains(abridged(peerUrl));
     }
 
-    /** How long the store had been left alone before the last single run; zero if a service came after it. */
-    public Duration interval() {
-        return Duration.ofSeconds(number(INTERVAL));
+    public Profile withWriter(String place, List<String> peerUrls) {
+        return with(PLACE, place)
+                .with(PEERS, joined(peerUrls.stream().map(Profile::abridged).sorted()));
     }
 
-    public Profile withWriter(String place, Duration period, Duration interval) {
-        return with(PLACE, place).with(PERIOD, period.toSeconds()).with(INTERVAL, Math.max(0, interval.toSeconds()));
+    private static String abridged(String url) {
+        return HexFormat.of().formatHex(Sha256.digest().digest(url.getBytes(StandardCharsets.UTF_8)), 0, Long.BYTES);
     }
 
-    public @Nullable Rival rival(String name) {
-        return rivals().filter(one -> one.name().equals(name)).findFirst().orElse(null);
+    private static String joined(Stream<String> words) {
+        return words.limit(LISTED_MAX).collect(Collectors.joining(","));
     }
 
-    /** The rivals that are refused and keep asking. */
-    public List<Rival> presentRivals() {
-        return rivals().filter(one -> tip != null && one.refusedWithin(Rival.PRESENCE, tip))
+    /** The clusters that are refused and keep asking. */
+    public List<Long> refused() {
+        return refusedWithin(PRESENCE_SECONDS);
+    }
+
+    /** Refusals are dated by the timeline, so that no two clocks are compared. */
+    private List<Long> refusedWithin(long seconds) {
+        return REFUSAL.matcher(text(REFUSED))
+                .results()
+                .filter(one ->
+                        tip != null && Math.abs(tip.time().getEpochSecond() - Long.parseLong(one.group(2))) < seconds)
+                .map(one -> Long.parseUnsignedLong(one.group(1), 16))
                 .toList();
     }
 
-    /** With news of a rival. Those that were not heard of for longest make room. */
-    public Profile withRival(Rival rival) {
-        if (rival.equals(rival(rival.name()))) return this;
-        Stream<Rival> others = rivals().filter(one -> !one.name().equals(rival.name()));
-        return with(
-                RIVALS,
-                Stream.concat(Stream.of(rival), others)
-                        .limit(RIVALS_MAX)
-                        .map(Rival::encoded)
-                        .collect(Collectors.joining(",")));
-    }
-
-    private Stream<Rival> rivals() {
-        return Stream.of(values.getOrDefault(RIVALS, "").split(",", -1))
-                .map(Rival::parse)
-                .filter(Objects::nonNull);
+    /** Keeps a recent refusal as it is, so that a writer's retries do not fill the journal. */
+    public Profile refusing(long cluster) {
+        if (tip == null || refusedWithin(PRESENCE_SECONDS / 3).contains(cluster)) return this;
+        String name = Long.toHexString(cluster) + "/";
+        Stream<String> others =
+                REFUSAL.matcher(text(REFUSED)).results().map(one -> one.group()).filter(one -> !one.startsWith(name));
+        return with(REFUSED, joined(Stream.concat(Stream.of(name + tip.time().getEpochSecond()), others)));
     }
 
     /**
@@ -240,10 +331,9 @@ public final class Profile {
      * @param vouched whether it is known to be meant, as after a restore
      */
     public Profile beginning(long timeline, boolean foreign, boolean vouched) {
-        Profile begun = withMembers(0).with(PLACE, "").with(RIVALS, "").forgettingAbove(STRANGER, timeline - 1);
-        if (vouched || accepted() >= timeline) {
-            return begun.with(STRANGER, 0).with(ACCEPTED, Math.max(timeline, accepted()));
-        }
+        Profile begun =
+                withMembers(0).withWriter("", List.of()).with(REFUSED, "").forgettingAbove(STRANGER, timeline - 1);
+        if (vouched) return begun.accepting(timeline);
         return foreign && begun.stranger() == 0 ? begun.with(STRANGER, timeline) : begun;
     }
 
@@ -253,12 +343,16 @@ public final class Profile {
         return known ? List.of() : List.of(new Fact.Configured(recorded.serial() + 1, values));
     }
 
+    private String text(String name) {
+        return values.getOrDefault(name, "");
+    }
+
     private Duration duration(String name) {
-        return Duration.parse(values.getOrDefault(name, ""));
+        return Duration.parse(text(name));
     }
 
     private long number(String name) {
-        String text = values.getOrDefault(name, "");
+        String text = text(name);
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
     }
 

@@ -49,9 +49,11 @@ public final class PruneSelection {
         now = recency.now().minus(pause.compareTo(PAUSE_MAX) > 0 ? pause : Duration.ZERO);
         Timeline current = catalog.current();
         if (current == null) return;
-        Item proven = catalog.takeover() == null ? catalog.proven(current) : null;
+        boolean settled =
+                catalog.doubt() == null && catalog.lineage().doubtful().isEmpty();
+        Item proven = settled ? catalog.proven(current) : null;
         Instant longAgo = now.minus(retention.oldTimelines());
-        List<Timeline> timelines = catalog.timelines();
+        List<Timeline> timelines = catalog.line();
         List<Item> pooled = new ArrayList<>();
         for (int i = 0; i < timelines.size() - 1; i++) {
             Timeline old = timelines.get(i);

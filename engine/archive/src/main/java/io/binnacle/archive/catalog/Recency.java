@@ -24,7 +24,7 @@ final class Recency {
     Recency(Catalog catalog, Instant now) {
         this.now = now;
         present = catalog.lastBaseArrival().isAfter(now) ? catalog.lastBaseArrival() : now;
-        activitySeconds = catalog.timelines().stream()
+        activitySeconds = catalog.line().stream()
                 .flatMap(timeline -> Stream.concat(
                         Stream.concat(timeline.bases().stream(), timeline.deltas().stream())
                                 .map(Item::time),

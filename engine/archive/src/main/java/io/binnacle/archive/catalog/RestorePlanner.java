@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Chooses the objects for a target, or explains why there are none. Makes one plan. */
 public final class RestorePlanner {
@@ -54,51 +53,39 @@ public final class RestorePlanner {
     /**
      * Makes the plan.
      *
-     * @param id the timeline; 0 for the newest, or for a time the one that was newest then
+     * @param id the timeline; 0 for the catalog's current one, or for a time the one that led to it then
      * @throws Unrestorable if the target cannot be had
      */
     public Plan plan(Target target, long id) throws IOException {
-        if (catalog.timelines().isEmpty()) {
+        Timeline current = catalog.current();
+        if (current == null && (id == 0 || catalog.timelines().isEmpty())) {
             String problems = warnings.isEmpty() ? "" : ": " + String.join("; ", warnings);
             boolean untouched =
                     warnings.isEmpty() && catalog.facts(Fact.Began.class).isEmpty();
             throw new Unrestorable("there is no backup in " + location + problems, untouched);
         }
-        Timeline timeline = id == 0 ? catalog.timelines().getLast() : find(id);
+        Timeline timeline = id == 0 ? current : catalog.timeline(id);
         if (timeline == null) throw refusal("there is no timeline " + id);
-        Takeover takeover = id == 0 ? catalog.takeover() : null;
-        if (takeover != null && chooses(target, takeover)) {
-            String objection = takeover.what() + "; " + takeover.remedy();
-            if (takeover.certain()) throw new Unrestorable(objection, false);
-            warnings.add(objection);
+        Doubt doubt = id == 0 ? catalog.doubt() : null;
+        if (doubt != null && concerns(doubt, target)) {
+            if (doubt.certain()) throw new Unrestorable(doubt.toString(), false);
+            warnings.add(doubt.toString());
         }
         return switch (target) {
             case Target.Latest() -> latest(timeline);
             case Target.Revision(long revision) -> reach(ancestor(timeline, revision), revision, Instant.MAX);
             case Target.Time(Instant time) -> {
-                Timeline then = id == 0 ? newestAt(time) : timeline;
+                Timeline then = id == 0 ? catalog.timelineAt(time) : timeline;
                 yield reach(then, revisionAt(then, time), time);
             }
             case Target.Base(String path) -> baseAlone(path);
         };
     }
 
-    /** Whether the target leads to the stranger's data without naming it. */
-    private boolean chooses(Target target, Takeover takeover) {
-        return switch (target) {
-            case Target.Latest unused -> true;
-            case Target.Revision unused -> true;
-            case Target.Time(Instant time) ->
-                newestAt(time).id() > takeover.displaced().id();
-            case Target.Base unused -> false;
-        };
-    }
-
-    private @Nullable Timeline find(long id) {
-        return catalog.timelines().stream()
-                .filter(one -> one.id() == id)
-                .findFirst()
-                .orElse(null);
+    private static boolean concerns(Doubt doubt, Target target) {
+        return target instanceof Target.Time(Instant time)
+                ? !time.isBefore(doubt.since())
+                : !(target instanceof Target.Base);
     }
 
     private Plan latest(Timeline timeline) throws Unrestorable {
@@ -120,23 +107,16 @@ public final class RestorePlanner {
         Item base = catalog.find(path);
         if (base == null || !base.name().base()) throw refusal("there is no base named " + GoQuote.quote(path));
         if (!usable.test(base)) throw refusal(base.path() + " is missing or damaged");
-        Timeline timeline = find(base.timeline());
+        Timeline timeline = catalog.timeline(base.timeline());
         return assemble(timeline == null ? List.of() : timeline.seen(), base, List.of(), base.last(), base.time());
     }
 
     /** The revisions before a restore are those of the timeline that was restored. */
     private Timeline ancestor(Timeline timeline, long revision) {
-        Timeline parent = find(timeline.origin().parent());
+        Timeline parent = catalog.timeline(timeline.origin().parent());
         boolean inherited = revision <= timeline.origin().parentRevision()
                 && timeline.bases().stream().noneMatch(base -> base.last() <= revision);
         return parent != null && parent.id() < timeline.id() && inherited ? ancestor(parent, revision) : timeline;
-    }
-
-    private Timeline newestAt(Instant time) {
-        return catalog.timelines().reversed().stream()
-                .filter(one -> !one.origin().time().isAfter(time))
-                .findFirst()
-                .orElse(catalog.timelines().getFirst());
     }
 
     private long revisionAt(Timeline timeline, Instant time) throws IOException {

@@ -3,6 +3,7 @@ package io.binnacle.archive.catalog;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,6 +64,21 @@ public record Timeline(long id, Fact.Began origin, List<Item> bases, List<Item> 
         return Stream.concat(items().stream().map(Item::time), seen.stream().map(Fact.Seen::time))
                 .max(Comparator.naturalOrder())
                 .orElse(origin.time());
+    }
+
+    /** Whether it ends with a base that was marked as the last before the cluster moves. */
+    boolean isFinal() {
+        long last = last();
+        return bases.stream().anyMatch(base -> base.name().isFinal() && base.last() == last);
+    }
+
+    /** What a person needs to recognise it. */
+    public String describe() {
+        String host = items().getLast().writer().replaceFirst("/\\d+$", "");
+        return "timeline " + id + " ("
+                + (origin.clusterId() == 0 ? "" : "cluster " + Long.toHexString(origin.clusterId()) + ", ")
+                + "revision " + last() + ", backed up " + (host.isEmpty() ? "" : "on " + host + " ") + "until "
+                + lastSign().truncatedTo(ChronoUnit.SECONDS) + ")";
     }
 
     public List<Item> deltasAfter(long revision) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The name of a base or delta, such as {@code v2/Incr-00000023-00000036-1797829174.gz}.
  *
- * @param folder {@code v2/}, or {@code v1/Backup-SECONDS/} in the old layout
+ * @param folder {@code v2/}, {@code v1/Backup-SECONDS/} in the old layout, or that of a branch
  * @param base true for a full snapshot
  * @param first the first revision; 0 for a base
  * @param last the last revision
@@ -17,15 +17,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record ObjectName(String folder, boolean base, long first, long last, long seconds, String suffix) {
 
+    /** Holds a folder for each branch. No path in it has "v1" or "v2", which etcd-backup-restore looks for. */
+    public static final String BRANCHES = "binnacle/branches/";
+
     private static final String FOLDER = "v2/";
+    private static final Pattern BRANCH = Pattern.compile(BRANCHES + "([1-9]\\d{0,8})/");
     private static final String FINAL = ".final";
 
     /** Comes first, because etcd-backup-restore refuses an unknown first suffix but ignores later ones. */
     private static final String ENCRYPTED = ".enc";
 
     private static final String REVISION = "(\\d{8}|[1-9]\\d{8,17}|[1-8]\\d{18})";
-    private static final Pattern PATH = Pattern.compile("(v2/|v1/Backup-\\d+/)(Full|Incr)-" + REVISION + "-" + REVISION
-            + "-(0|[1-9]\\d{0,8}|[1-8]\\d{9})(\\.[\\w.]*|)");
+    private static final Pattern PATH =
+            Pattern.compile("(v2/|v1/Backup-\\d+/|" + BRANCHES + "[1-9]\\d{0,8}/)(Full|Incr)-" + REVISION + "-"
+                    + REVISION + "-(0|[1-9]\\d{0,8}|[1-8]\\d{9})(\\.[\\w.]*|)");
     private static final int CHUNK_SUFFIX_CHARS = 11;
     private static final Pattern CHUNK = Pattern.compile("(.*)/\\d{10}");
 
@@ -59,6 +64,26 @@ public record ObjectName(String folder, boolean base, long first, long last, lon
         if (!path.startsWith("/", path.length() - CHUNK_SUFFIX_CHARS)) return null;
         Matcher parts = CHUNK.matcher(path);
         return parts.matches() ? parse(parts.group(1)) : null;
+    }
+
+    /** Where a branch's new objects go. The trunk is branch 0. */
+    public static String folderOf(long branch) {
+        return branch == 0 ? FOLDER : BRANCHES + branch + "/";
+    }
+
+    /** The branch that any path lies in. */
+    public static long branchOf(String path) {
+        Matcher folder = BRANCH.matcher(path);
+        return folder.lookingAt() ? Long.parseLong(folder.group(1)) : 0;
+    }
+
+    public long branch() {
+        return folder.equals(FOLDER) ? 0 : branchOf(folder);
+    }
+
+    /** The same name in a branch. */
+    public ObjectName in(long branch) {
+        return new ObjectName(folderOf(branch), base, first, last, seconds, suffix);
     }
 
     /** The path below the store's prefix. */
@@ -123,7 +148,7 @@ public record ObjectName(String folder, boolean base, long first, long last, lon
     /** The name of a copy, which is in the current layout and never final. */
     public ObjectName copied() {
         String kept = suffix.substring(0, suffix.length() - (isFinal() ? FINAL.length() : 0));
-        return new ObjectName(FOLDER, base, first, last, seconds, kept);
+        return new ObjectName(folderOf(branch()), base, first, last, seconds, kept);
     }
 
     @Override

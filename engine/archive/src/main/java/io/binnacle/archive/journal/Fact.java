@@ -1,7 +1,9 @@
 package io.binnacle.archive.journal;
 
 import io.binnacle.archive.format.ObjectName;
+import io.binnacle.archive.format.Sha256;
 import io.binnacle.base.Bytes;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,16 +27,33 @@ public sealed interface Fact
     /** A timeline began. Its cluster id is 0 if it was inferred from names, and its parent 0 if there is none. */
     record Began(long timeline, long clusterId, long parent, long parentRevision, String reason, Instant time)
             implements Fact {
-        /** How the reason begins after a restore. One that left no record has no parent to show it. */
-        public static final String RESTORED = "the cluster was restored";
+        /** The reason of a timeline in the trunk that goes on from an accepted branch. */
+        public static final String MOVED = "the cluster was accepted, and moves to the trunk";
 
         /** Stands in for a beginning that has no record, given the timeline's first object. */
         public static Began found(Item first, long clusterId) {
             return new Began(first.timeline(), clusterId, 0, 0, "found in the store", first.time());
         }
 
-        public boolean byRestore() {
-            return parent != 0 || reason.startsWith(RESTORED);
+        public boolean isMove() {
+            return reason.equals(MOVED);
+        }
+
+        /**
+         * An id for a cluster that is restored from this timeline. Its second half is a checksum of the first and of
+         * this time, which every copy of the archive keeps.
+         */
+        public long issueClusterId(int firstHalf) {
+            ByteBuffer input = ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+                    .putInt(firstHalf)
+                    .putLong(time.toEpochMilli());
+            int checksum =
+                    ByteBuffer.wrap(Sha256.digest().digest(input.array())).getInt();
+            return (long) firstHalf << Integer.SIZE | Integer.toUnsignedLong(checksum);
+        }
+
+        public boolean hasIssued(long cluster) {
+            return issueClusterId((int) (cluster >>> Integer.SIZE)) == cluster;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.archive.journal;
 
 import io.binnacle.archive.format.DamagedObject;
+import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.format.Sha256;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
@@ -51,6 +52,7 @@ public final class Journal {
     private static final int UNLISTED_MAX = 10_000;
 
     private final ObjectStore store;
+    private final JournalListing.Folder folder;
     private final int checkpointRecords;
     private final Set<String> problems = new TreeSet<>();
     private Ledger ledger = new Ledger(0);
@@ -59,8 +61,10 @@ public final class Journal {
     private long checkpointed;
 
     /** Reads nothing yet. Takes the least number of records between checkpoints. */
-    public Journal(ObjectStore store, int checkpointRecords) {
+    public Journal(ObjectStore store, long branch, int checkpointRecords) {
         this.store = store;
+        this.folder = new JournalListing.Folder(
+                store, (branch == 0 ? "binnacle/" : ObjectName.folderOf(branch)) + "journal/");
         this.checkpointRecords = checkpointRecords;
     }
 
@@ -80,8 +84,7 @@ public final class Journal {
         for (int read = 0; read < UNLISTED_MAX && exists(head.number() + 1); read++) refresh(head.number() + 1);
         long lost = known && problems.isEmpty() ? firstUnlisted() : 0;
         // Another process may have trimmed the record while it was being listed.
-        if (lost > 0 && !exists(lost) && firstUnlisted() == lost)
-            problems.add(JournalListing.recordName(lost) + " is missing");
+        if (lost > 0 && !exists(lost) && firstUnlisted() == lost) problems.add(folder.recordName(lost) + " is missing");
         return snapshot();
     }
 
@@ -91,7 +94,7 @@ public final class Journal {
 
     /** The first record that a new reader needs and the store does not list; 0 if there is none. */
     private long firstUnlisted() throws IOException {
-        JournalListing listing = JournalListing.list(store, 0);
+        JournalListing listing = folder.list(0);
         long number =
                 listing.checkpoints().isEmpty() ? 1 : listing.checkpoints().getLast() + 1;
         while (listing.records().contains(number)) number++;
@@ -99,7 +102,7 @@ public final class Journal {
     }
 
     private boolean exists(long number) throws IOException {
-        try (InputStream in = store.read(JournalListing.recordName(number), 0)) {
+        try (InputStream in = store.read(folder.recordName(number), 0)) {
             in.transferTo(OutputStream.nullOutputStream());
             return true;
         } catch (NoSuchFileException absent) {
@@ -131,11 +134,11 @@ public final class Journal {
             if (facts == null || facts.isEmpty()) return facts != null;
             checkpointIfDue();
             number = head.number() + 1;
-            String name = JournalListing.recordName(number);
+            String name = folder.recordName(number);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             Sha256 hash = new JournalPage(facts, head.hash(), head.facts()).write(name, bytes);
             boolean created = store.create(name, bytes::writeTo) || holds(name, hash);
-            JournalListing listing = created ? JournalListing.list(store, number) : null;
+            JournalListing listing = created ? folder.list(number) : null;
             if (listing != null && listing.checkpoints().isEmpty()) {
                 headEntry = listing.entries().get(number);
                 ledger.apply(facts);
@@ -166,7 +169,7 @@ public final class Journal {
     }
 
     private void checkpoint() throws IOException {
-        String name = JournalListing.checkpointName(head.number());
+        String name = folder.checkpointName(head.number());
         JournalPage page = new JournalPage(ledger.facts(), head.hash(), head.facts());
         if (store.create(name, out -> page.write(name, out))) {
             checkpointed = head.number();
@@ -179,7 +182,7 @@ public final class Journal {
         Tail.Head from = head;
         Set<String> suspected = Set.of();
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            Tail tail = new Tail(store, from, headEntry, taken);
+            Tail tail = new Tail(folder, from, headEntry, taken);
             if (tail.disowned && from.number() > 0) {
                 from = Tail.Head.NONE;
             } else if (suspected.containsAll(tail.problems)) {
@@ -221,9 +224,9 @@ public final class Journal {
                 if (!trimmed) found.add(damaged.getMessage());
             }
         };
-        JournalListing listing = JournalListing.list(store, 0);
-        Parallel.each(listing.records().stream().map(JournalListing::recordName).toList(), Tail.REQUESTS_MAX, reading);
-        for (long number : listing.checkpoints()) reading.run(JournalListing.checkpointName(number));
+        JournalListing listing = folder.list(0);
+        Parallel.each(listing.records().stream().map(folder::recordName).toList(), Tail.REQUESTS_MAX, reading);
+        for (long number : listing.checkpoints()) reading.run(folder.checkpointName(number));
         return List.copyOf(found);
     }
 
@@ -234,15 +237,15 @@ public final class Journal {
             refresh(0);
             newest = checkpointed;
         }
-        JournalListing listing = JournalListing.list(store, 0);
+        JournalListing listing = folder.list(0);
         Long spare = listing.checkpoints().lower(newest);
         if (spare == null) return List.of();
         return List.of(
                 listing.checkpoints().headSet(spare).stream()
-                        .map(JournalListing::checkpointName)
+                        .map(folder::checkpointName)
                         .toList(),
                 listing.records().headSet(spare, true).stream()
-                        .map(JournalListing::recordName)
+                        .map(folder::recordName)
                         .toList());
     }
 }

@@ -18,30 +18,32 @@ import java.util.regex.Pattern;
  * @param entries how each record is listed
  */
 record JournalListing(NavigableSet<Long> records, NavigableSet<Long> checkpoints, Map<Long, StoredObject> entries) {
-    private static final String FOLDER = "binnacle/journal/";
-    private static final int DIGITS = 16;
-    private static final Pattern NAME = Pattern.compile(FOLDER + "(\\d{" + DIGITS + "})(\\.checkpoint)?");
+    /** Where one journal is. */
+    record Folder(ObjectStore store, String path) {
+        private static final int DIGITS = 16;
+        private static final Pattern NAME = Pattern.compile("(\\d{" + DIGITS + "})(\\.checkpoint)?");
 
-    /** Lists the records and checkpoints from a number on. */
-    static JournalListing list(ObjectStore store, long from) throws IOException {
-        JournalListing listing = new JournalListing(new TreeSet<>(), new TreeSet<>(), new HashMap<>());
-        for (StoredObject object : store.list(FOLDER, from == 0 ? recordName(0) : checkpointName(from - 1))) {
-            Matcher name = NAME.matcher(object.name());
-            if (!name.matches()) continue;
-            long number = Long.parseLong(name.group(1));
-            boolean record = name.group(2) == null;
-            (record ? listing.records : listing.checkpoints).add(number);
-            if (record) listing.entries.put(number, object);
+        /** Lists the records and checkpoints from a number on. */
+        JournalListing list(long from) throws IOException {
+            JournalListing listing = new JournalListing(new TreeSet<>(), new TreeSet<>(), new HashMap<>());
+            for (StoredObject object : store.list(path, from == 0 ? recordName(0) : checkpointName(from - 1))) {
+                Matcher name = NAME.matcher(object.name().substring(path.length()));
+                if (!name.matches()) continue;
+                long number = Long.parseLong(name.group(1));
+                boolean record = name.group(2) == null;
+                (record ? listing.records : listing.checkpoints).add(number);
+                if (record) listing.entries.put(number, object);
+            }
+            return listing;
         }
-        return listing;
-    }
 
-    static String recordName(long number) {
-        String digits = Long.toString(number);
-        return FOLDER + "0".repeat(DIGITS - digits.length()) + digits;
-    }
+        String recordName(long number) {
+            String digits = Long.toString(number);
+            return path + "0".repeat(DIGITS - digits.length()) + digits;
+        }
 
-    static String checkpointName(long number) {
-        return recordName(number) + ".checkpoint";
+        String checkpointName(long number) {
+            return recordName(number) + ".checkpoint";
+        }
     }
 }

@@ -226,6 +226,12 @@ public final class Ledger {
                 began.timeline(), began.clusterId(), from.timeline(), from.revision(), began.reason(), began.time());
     }
 
+    /** Whether a timeline of this journal goes on from that one of a branch. */
+    public boolean hasTakenOver(long other) {
+        return history.stream()
+                .anyMatch(fact -> fact instanceof Fact.Began began && began.isMove() && began.parent() == other);
+    }
+
     /** The newest timeline's beginning again, now with its cluster; nothing if that is known already. */
     public List<Fact> claim(long cluster) {
         if (clusterId != 0) return List.of();

@@ -2,7 +2,6 @@ package io.binnacle.archive.journal;
 
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.Sha256;
-import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Tail {
     static final int REQUESTS_MAX = 16;
 
+    private final JournalListing.Folder folder;
     final Set<String> problems = Collections.synchronizedSet(new TreeSet<>());
 
     /** The checkpoint to start over from. */
@@ -47,24 +47,25 @@ final class Tail {
     }
 
     /** Reads all after {@code known}, including record {@code taken}, which a listing may not show yet. */
-    Tail(ObjectStore store, Head known, @Nullable StoredObject knownEntry, long taken) throws IOException {
+    Tail(JournalListing.Folder folder, Head known, @Nullable StoredObject knownEntry, long taken) throws IOException {
+        this.folder = folder;
         head = known;
-        JournalListing listing = JournalListing.list(store, known.number());
+        JournalListing listing = folder.list(known.number());
         boolean vouched = known.hash() == null
                 || !listing.checkpoints().isEmpty()
                 || (knownEntry != null && knownEntry.equals(listing.entries().get(known.number())));
-        if (!vouched && replaced(store, known)) {
+        if (!vouched && replaced(known)) {
             disowned = true;
             return;
         }
         listing.records().add(taken);
         listing.records().addAll(listing.checkpoints());
-        readCheckpoint(store, listing);
+        readCheckpoint(listing);
         Map<Long, JournalPage.Hashed> records = new ConcurrentHashMap<>();
         Set<Long> numbers = listing.records().tailSet(head.number(), false);
         Parallel.each(numbers, REQUESTS_MAX, number -> {
             try {
-                records.put(number, JournalPage.read(store, JournalListing.recordName(number)));
+                records.put(number, JournalPage.read(folder.store(), folder.recordName(number)));
             } catch (DamagedObject damaged) {
                 problems.add(damaged.getMessage());
             }
@@ -73,7 +74,7 @@ final class Tail {
         for (long number : numbers) {
             if (number > head.number() + 1) {
                 String more = number > head.number() + 2 ? ", as are all up to " + (number - 1) : "";
-                problems.add(JournalListing.recordName(head.number() + 1) + " is missing" + more);
+                problems.add(folder.recordName(head.number() + 1) + " is missing" + more);
                 take(number - 1, records);
             }
             take(number, records);
@@ -82,9 +83,9 @@ final class Tail {
     }
 
     /** The store may have been emptied, and another journal begun in it. Mere damage leaves what was read true. */
-    private static boolean replaced(ObjectStore store, Head known) throws IOException {
+    private boolean replaced(Head known) throws IOException {
         try {
-            return !JournalPage.read(store, JournalListing.recordName(known.number()))
+            return !JournalPage.read(folder.store(), folder.recordName(known.number()))
                     .hash()
                     .equals(known.hash());
         } catch (DamagedObject damaged) {
@@ -93,11 +94,11 @@ final class Tail {
     }
 
     /** Records below a checkpoint may have been deleted and their numbers used again, so the checkpoint comes first. */
-    private void readCheckpoint(ObjectStore store, JournalListing listing) throws IOException {
+    private void readCheckpoint(JournalListing listing) throws IOException {
         for (long number : listing.checkpoints().descendingSet()) {
             try {
                 if (number > head.number()) {
-                    checkpoint = JournalPage.read(store, JournalListing.checkpointName(number))
+                    checkpoint = JournalPage.read(folder.store(), folder.checkpointName(number))
                             .page();
                     head = new Head(number, checkpoint.link(), checkpoint.echo());
                 }
@@ -116,8 +117,7 @@ final class Tail {
                 ? new Head(number, null, List.of())
                 : new Head(number, own.hash(), own.page().facts());
         if (next != null && disowns(next, head.hash())) {
-            if (own != null)
-                problems.add(JournalListing.recordName(number) + " is not the record that the next one follows");
+            if (own != null) problems.add(folder.recordName(number) + " is not the record that the next one follows");
             head = new Head(number, next.page().link(), next.page().echo());
         }
         facts.addAll(head.facts());

@@ -35,11 +35,6 @@ public record Tip(
         return Math.max(revision, base == null ? 0 : base.last());
     }
 
-    /** A word that changes whenever the cluster is backed up, even if it is idle. */
-    public String sign() {
-        return end() + "@" + time.toEpochMilli();
-    }
-
     /** The last restore that can have led to a cluster which is at this revision. */
     public Fact.@Nullable Restored restoreOf(long cluster, long atRevision) {
         return restores.reversed().stream()

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * could compare. It samples a key that has not changed since the backup ended: the store must have the same change at
  * the same revision.
  */
-record AncestryCheck(Context context, Database snapshot) {
+record AncestryCheck(Context context, Catalog catalog, Database snapshot) {
     /** Finding a sample takes a pass over the whole snapshot. */
     private static final int SAMPLES_MAX = 8;
 
@@ -35,7 +35,6 @@ record AncestryCheck(Context context, Database snapshot) {
      * covers that change, an earlier one is tried. False if no change can be compared.
      */
     boolean contradicts(long revision, LongPredicate timelines) throws IOException {
-        Catalog catalog = context.archive().catalog();
         Keyring keys = context.archive().keys();
         List<List<Item>> histories = catalog.timelines().reversed().stream()
                 .filter(timeline -> timelines.test(timeline.id()))

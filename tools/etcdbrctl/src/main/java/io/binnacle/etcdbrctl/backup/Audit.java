@@ -1,8 +1,10 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.Archive;
 import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Rival;
+import io.binnacle.archive.catalog.Lineage;
+import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -61,8 +63,9 @@ final class Audit implements Routine.Step {
 
     /** Lists the store and reports what it holds. Synchronized, so that an old result never replaces a newer one. */
     synchronized Survey survey() throws IOException {
-        Catalog catalog = context.archive().catalog();
-        ArchiveHealth health = context.archive().health(catalog);
+        Archive archive = context.archive();
+        Catalog catalog = archive.catalog();
+        ArchiveHealth health = archive.health(catalog);
         Timeline timeline = catalog.current();
         BadBase found = null;
         if (timeline != null && !timeline.bases().isEmpty()) {
@@ -82,13 +85,21 @@ final class Audit implements Routine.Step {
             }
         }
         badBase = found;
-        // A rival is no fault: a drill must not make production's writer unready.
-        List<Rival> rivals = catalog.profile().presentRivals();
-        if (!contested && !rivals.isEmpty())
-            context.report(new BackupEvent.Warning(rivals.getFirst().objection()));
-        contested = !rivals.isEmpty();
-        context.report(new BackupEvent.Audited(health.restorable(), rivals.size()));
+        context.report(new BackupEvent.Audited(health.restorable(), noteRivals(archive, catalog)));
         if (health.needsBase()) wakeups.bases().wake();
         return new Survey(catalog, health);
+    }
+
+    /** Returns how many other clusters are refused or in doubt. That is no fault: a drill must not make a writer unready. */
+    private int noteRivals(Archive archive, Catalog catalog) throws IOException {
+        Lineage lineage = catalog.lineage();
+        Timeline current = catalog.current();
+        if (current != null && !catalog.profile().ranAlone() && lineage.runsAlone(catalog.own())) {
+            archive.configure(current.id(), Profile::runningAlone);
+        }
+        String objection = lineage.objection();
+        if (!contested && objection != null) context.report(new BackupEvent.Warning(objection));
+        contested = objection != null;
+        return lineage.doubtful().size() + lineage.trunk().profile().refused().size();
     }
 }

@@ -32,8 +32,8 @@ public final class Backup implements AutoCloseable {
     private boolean abandoned;
 
     /** Starts the deltas. */
-    Backup(Context shared, @Nullable Archive secondary, boolean once, BackupListener listener) {
-        context = shared.forRun(once, event -> {
+    Backup(Context shared, @Nullable Archive secondary, BackupListener listener) {
+        context = shared.forRun(event -> {
             listener.on(event);
             if (event instanceof BackupEvent.Crashed) refuseRequests(event.message());
         });

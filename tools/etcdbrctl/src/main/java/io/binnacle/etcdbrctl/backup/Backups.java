@@ -8,12 +8,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The settings, cluster and open stores from which backups start. Thread-safe. */
 public final class Backups implements Closeable {
     private final Context context;
+    private final Archive archive;
     private final @Nullable Archive secondary;
 
     /**
@@ -33,19 +34,23 @@ public final class Backups implements Closeable {
         this.context = new Context(
                 settings,
                 source,
-                archive,
+                new AtomicReference<>(archive.at(0)),
                 clock,
                 scheduler,
                 new Context.Workspace(settings.tempDirectory()),
                 _ -> {},
-                new AtomicBoolean(),
-                new AtomicLong(),
-                false);
+                new AtomicBoolean());
+        this.archive = archive;
         this.secondary = secondary;
     }
 
     /** The primary store. */
     public Archive archive() {
+        return archive;
+    }
+
+    /** The same, at the branch in which the cluster is backed up. */
+    public Archive ownBranch() {
         return context.archive();
     }
 
@@ -62,7 +67,7 @@ public final class Backups implements Closeable {
 
     /** Starts a backup, which goes on from what the store holds. */
     public Backup start(BackupListener listener) {
-        Backup backup = new Backup(context, secondary, false, listener);
+        Backup backup = new Backup(context, secondary, listener);
         backup.startRoutines();
         return backup;
     }
@@ -74,7 +79,7 @@ public final class Backups implements Closeable {
      * @return whether every step succeeded and the newest state can be restored; the listener was told of any failure
      */
     public boolean once(BackupListener listener, boolean full) throws InterruptedException {
-        try (Backup backup = new Backup(context, secondary, true, listener)) {
+        try (Backup backup = new Backup(context, secondary, listener)) {
             return backup.runOnce(full);
         }
     }
@@ -82,7 +87,7 @@ public final class Backups implements Closeable {
     /** Closes the stores and deletes the temporary files. */
     @Override
     public void close() throws IOException {
-        try (var _ = context.archive();
+        try (archive;
                 secondary) {
             context.workspace().close();
         }

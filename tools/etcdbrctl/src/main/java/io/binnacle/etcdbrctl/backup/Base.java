@@ -5,6 +5,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.text.LongWork;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.io.GradualOutput;
@@ -36,7 +37,6 @@ final class Base implements Closeable {
     private final MemberConnection member;
     private final long beganNanos;
     private final Relation relation;
-    private final long clusterId;
     private final long authState;
     private final BaseFile file;
     private final long compactRevision;
@@ -50,7 +50,6 @@ final class Base implements Closeable {
         this.member = member;
         beganNanos = context.nanoTime();
         authState = member.authState(); // first, so that a change during the snapshot causes another
-        clusterId = member.head().clusterId();
         Path path = Files.createTempFile(context.scratch(), "base", ".db");
         try {
             Instant taken = fetch(context, member, path);
@@ -65,7 +64,9 @@ final class Base implements Closeable {
             GradualShrink.delete(new SystemDisk(), path);
             throw e;
         }
-        if (!relation.equals(presumed)) context.report(BackupEvent.BaseNeeded.after((Relation.Break) relation));
+        if (relation instanceof Relation.Begins begins && presumed instanceof Relation.Unproven) {
+            context.report(BackupEvent.BaseNeeded.after(begins));
+        }
     }
 
     private Relation confirm(Relation presumed, Database snapshot) throws IOException, InterruptedException {
@@ -123,11 +124,13 @@ final class Base implements Closeable {
     Item store() throws IOException {
         Observation seen = new Observation(Map.of(), Set.of(), false, compactRevision, authState, hash, digest);
         Item item = switch (relation) {
-            case Relation.Continues _, Relation.Gap _ -> context.archive().putBase(relation.timeline(), file, seen);
-            case Relation.Break other ->
-                context.archive().beginTimeline(other.timeline(), clusterId, other.reason(), file, seen);
+            case Relation.Continues own -> context.archive().at(own.branch()).putBase(own.timeline(), file, seen);
+            case Relation.Begins begins -> context.archive().beginTimeline(begins.opening(), file, seen);
+            case Relation.Unproven _ -> throw new Check.BrokenInvariant("the snapshot has settled the relation");
         };
-        if (item != null) context.saved(item, beganNanos);
+        if (item == null) return null;
+        context.settleIn(item.name().branch());
+        context.saved(item, beganNanos);
         return item;
     }
 

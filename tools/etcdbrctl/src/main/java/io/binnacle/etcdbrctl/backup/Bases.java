@@ -8,6 +8,7 @@ import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the bases that are scheduled, requested or otherwise due, beside the deltas. One thread runs the step. */
@@ -82,7 +83,7 @@ final class Bases implements Routine.Step {
             long began = context.nanoTime();
             try (MemberConnection member = members.open()) {
                 if (!context.settings().takesDeltas() && !tookAny) {
-                    context.archive().adopt();
+                    new ContinuityCheck(context, member).adopt();
                 }
                 return work.with(member);
             } catch (IOException e) {
@@ -95,8 +96,8 @@ final class Bases implements Routine.Step {
 
     private Item takeRequested(MemberConnection member, String reason, boolean isFinal)
             throws IOException, InterruptedException {
+        Relation relation = new ContinuityCheck(context, member).check("");
         Tip tip = context.archive().tip();
-        Relation relation = new ContinuityCheck(context, member).check(tip);
         Item newest = tip == null ? null : tip.base();
         if (isFinal
                 && tip != null
@@ -114,6 +115,8 @@ final class Bases implements Routine.Step {
     private Instant takeIfDue(MemberConnection member) throws IOException, InterruptedException {
         boolean takesDeltas = context.settings().takesDeltas();
         boolean attaching = takesDeltas && !sessions.settled();
+        // Without deltas there is no session to find the cluster's timeline.
+        Relation relation = takesDeltas ? null : new ContinuityCheck(context, member).check("");
         Tip tip = context.archive().tip();
         Item newest = tip == null ? null : tip.base();
         Instant now = context.now();
@@ -125,9 +128,8 @@ final class Bases implements Routine.Step {
         boolean waits = need == null || (extra && now.isBefore(allowed));
         Instant later = need != null && allowed.isBefore(scheduled) ? allowed : scheduled;
         if (waits && takesDeltas) return later;
-        // Without deltas there is no session to notice another history.
-        Relation relation = new ContinuityCheck(context, member).check(tip);
-        if (waits && (relation instanceof Relation.Continues || relation instanceof Relation.Gap)) {
+        if (relation == null) relation = new ContinuityCheck(context, member).check("");
+        if (waits && relation.presumed() != null) {
             Item base = Check.present(newest);
             context.report(new BackupEvent.Fresh(base.last(), base.time()));
             return later;
@@ -165,12 +167,11 @@ final class Bases implements Routine.Step {
     private Item take(MemberConnection member, Relation relation, BackupEvent.BaseNeeded need, boolean isFinal)
             throws IOException, InterruptedException {
         context.report(
-                switch (relation) {
-                    case Relation.Continues _, Relation.Gap _ -> need;
-                    case Relation.Break other -> BackupEvent.BaseNeeded.after(other);
-                });
+                relation instanceof Relation.Break other && relation.presumed() == null
+                        ? BackupEvent.BaseNeeded.after(other)
+                        : need);
         long clusterId = member.head().clusterId();
-        int voters = member.voters().size();
+        List<MemberConnection.Voter> voters = member.voters();
         Instant asOf = context.now();
         try (Base base = new Base(context, member, relation, isFinal)) {
             base.askHash();
@@ -179,8 +180,7 @@ final class Bases implements Routine.Step {
             tookAny = true;
             wakeups.verifier().wake();
             if (!context.settings().takesDeltas()) {
-                context.archive().recordMembers(clusterId, voters);
-                context.recordWriter(item.timeline(), Duration.ZERO);
+                context.recordWriter(context.archive().at(item.name().branch()), item.timeline(), clusterId, voters);
                 context.report(new BackupEvent.Fresh(item.last(), asOf));
             }
             return item;

@@ -3,9 +3,11 @@ package io.binnacle.etcdbrctl.backup;
 import io.binnacle.archive.format.DeltaWriter;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,6 @@ record Batch(
      * @param asOf when the member was asked
      * @param leases the leases that came and went
      * @param clusterId the cluster that was asked
-     * @param voters the number of voting members
      * @param hash a hash to verify against, or null
      * @param ticket the newest request that this serves, or 0
      */
@@ -38,7 +39,7 @@ record Batch(
             LeaseLedger.Update leases,
             long compactRevision,
             long clusterId,
-            int voters,
+            List<MemberConnection.Voter> voters,
             @Nullable LiveHash hash,
             long ticket) {}
 

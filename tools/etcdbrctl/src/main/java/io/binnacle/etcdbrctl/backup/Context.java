@@ -2,39 +2,38 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
 import io.binnacle.etcdbrctl.source.BackupSource;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * What all parts of a running backup share.
  *
+ * @param home the archive, at the branch in which the cluster was last found
  * @param admitted whether the store has been up to date with the cluster in this run. Until then the cluster may be a
  *     stranger, and an empty store is no fault
- * @param followed the timeline that this process last brought up to date; 0 if none
- * @param once whether this is a single run
  */
 record Context(
         BackupSettings settings,
         BackupSource source,
-        Archive archive,
+        AtomicReference<Archive> home,
         InstantSource clock,
         Scheduler scheduler,
         Workspace workspace,
         BackupListener listener,
-        AtomicBoolean admitted,
-        AtomicLong followed,
-        boolean once) {
+        AtomicBoolean admitted) {
     /** The writer's scratch directory. It is made again if it vanishes, as old ones in {@code /tmp} do. Thread-safe. */
     static final class Workspace implements Closeable {
         private final Path parent;
@@ -76,32 +75,25 @@ record Context(
         return scheduler.start(name, (reason, cause) -> report(new BackupEvent.Crashed(reason, cause)), work);
     }
 
-    Context forRun(boolean single, BackupListener other) {
-        return new Context(
-                settings, source, archive, clock, scheduler, workspace, other, new AtomicBoolean(), followed, single);
+    Context forRun(BackupListener other) {
+        return new Context(settings, source, home, clock, scheduler, workspace, other, new AtomicBoolean());
     }
 
-    /**
-     * Records what a {@link Succession} needs: where this writer finds the cluster, and when to expect it again.
-     *
-     * @param silence how long nothing had been recorded before it came, which is all that a timer's run knows
-     */
-    void recordWriter(long timeline, Duration silence) throws IOException {
-        boolean timed = once && settings.takesDeltas();
-        archive.configure(
-                timeline,
-                old -> timed
-                        ? old.withWriter(source.place(), old.period(), silence)
-                        : old.withWriter(source.place(), period(), Duration.ZERO));
-        followed.set(timeline);
+    Archive archive() {
+        return Check.present(home.get());
     }
 
-    private Duration period() {
-        if (settings.takesDeltas()) return settings.deltaPeriod();
-        Instant now = now();
-        return settings.bases().endsBy(now)
-                ? Duration.ZERO
-                : Duration.between(now, settings.bases().next(now));
+    void settleIn(long branch) {
+        home.set(archive().at(branch));
+    }
+
+    /** Records a timeline's members and where this writer finds them, by which a later restore is placed. */
+    void recordWriter(Archive branch, long timeline, long clusterId, List<MemberConnection.Voter> voters)
+            throws IOException {
+        branch.recordMembers(clusterId, voters.size());
+        List<String> peerUrls =
+                voters.stream().flatMap(voter -> voter.peerUrls().stream()).toList();
+        branch.configure(timeline, old -> old.withWriter(source.place(), peerUrls));
     }
 
     void report(BackupEvent event) {

@@ -1,210 +1,246 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Lineage;
+import io.binnacle.archive.catalog.Opening;
+import io.binnacle.archive.catalog.Placement;
+import io.binnacle.archive.catalog.Position;
 import io.binnacle.archive.catalog.Timeline;
-import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.restore.Database;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a cluster continues the history in the store. A <em>stranger</em> is a cluster that neither continues
- * it nor was restored from it. The id alone does not tell, since a recreated cluster gets its old id.
+ * Finds what a cluster has to do with the store. The id alone does not tell, since a recreated cluster gets its old id.
  *
  * <ol>
- *   <li>If a recorded restore explains the cluster's id and revision, the cluster begins a new timeline, once
- *       {@link Succession} finds that the old one has ended.
- *   <li>Otherwise it must have the stored id, and must have reached the last stored revision.
- *   <li>Its changes at that revision, read with a watch, must match the stored digest.
- *   <li>After a restore, or if that revision is compacted, {@link #confirm} compares a snapshot with the store.
- *   <li>A stranger is refused, unless an operator has run {@code etcdbrctl accept}.
- *   <li>If it is the original of a restored cluster, the timelines since are marked as in doubt. The store cannot tell
- *       production after a drill from a lost site that has come back, so an operator must choose.
+ *   <li>It continues a timeline if it has that id, has reached the last stored revision, and has the same changes there.
+ *   <li>If that revision is compacted, {@link #confirm} compares a snapshot with the store.
+ *   <li>A cluster that was restored from the store, or whose timeline another has followed, begins a new timeline.
+ *       {@link Placement} says where.
+ *   <li>Any other is a <em>stranger</em>, and is refused unless an operator has accepted it.
  * </ol>
  */
 record ContinuityCheck(Context context, MemberConnection member) {
+
+    private static final String RESTORED = "the cluster was restored";
+
+    /** Records the objects that a crashed writer or another program has left, where the cluster may go on from them. */
+    void adopt() throws IOException, InterruptedException {
+        long id = member.head().clusterId();
+        context.archive()
+                .adopt(each -> each.profile().clusterId() == 0 || each.profile().clusterId() == id);
+    }
+
     /**
-     * Runs the checks that need no snapshot. The tip must have been read before this call, or another writer could
-     * advance it and make the cluster seem to have gone back.
+     * Runs the checks that need no snapshot.
+     *
+     * @param jump how the last watch skipped revisions, as it does after a bump; empty if it did not
      */
-    Relation check(@Nullable Tip tip) throws IOException, InterruptedException {
+    Relation check(String jump) throws IOException, InterruptedException {
+        // First, or another writer could advance a timeline and make the cluster seem to have gone back.
+        Catalog catalog = context.archive().catalog();
+        Lineage lineage = catalog.lineage();
         MemberConnection.Head live = member.head();
-        if (tip == null && context.admitted().get()) {
-            return new Relation.Begins(0, "the store has lost its backups; check its mount or its expiry rules", true);
-        }
-        if (tip == null) return new Relation.Begins(0, "it is the first in this store", false);
-        context.archive().requireKeys();
-        Item base = tip.base();
-        long end = tip.end();
-        Fact.Restored restore = tip.restoreOf(live.clusterId(), live.revision());
-        if (restore != null && end <= restore.newRevision()) return restored(tip, restore);
-        if (tip.clusterId() != 0 && tip.clusterId() != live.clusterId()) {
-            return other(tip, restore, "its id is %x, not %x".formatted(live.clusterId(), tip.clusterId()));
-        }
-        if (live.revision() < end) {
-            return other(tip, restore, "it went back from revision " + end + " to " + live.revision());
-        }
-        if (base == null) return new Relation.Begins(tip.timeline(), "the store has only deltas", true);
-        long compacted = member.compactRevision();
-        try {
-            if (compacted > end) throw new WatchFeed.Compacted(compacted);
-            if (!agree(tip, base, end, compacted == end)) {
-                // The digest is blinded with a key, which someone has given up with `accept --other-key`.
-                if (lacksKey(tip)) return new Relation.Begins(tip.timeline(), "the key has changed", false);
-                return other(tip, restore, "its revision " + end + " differs from the stored one");
+        Placement placement = placement(lineage, live);
+        List<Relation.Continues> gaps = new ArrayList<>();
+        String difference = "its id is %x, not %x"
+                .formatted(live.clusterId(), lineage.main().profile().clusterId());
+        for (Branch branch : candidates(lineage, live)) {
+            context.archive().at(branch.number()).requireKeys();
+            Tip tip = Check.present(branch.tip());
+            try {
+                Relation relation = live.revision() < tip.end() ? null : compare(branch, tip, placement);
+                if (relation instanceof Relation.Continues && !jump.isEmpty()) {
+                    return new Relation.Begins(placement.restored(tip.timeline(), 0, jump), true);
+                }
+                if (relation != null) return settle(relation, branch, placement);
+                difference = live.revision() < tip.end()
+                        ? "it went back from revision " + tip.end() + " to " + live.revision()
+                        : "its revision " + tip.end() + " differs from the stored one";
+            } catch (WatchFeed.Compacted _) {
+                gaps.add(new Relation.Continues(branch.number(), tip.timeline(), tip.end()));
             }
-        } catch (WatchFeed.Compacted e) {
-            if (restore != null) return restored(tip, restore);
-            return new Relation.Gap(tip.timeline(), end, e.revision());
-        } catch (DamagedObject e) {
-            return new Relation.Begins(tip.timeline(), Log.describe(e), true);
         }
-        return new Relation.Continues(tip.timeline(), compacted <= tip.revision() ? tip.revision() : end);
+        if (!gaps.isEmpty()) return gap(live, gaps);
+        context.archive().at(lineage.main().number()).requireKeys();
+        boolean restored = source(lineage, live) != 0;
+        if (lineage.trunk().tip() == null && !restored) return first(lineage, placement);
+        if (!restored && formerEnds(catalog, live).isEmpty()) return stranger(lineage, live, difference);
+        return new Relation.Unproven(
+                live, List.of(), difference, restored ? RESTORED : "the cluster may be that of an earlier timeline");
+    }
+
+    private Placement placement(Lineage lineage, MemberConnection.Head live) {
+        return new Placement(lineage, live.clusterId(), context.source().place());
+    }
+
+    /** The branches that the cluster's id fits. A copy has the past of its original too, so the furthest comes first. */
+    private static List<Branch> candidates(Lineage lineage, MemberConnection.Head live) {
+        boolean restored = source(lineage, live) != 0;
+        return lineage.branches().stream()
+                .filter(each -> each.tip() != null && !lineage.hasMoved(each))
+                .filter(each -> each.profile().clusterId() == live.clusterId()
+                        || (each.profile().clusterId() == 0 && !restored))
+                .sorted(Comparator.comparingLong(
+                        each -> -Check.present(each.tip()).end()))
+                .toList();
+    }
+
+    /** Null if the cluster's history is not the branch's. */
+    private @Nullable Relation compare(Branch branch, Tip tip, Placement placement)
+            throws IOException, InterruptedException {
+        Item base = tip.base();
+        if (base == null) return new Relation.Begins(placement.within(branch, "the store has only deltas"), true);
+        long compacted = member.compactRevision();
+        if (compacted > tip.end()) throw new WatchFeed.Compacted(compacted);
+        TipCheck check = new TipCheck(context, member, tip);
+        try {
+            if (check.agrees(base, compacted == tip.end())) {
+                return new Relation.Continues(
+                        branch.number(), tip.timeline(), compacted <= tip.revision() ? tip.revision() : tip.end());
+            }
+        } catch (DamagedObject e) {
+            return new Relation.Begins(placement.within(branch, Log.describe(e)), true);
+        }
+        return check.lacksKey() ? new Relation.Begins(placement.within(branch, "the key has changed"), false) : null;
+    }
+
+    private Relation settle(Relation relation, Branch branch, Placement placement) {
+        context.settleIn(branch.number());
+        Opening move = relation instanceof Relation.Continues ? placement.move(branch) : null;
+        return move == null ? relation : new Relation.Begins(move, false);
+    }
+
+    private Relation gap(MemberConnection.Head live, List<Relation.Continues> gaps)
+            throws IOException, InterruptedException {
+        Relation.Continues likely = gaps.getFirst();
+        context.settleIn(likely.branch());
+        return new Relation.Unproven(
+                live,
+                List.copyOf(gaps),
+                "its keys from before revision " + likely.revision() + " are not the stored ones",
+                "the cluster was compacted at revision " + member.compactRevision() + " while the backup ended at "
+                        + likely.revision() + ", so the changes between them are missing");
+    }
+
+    /** The writer of a branch must not fill a trunk that has been emptied. */
+    private Relation first(Lineage lineage, Placement placement) {
+        boolean lost = context.admitted().get();
+        String reason = lost
+                ? "the store has lost its backups; check its mount or its expiry rules"
+                : "it is the first in this store";
+        return new Relation.Begins(
+                context.archive().branch() == 0 ? placement.within(lineage.trunk(), reason) : placement.anew(reason),
+                lost);
+    }
+
+    /** The timeline that the cluster was restored from, by its id or by the record of an earlier release; 0 if none. */
+    private static long source(Lineage lineage, MemberConnection.Head live) {
+        long marked = lineage.sourceOf(live.clusterId());
+        Fact.Restored recorded = recorded(lineage, live);
+        return marked != 0 || recorded == null ? marked : recorded.timeline();
+    }
+
+    private static Fact.@Nullable Restored recorded(Lineage lineage, MemberConnection.Head live) {
+        Tip trunk = lineage.trunk().tip();
+        return trunk == null ? null : trunk.restoreOf(live.clusterId(), live.revision());
+    }
+
+    /** Where the timelines ended that fit the cluster's id and revision, and that others have followed; newest first. */
+    private static List<Position> formerEnds(Catalog catalog, MemberConnection.Head live) {
+        Lineage lineage = catalog.lineage();
+        List<Position> ends = new ArrayList<>();
+        for (Fact.Began origin : lineage.origins().reversed()) {
+            long id = origin.timeline();
+            if (origin.clusterId() != live.clusterId()
+                    || lineage.open().stream()
+                            .anyMatch(each -> Check.present(each.head()).id() == id)) continue;
+            Timeline timeline = catalog.timeline(id);
+            long end = timeline != null
+                    ? timeline.last()
+                    : lineage.origins().stream()
+                            .filter(child -> child.parent() == id)
+                            .mapToLong(Fact.Began::parentRevision)
+                            .reduce(0, Math::max);
+            if (end > 0 && end <= live.revision()) ends.add(new Position(id, end));
+        }
+        return ends;
     }
 
     /** Settles, by the member's snapshot, what {@link #check} had to leave open. */
-    Relation confirm(Relation relation, Database snapshot) throws IOException, InterruptedException {
-        return switch (relation) {
-            case Relation.Continues _, Relation.Begins _ -> relation;
-            case Relation.Restored(long timeline, Fact.Restored restore) ->
-                new AncestryCheck(context, snapshot).contradicts(restore.revision(), id -> id == restore.timeline())
-                        ? stranger(timeline, "its keys are not those that were restored for its id", snapshot)
-                        : relation;
-            case Relation.Displaced(long timeline, String difference) -> stranger(timeline, difference, snapshot);
-            case Relation.Gap gap -> confirm(gap, snapshot);
-        };
-    }
-
-    private Relation confirm(Relation.Gap gap, Database snapshot) throws IOException, InterruptedException {
-        long bump = bump(snapshot);
-        boolean restored = bump > gap.end();
-        if (new AncestryCheck(context, snapshot).contradicts(gap.end(), id -> restored || id == gap.timeline())) {
-            return stranger(
-                    gap.timeline(),
-                    "its keys from before revision " + gap.end() + " are not the stored ones",
-                    snapshot);
-        }
-        if (!restored) return gap;
-        new Succession(context, member).awaitEnd(gap.timeline(), Long.toString(bump));
-        return new Relation.Begins(
-                gap.timeline(), Fact.Began.RESTORED + " without a record, and began at revision " + bump, false);
-    }
-
-    /** Only a restore that bumps the revision writes a record without a key. */
-    private static long bump(Database snapshot) throws IOException {
-        return snapshot.lastChange(Long.MAX_VALUE, Bytes::isEmpty);
-    }
-
-    private Relation restored(Tip tip, Fact.Restored restore) throws IOException, InterruptedException {
-        // Such a record fits the original too, which must not inherit the refusal of its copy.
-        boolean fitsBoth = restore.clusterId() == tip.clusterId() && restore.newRevision() <= tip.end();
-        String origin = restore.time().toEpochMilli()
-                + (fitsBoth ? "-" + context.source().place() : "");
-        new Succession(context, member).awaitEnd(tip.timeline(), origin);
-        return new Relation.Restored(tip.timeline(), restore);
-    }
-
-    private boolean lacksKey(Tip tip) throws IOException {
-        Item last = tip.delta() != null && tip.delta().last() >= tip.digestRevision() ? tip.delta() : tip.base();
-        return last != null
-                && !last.keyId().isEmpty()
-                && !context.archive().keys().has(last.keyId());
-    }
-
-    /** For a cluster that does not continue the timeline. A restore of the past without a bump looks like that. */
-    private Relation other(Tip tip, Fact.@Nullable Restored restore, String difference)
-            throws IOException, InterruptedException {
-        return restore != null ? restored(tip, restore) : stranger(tip.timeline(), difference, null);
-    }
-
-    private Relation stranger(long timeline, String difference, @Nullable Database snapshot)
-            throws IOException, InterruptedException {
-        if (context.archive().profile().accepted() > timeline) {
-            return new Relation.Begins(timeline, "another cluster was accepted: " + difference, false);
-        }
-        context.admitted().set(false);
-        MemberConnection.Head live = member.head();
-        for (Timeline old : displaced(live)) {
-            if (snapshot == null) return new Relation.Displaced(timeline, difference);
-            if (bump(snapshot) <= old.last()
-                    && !new AncestryCheck(context, snapshot).contradicts(old.last(), id -> id == old.id())) {
-                context.archive().configure(timeline, profile -> profile.disputing(old.id() + 1));
-                break;
-            }
-        }
-        Tip tip = context.archive().tip();
-        // With the same id it is most likely the owner itself, emptied.
-        if (tip != null && tip.clusterId() != 0 && tip.clusterId() != live.clusterId()) {
-            new Succession(context, member).recordRefusal(Long.toHexString(live.clusterId()), tip);
-        }
-        throw new IOException("the cluster at " + member.url() + " is not the one that "
-                + context.archive().location() + " holds: " + difference
-                + ". Check --endpoints and the store's prefix. If the cluster has lost its data, restore it. To back"
-                + " it up here as it is, as when a copy has taken its place, " + Succession.accept(timeline));
-    }
-
-    /** The timelines that fit the cluster's id and revision, and that only unquestioned restores have followed. */
-    private List<Timeline> displaced(MemberConnection.Head live) throws IOException {
+    Relation confirm(Relation relation, Database snapshot) throws IOException {
+        if (!(relation instanceof Relation.Unproven open)) return relation;
+        MemberConnection.Head live = open.live();
         Catalog catalog = context.archive().catalog();
-        Profile profile = catalog.profile();
-        List<Timeline> timelines = catalog.timelines();
-        List<Timeline> found = new ArrayList<>();
-        for (int at = timelines.size() - 1; at > 0 && profile.stranger() == 0; at--) {
-            Timeline old = timelines.get(at - 1);
-            if (old.id() < profile.confirmed() || !timelines.get(at).origin().byRestore()) break;
-            if (old.origin().clusterId() == live.clusterId() && old.last() <= live.revision()) found.add(old);
-        }
-        return found;
-    }
-
-    private boolean agree(Tip tip, Item base, long revision, boolean compacted)
-            throws IOException, InterruptedException {
-        Bytes stored = tip.digestRevision() == revision ? null : storedDigest(tip, base, revision);
-        // The first revision and a bumped one have no changes that a watch could send.
-        if (matches(tip, stored, new Digest().value())) return true;
-        return matches(tip, stored, liveDigest(revision, compacted));
-    }
-
-    private boolean matches(Tip tip, @Nullable Bytes stored, Bytes digest) throws IOException {
-        return stored == null ? context.archive().matches(tip, digest) : stored.equals(digest);
-    }
-
-    private Bytes liveDigest(long revision, boolean compacted) throws IOException, InterruptedException {
-        Digest digest = new Digest();
-        try (WatchFeed changes = member.watch(revision)) {
-            for (boolean more = true; more; ) {
-                WatchFeed.Response response = changes.next(context.source().callNanos());
-                if (response == null) {
-                    if (compacted) break; // older servers drop the deletions at the compact revision
-                    throw new IOException("etcd at " + member.url() + " did not send revision " + revision);
-                }
-                more = response.fragment();
-                for (Change change : response.changes()) {
-                    if (change.revision() > revision) return digest.value();
-                    digest.add(change.pair());
-                }
+        Lineage lineage = catalog.lineage();
+        Placement placement = placement(lineage, live);
+        AncestryCheck ancestry = new AncestryCheck(context, catalog, snapshot);
+        long bump = snapshot.lastChange(Long.MAX_VALUE, Bytes::isEmpty); // only a bump writes a record without a key
+        Position bumped = null;
+        for (Relation.Continues gap : open.gaps()) {
+            if (bump > gap.revision()) {
+                bumped = new Position(gap.timeline(), gap.revision());
+            } else if (!ancestry.contradicts(gap.revision(), id -> id == gap.timeline())) {
+                Branch branch = lineage.numbered(gap.branch());
+                return branch == null ? gap : settle(gap, branch, placement);
             }
         }
-        return digest.value();
+        for (Position end : formerEnds(catalog, live)) {
+            if (bump > end.revision()) {
+                if (bumped == null) bumped = end;
+            } else if (!ancestry.contradicts(end.revision(), id -> id == end.timeline())) {
+                return new Relation.Begins(placement.returned(end.timeline(), end.revision()), false);
+            }
+        }
+        Opening restored = restored(catalog, live, ancestry);
+        if (restored == null && bumped != null && !ancestry.contradicts(bumped.revision(), _ -> true)) {
+            restored = placement.restored(
+                    bumped.timeline(), 0, RESTORED + " without a record, and began at revision " + bump);
+        }
+        return restored == null ? stranger(lineage, live, open.difference()) : new Relation.Begins(restored, false);
     }
 
-    /** For objects that another program wrote, whose digest the journal lacks. */
-    private Bytes storedDigest(Tip tip, Item base, long revision) throws IOException {
-        Item delta = tip.delta();
-        Item holder = delta != null && delta.last() == revision ? delta : base;
-        Digest digest = new Digest();
-        AncestryCheck.storedChanges(context, holder, holder.last(), digest::add);
-        return digest.value();
+    /** Null unless the cluster's id shows a restore, or a record does and the cluster's keys agree with that. */
+    private @Nullable Opening restored(Catalog catalog, MemberConnection.Head live, AncestryCheck ancestry)
+            throws IOException {
+        Lineage lineage = catalog.lineage();
+        long source = source(lineage, live);
+        if (source == 0) return null;
+        long revision = catalog.restores().reversed().stream()
+                .filter(restore -> restore.clusterId() == live.clusterId() && restore.newRevision() <= live.revision())
+                .mapToLong(Fact.Restored::revision)
+                .findFirst()
+                .orElse(0);
+        if (lineage.sourceOf(live.clusterId()) == 0 && ancestry.contradicts(revision, id -> id == source)) return null;
+        return placement(lineage, live)
+                .restored(source, revision, RESTORED + (revision == 0 ? "" : " from revision " + revision));
+    }
+
+    private Relation stranger(Lineage lineage, MemberConnection.Head live, String difference) throws IOException {
+        Opening accepted = placement(lineage, live).stranger("another cluster was accepted: " + difference);
+        if (accepted != null) return new Relation.Begins(accepted, false);
+        context.admitted().set(false);
+        Tip trunk = lineage.trunk().tip();
+        if (trunk != null) context.archive().at(0).configure(trunk.timeline(), old -> old.refusing(live.clusterId()));
+        throw new IOException("the cluster at " + member.url() + " is not the one that "
+                + context.archive().location()
+                + " holds: " + difference + ". Check --endpoints and the store's prefix. If the cluster has lost its"
+                + " data, restore it. To back it up here as it is, run `"
+                + Consent.command(lineage.awaited().timeline(), live.clusterId()) + "` on this store");
     }
 }

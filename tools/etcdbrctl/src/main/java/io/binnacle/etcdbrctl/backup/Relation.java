@@ -1,16 +1,17 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.catalog.Opening;
+import io.binnacle.etcdbrctl.source.MemberConnection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** How the cluster's history relates to the newest timeline in the store. */
+/** How the cluster's history relates to the store's. */
 sealed interface Relation {
-    /** The newest timeline; 0 if there is none. */
-    long timeline();
 
-    /** The cluster continues the timeline, and still has everything after this revision. */
-    record Continues(long timeline, long revision) implements Relation {}
+    /** The cluster continues a timeline, and still has everything after this revision. */
+    record Continues(long branch, long timeline, long revision) implements Relation {}
 
-    /** Deltas cannot continue the timeline, so the backup needs a new base. */
+    /** Deltas cannot continue a timeline, so the backup needs a new base. */
     sealed interface Break extends Relation {
         String reason();
 
@@ -18,46 +19,35 @@ sealed interface Relation {
         boolean unexpected();
     }
 
-    /** The cluster has dropped the revisions after the timeline's end. Its snapshot must show that it is the same. */
-    record Gap(long timeline, long end, long compactRevision) implements Break {
-        @Override
-        public String reason() {
-            return "the cluster was compacted at revision " + compactRevision + " while the backup ended at " + end
-                    + ", so the changes between them are missing";
-        }
-
-        @Override
-        public boolean unexpected() {
-            return true;
-        }
-    }
-
-    /** A restore was recorded for this cluster id. The snapshot must show that the cluster came from it. */
-    record Restored(long timeline, Fact.Restored restore) implements Break {
-        @Override
-        public String reason() {
-            return Fact.Began.RESTORED + " from revision " + restore.revision();
-        }
-
+    /**
+     * Only the cluster's snapshot can tell.
+     *
+     * @param live the cluster, as it was before the snapshot
+     * @param gaps the timelines that it may continue, though it has dropped the revisions after their ends
+     * @param difference why it does not continue the main timeline
+     */
+    record Unproven(MemberConnection.Head live, List<Continues> gaps, String difference, String reason)
+            implements Break {
         @Override
         public boolean unexpected() {
-            return false;
-        }
-    }
-
-    /** A stranger that may be the original of the newest timeline's cluster. Its snapshot tells, and is not stored. */
-    record Displaced(long timeline, String difference) implements Break {
-        @Override
-        public String reason() {
-            return "to see whether this is the cluster of an earlier timeline";
-        }
-
-        @Override
-        public boolean unexpected() {
-            return false;
+            return !gaps.isEmpty();
         }
     }
 
     /** The cluster begins a timeline of its own. */
-    record Begins(long timeline, String reason, boolean unexpected) implements Break {}
+    record Begins(Opening opening, boolean unexpected) implements Break {
+        @Override
+        public String reason() {
+            return opening.reason();
+        }
+    }
+
+    /** The timeline that the cluster is taken to go on with; null if it needs a new one. */
+    default @Nullable Continues presumed() {
+        return switch (this) {
+            case Continues own -> own;
+            case Unproven open -> open.gaps.isEmpty() ? null : open.gaps.getFirst();
+            case Begins _ -> null;
+        };
+    }
 }

@@ -1,11 +1,9 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.archive.journal.Tip;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +25,6 @@ final class SessionRunner {
     private int lostRaces;
     private boolean adopted;
     private String jump = "";
-    private Duration silence = Duration.ZERO;
 
     SessionRunner(Context context, Wakeups wakeups) {
         this.context = context;
@@ -81,17 +78,11 @@ final class SessionRunner {
         duty = BackupEvent.Duty.WATCH;
         try (MemberConnection member = members.open()) {
             duty = BackupEvent.Duty.DELTA;
-            if (!adopted) context.archive().adopt();
+            ContinuityCheck check = new ContinuityCheck(context, member);
+            if (!adopted) check.adopt();
             adopted = true;
-            Tip tip = context.archive().tip();
-            if (tip != null) silence = Duration.between(tip.time(), context.now());
             duty = BackupEvent.Duty.WATCH;
-            Relation relation = new ContinuityCheck(context, member).check(tip);
-            if (!jump.isEmpty() && relation instanceof Relation.Continues) {
-                new Succession(context, member)
-                        .awaitEnd(relation.timeline(), context.source().place());
-                relation = new Relation.Begins(relation.timeline(), jump, true);
-            }
+            Relation relation = check.check(jump);
             jump = "";
             follow(member, relation);
         }
@@ -108,7 +99,7 @@ final class SessionRunner {
     private void follow(MemberConnection member, Relation relation) throws IOException, InterruptedException {
         MemberConnection.Head head = member.head(); // a base that is fetched later holds this revision
         long revision = relation instanceof Relation.Continues from ? from.revision() : head.revision();
-        Uploader uploader = new Uploader(context, wakeups, relation, head.clusterId(), silence);
+        Uploader uploader = new Uploader(context, wakeups, relation, head.clusterId());
         WatchSession next = new WatchSession(context, wakeups, member, uploader, revision);
         try {
             next.run(() -> {

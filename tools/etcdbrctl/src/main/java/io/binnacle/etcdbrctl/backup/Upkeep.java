@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +27,21 @@ record Upkeep(Context context, @Nullable Archive secondary) {
         List<Routine> routines = new ArrayList<>();
         Archive second = secondary;
         if (second != null) {
-            Pruner pruner = new Pruner(second, context.settings().retention());
-            routines.add(routine(BackupEvent.Duty.SYNC, () -> sync(second, pruner)));
+            Map<Long, Pruner> pruners = new HashMap<>();
+            routines.add(routine(BackupEvent.Duty.SYNC, () -> sync(second, pruners)));
         }
         if (prunes()) {
-            Pruner pruner = new Pruner(context.archive(), context.settings().retention());
-            routines.add(routine(BackupEvent.Duty.PRUNE, () -> prune(pruner)));
+            Map<Long, Pruner> pruners = new HashMap<>();
+            routines.add(routine(BackupEvent.Duty.PRUNE, () -> prune(pruner(context.archive(), pruners))));
         }
         return routines;
+    }
+
+    /** Each branch that the cluster comes to gets the retention flags once. */
+    private Pruner pruner(Archive archive, Map<Long, Pruner> pruners) {
+        return pruners.computeIfAbsent(
+                context.archive().branch(),
+                branch -> new Pruner(archive.at(branch), context.settings().retention()));
     }
 
     private Routine routine(BackupEvent.Duty duty, Routine.Step step) {
@@ -63,14 +72,14 @@ record Upkeep(Context context, @Nullable Archive secondary) {
         if (!result.failures().isEmpty()) throw new IOException(String.join("; ", result.failures()));
     }
 
-    private Instant sync(Archive second, Pruner pruner) throws IOException, InterruptedException {
-        Copier.Result result = new Copier(context.archive(), second, COPIES_MAX).copy(-1, Instant.MIN);
+    private Instant sync(Archive second, Map<Long, Pruner> pruners) throws IOException, InterruptedException {
+        Copier.Result result = new Copier(context.archive(), second, COPIES_MAX).copyLine();
         if (!result.damaged().isEmpty()) {
             throw new IOException("damaged objects: " + result.damaged().size() + "; the first: "
                     + result.damaged().getFirst());
         }
         context.report(new BackupEvent.Synced(result.copied(), result.bytes()));
-        if (prunes()) judge(pruner.prune());
+        if (prunes()) judge(pruner(second, pruners).prune());
         return context.now().plus(context.settings().syncPeriod());
     }
 }

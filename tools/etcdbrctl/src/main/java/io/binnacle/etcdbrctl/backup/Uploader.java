@@ -1,19 +1,21 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.Archive;
 import io.binnacle.archive.format.DeltaWriter;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Stores a session's batches in order, retrying each for as long as the store fails. Run by one thread. */
 final class Uploader {
     /** With a short period, an idle cluster would otherwise fill the journal. */
-    static final long IDLE_RECORD_NANOS_MIN = TimeUnit.SECONDS.toNanos(15);
+    private static final long IDLE_RECORD_NANOS_MIN = TimeUnit.SECONDS.toNanos(15);
 
     @FunctionalInterface
     private interface Attempt {
@@ -24,22 +26,25 @@ final class Uploader {
     private final Context context;
     private final Wakeups wakeups;
     private final long clusterId;
-    private final Duration silence;
+    private Archive archive;
     private long timeline;
     private long recordedNanos;
     private long compactRevision;
-    private int voters;
+    private List<MemberConnection.Voter> voters = List.of();
     private volatile long revision;
     private volatile boolean caughtUp;
 
-    Uploader(Context context, Wakeups wakeups, Relation relation, long clusterId, Duration silence) {
+    Uploader(Context context, Wakeups wakeups, Relation relation, long clusterId) {
         this.recordedNanos = context.nanoTime() - IDLE_RECORD_NANOS_MIN;
         this.context = context;
         this.wakeups = wakeups;
         this.clusterId = clusterId;
-        this.silence = silence;
-        this.timeline = relation.timeline();
-        this.revision = relation instanceof Relation.Continues from ? from.revision() : 0;
+        this.archive = context.archive();
+        if (relation instanceof Relation.Continues from) {
+            archive = archive.at(from.branch());
+            timeline = from.timeline();
+            revision = from.revision();
+        }
     }
 
     /** The last stored revision; for any thread. */
@@ -57,6 +62,7 @@ final class Uploader {
         return persist(BackupEvent.Duty.BASE, _ -> {
             Item item = base.store();
             if (item == null) return false;
+            archive = archive.at(item.name().branch());
             timeline = item.timeline();
             revision = item.last();
             wakeups.verifier().wake();
@@ -88,19 +94,19 @@ final class Uploader {
     private boolean store(Batch batch, boolean repeated) throws IOException {
         long began = context.nanoTime();
         Batch.Mark mark = batch.mark();
-        if (mark != null && mark.voters() != voters) {
-            context.archive().recordMembers(mark.clusterId(), mark.voters());
-            context.recordWriter(timeline, silence);
+        if (mark != null && !mark.voters().equals(voters)) {
+            context.recordWriter(archive, timeline, mark.clusterId(), mark.voters());
             voters = mark.voters();
         }
         DeltaWriter delta = batch.delta();
         if (delta == null && !repeated && !worthRecording(batch)) return true;
+        if (archive.isMoving(timeline)) return false;
         recordedNanos = began;
-        if (delta == null) return context.archive().idle(timeline, clusterId, batch.revision(), batch.seen());
+        if (delta == null) return archive.idle(timeline, clusterId, batch.revision(), batch.seen());
         Item item = repeated ? arrived(delta) : null;
         if (item == null) {
-            item = context.archive().putDelta(timeline, clusterId, delta, batch.seen());
-        } else if (!context.archive().idle(timeline, clusterId, batch.revision(), batch.seen())) {
+            item = archive.putDelta(timeline, clusterId, delta, batch.seen());
+        } else if (!archive.idle(timeline, clusterId, batch.revision(), batch.seen())) {
             return false;
         }
         if (item != null) wakeups.flushes().stored(context.saved(item, began));
@@ -118,8 +124,8 @@ final class Uploader {
 
     /** The delta, if an attempt that seemed to fail did store it, though perhaps without what was seen beside it. */
     private @Nullable Item arrived(DeltaWriter delta) throws IOException {
-        context.archive().adopt();
-        Tip tip = context.archive().tip();
+        archive.adopt();
+        Tip tip = archive.tip();
         Item last = tip == null || tip.timeline() != timeline ? null : tip.delta();
         return last != null && last.last() == delta.last() ? last : null;
     }

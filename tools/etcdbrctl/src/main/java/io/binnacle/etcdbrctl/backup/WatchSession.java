@@ -6,6 +6,7 @@ import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -167,7 +168,7 @@ final class WatchSession {
         long compactRevision = member.compactRevision();
         LiveHash hash = wakeups.hash().getAndSet(null);
         Instant asOf = context.now();
-        int voters = member.voters().size();
+        List<MemberConnection.Voter> voters = member.voters();
         MemberConnection.Head head = sight();
         LeaseLedger.Update news = leases.news(listed, ended);
         capture.mark(

@@ -12,6 +12,7 @@ import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.report.BackupMetrics;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
+import io.binnacle.etcdbrctl.restore.OwnBranch;
 import io.binnacle.etcdbrctl.restore.Restore;
 import io.binnacle.etcdbrctl.restore.RestoreFlags;
 import io.binnacle.etcdbrctl.restore.RestoreSettings;
@@ -208,7 +209,7 @@ public final class Initializer {
     /** An outage of the store must not keep a member with sound files down. */
     private long backupRevisionIfKnown() {
         try {
-            LatestBackup backup = archive == null ? null : LatestBackup.of(archive.source(), tempDirectory);
+            LatestBackup backup = archive == null ? null : LatestBackup.of(own(archive.source()), tempDirectory);
             return backup == null ? 0 : backup.revision();
         } catch (IOException e) {
             log.warn("cannot compare the data directory with the backup: " + Log.describe(e));
@@ -220,11 +221,15 @@ public final class Initializer {
     private @Nullable LatestBackup backup() throws IOException {
         if (archive == null) return null;
         try {
-            LatestBackup first = LatestBackup.of(archive, tempDirectory);
-            return first != null ? first : LatestBackup.of(archive.source(), tempDirectory);
+            LatestBackup first = LatestBackup.of(own(archive), tempDirectory);
+            return first != null ? first : LatestBackup.of(own(archive.source()), tempDirectory);
         } catch (IOException e) {
             throw unreadable(e);
         }
+    }
+
+    private Archive own(Archive store) throws IOException {
+        return OwnBranch.of(store, settings, true);
     }
 
     private static IOException unreadable(Exception cause) {
@@ -243,7 +248,7 @@ public final class Initializer {
             throws IOException, InterruptedException {
         boolean unused = validation instanceof Validation.Result.Behind behind && behind.revisionMax() == 1;
         if (!unused && backup.isOfAnother(own.clusterId())) {
-            if (backup.restoresSince().stream().noneMatch(restore -> restore.clusterId() == own.clusterId())) {
+            if (!backup.awaits(own.clusterId())) {
                 throw inDoubt(
                         validation,
                         "it is of cluster %x, and the backup in %s of cluster %x"

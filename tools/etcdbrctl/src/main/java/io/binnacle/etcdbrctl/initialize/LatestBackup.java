@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest timeline of a backup, and what it shows about the cluster that it came from.
+ * The newest timeline of a member's backups, and what it shows about the cluster that it came from.
  *
  * @param tempDirectory where a base can be unpacked
  */
@@ -52,6 +52,11 @@ record LatestBackup(Archive archive, Catalog catalog, Timeline timeline, Path te
         return catalog.restores().stream()
                 .filter(restore -> !restore.time().isBefore(lastWritten))
                 .toList();
+    }
+
+    /** Whether the cluster was restored after the last backup, and so has none of its own yet. */
+    boolean awaits(long cluster) {
+        return restoresSince().stream().anyMatch(restore -> restore.clusterId() == cluster);
     }
 
     /** 0 if unknown. */

@@ -1,13 +1,12 @@
 package io.binnacle.etcdbrctl.initialize;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.binnacle.api.etcdserverpb.Metadata;
 import io.binnacle.api.raftpb.ConfChange;
 import io.binnacle.api.raftpb.ConfState;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.ProtoFormatException;
-import io.binnacle.base.Bytes;
+import io.binnacle.etcdbrctl.restore.OwnBranch;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
@@ -47,13 +46,9 @@ record MembershipOnDisk(long clusterId, int members) {
                 if (!Validation.isDamage(e)) throw e;
             }
         }
-        long clusterId = 0;
+        long clusterId = OwnBranch.clusterId(wal);
         if (WalReading.exists(DISK, wal)) {
             try {
-                Bytes metadata = WalReading.metadata(DISK, wal);
-                if (metadata != null) {
-                    clusterId = Metadata.parseFrom(metadata.asByteBuffer()).getClusterID();
-                }
                 followLog(wal, applied, members);
             } catch (WalException | InvalidProtocolBufferException | ProtoFormatException damaged) {
                 // Validation reports the damage. What was read before it still holds.

@@ -1,7 +1,10 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.Consents;
+import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Position;
+import io.binnacle.base.Check;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -15,19 +18,21 @@ import java.io.IOException;
 /** {@code accept}: lets an operator approve a change of cluster or key that the archive would otherwise refuse. */
 public final class AcceptCommand {
     private static final String TIMELINE = "timeline";
+    private static final String CLUSTER = "cluster";
     private static final String OTHER_KEY = "other-key";
 
     private AcceptCommand() {}
 
     public static Command command() {
-        return new Command("accept", "Let another cluster or another key take over the store")
+        return new Command("accept", "Say which cluster the store is for, or allow another key")
                 .exactly(0)
                 .flags(
                         Flag.of(
                                 FlagType.UINT32,
                                 TIMELINE,
                                 "0",
-                                "the newest timeline, to vouch for it, or the next, to let any cluster begin it"),
+                                "the cluster's newest timeline, or the next if it has none yet"),
+                        Flag.string(CLUSTER, "the cluster's id in hexadecimal, as restore and status print it"),
                         Flag.bool(OTHER_KEY, "let the next backup use another encryption key, or none"))
                 .flags(ArchiveFlags.flags())
                 .runs(ArchiveAction.ofExisting(AcceptCommand::run));
@@ -35,20 +40,32 @@ public final class AcceptCommand {
 
     private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {
         long timeline = call.flags().number(TIMELINE);
+        String id = call.flags().string(CLUSTER);
+        if (!id.matches("[0-9a-fA-F]{0,16}"))
+            throw Options.invalid("--" + CLUSTER + " must be up to 16 hexadecimal digits");
+        long cluster = id.isEmpty() ? 0 : Long.parseUnsignedLong(id, 16);
         boolean otherKey = call.flags().bool(OTHER_KEY);
-        if (timeline == 0 && !otherKey) throw Options.invalid("give --" + TIMELINE + " or --" + OTHER_KEY);
-        Timeline newest = archive.catalog().current();
-        if (newest == null) throw CommandFailure.of(1, "there is no backup in " + archive.location());
-        if (timeline != 0) {
-            archive.accept(timeline);
+        if (timeline == 0 && cluster == 0 && !otherKey) {
+            throw Options.invalid("give --" + TIMELINE + ", --" + CLUSTER + " or --" + OTHER_KEY);
+        }
+        if (archive.catalog().current() == null)
+            throw CommandFailure.of(1, "there is no backup in " + archive.location());
+        Consents consents = new Consents(archive);
+        if (timeline != 0 || cluster != 0) {
+            Consent consent = consents.accept(timeline, cluster);
+            Position awaited = consent.awaited();
             call.out()
                     .line(
-                            timeline == newest.id()
-                                    ? "Timeline " + timeline + " is accepted as the newest."
-                                    : "The next cluster that is backed up here may begin timeline " + timeline + ".");
+                            awaited == null
+                                    ? "A restore now takes "
+                                            + ItemText.text(Check.present(
+                                                            archive.catalog().current())
+                                                    .describe()) + "."
+                                    : "Cluster %x may begin timeline %d."
+                                            .formatted(consent.cluster(), awaited.timeline()));
         }
         if (otherKey) {
-            archive.acceptOtherKey();
+            consents.acceptOtherKey();
             call.out().line("The next backup may use another key, or none.");
         }
     }

@@ -75,7 +75,8 @@ public final class ListCommand {
         String cluster = origin.clusterId() == 0 ? "" : ", cluster " + Long.toHexString(origin.clusterId());
         String parent = origin.parent() == 0
                 ? ""
-                : ", from revision " + origin.parentRevision() + " of timeline " + origin.parent();
+                : ", from " + (origin.parentRevision() == 0 ? "" : "revision " + origin.parentRevision() + " of ")
+                        + "timeline " + origin.parent();
         out.line("Timeline " + timeline.id() + cluster + parent);
         String reason = origin.reason().equals(FIRST) ? "the first backup" : ItemText.text(origin.reason());
         out.line("  began: " + ItemText.time(origin.time()) + " (" + reason + ")");
@@ -122,11 +123,13 @@ public final class ListCommand {
 
     private static void printJson(Output out, Catalog catalog, List<Timeline> timelines, List<Item> items) {
         StringBuilder buffer = new StringBuilder();
+        Timeline current = catalog.current();
         JsonWriter json = new JsonWriter(buffer)
                 .open('{')
                 .field(
                         "timelines",
                         timelines.stream().map(one -> json(catalog, one)).toList())
+                .field("mainTimeline", catalog.doubt() == null && current != null ? current.id() : 0)
                 .field("problems", catalog.problems())
                 .field("retention", Objects.toString(catalog.profile().retention(), ""))
                 .field("encrypted", catalog.profile().encrypted())

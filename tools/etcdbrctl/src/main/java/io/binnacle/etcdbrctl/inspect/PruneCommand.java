@@ -11,6 +11,7 @@ import io.binnacle.base.text.HumanBytes;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.restore.ArchiveAction;
@@ -25,6 +26,7 @@ import java.util.Map;
 /** {@code prune}: one pass of garbage collection, or a preview of it. */
 public final class PruneCommand {
     private static final String SET = "set-retention";
+    private static final String DROP = "drop-timeline";
 
     private PruneCommand() {}
 
@@ -34,6 +36,11 @@ public final class PruneCommand {
                 .flags(RetentionFlags.flags())
                 .flags(
                         Flag.bool("dry-run", "say what would be deleted, and change nothing"),
+                        Flag.of(
+                                FlagType.UINT32,
+                                DROP,
+                                "0",
+                                "instead, delete all backups of the copy whose newest timeline this is"),
                         Flag.bool(SET, "record the retention flags even if they keep less than the store's own rules"))
                 .flags(ArchiveFlags.flags())
                 .runs(ArchiveAction.ofExisting(PruneCommand::run));
@@ -45,7 +52,8 @@ public final class PruneCommand {
         RetentionRequest.Caller caller =
                 call.flags().bool(SET) ? RetentionRequest.Caller.OPERATOR : RetentionRequest.Caller.ONE_OFF;
         Pruner pruner = new Pruner(archive, RetentionFlags.read(call.flags(), caller));
-        Pruner.Result result = dryRun ? pruner.preview() : pruner.prune();
+        long dropped = call.flags().number(DROP);
+        Pruner.Result result = dropped != 0 ? pruner.drop(dropped, dryRun) : dryRun ? pruner.preview() : pruner.prune();
         result.notes().forEach(Log.of(call)::warn);
         print(call.out(), format, result, dryRun);
         result.failures().forEach(Log.of(call)::error);

@@ -2,14 +2,17 @@ package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.ArchiveHealth;
+import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Profile;
-import io.binnacle.archive.catalog.Rival;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.HumanBytes;
@@ -110,15 +113,15 @@ public final class StatusCommand {
                 unless(health, ArchiveHealth.Kind.DAMAGE, "NothingMissing", whole),
                 verified(health, catalog.newestVerdict(current), verificationAgeMax),
                 unless(health, ArchiveHealth.Kind.KEY, "KeyUsable", keys(catalog, archive.keys())),
-                sameCluster(health, catalog.profile()));
+                sameCluster(health, catalog));
     }
 
-    private static Condition sameCluster(ArchiveHealth health, Profile profile) {
-        Condition owned = unless(health, ArchiveHealth.Kind.STRANGER, "SameCluster", owner(profile));
-        List<Rival> rivals = profile.presentRivals();
-        if (!owned.met || rivals.isEmpty()) return owned;
-        return new Condition(
-                owned.name, false, owned.detail + "; " + rivals.getFirst().objection());
+    private static Condition sameCluster(ArchiveHealth health, Catalog catalog) {
+        Condition owned = unless(health, ArchiveHealth.Kind.STRANGER, "SameCluster", owner(catalog));
+        String objection = catalog.lineage().objection();
+        return !owned.met || objection == null
+                ? owned
+                : new Condition(owned.name, false, owned.detail + "; " + objection);
     }
 
     /** A condition that is met, with this detail, unless there is a fault of a kind. */
@@ -180,8 +183,25 @@ public final class StatusCommand {
                         : " (not given, and needed for earlier moments: " + String.join(", ", absent) + ")");
     }
 
-    private static String owner(Profile profile) {
-        return "cluster: " + (profile.clusterId() == 0 ? "not recorded" : Long.toHexString(profile.clusterId()))
-                + (profile.members() == 0 ? "" : ", members: " + profile.members());
+    private static String owner(Catalog catalog) {
+        Profile profile = catalog.profile();
+        Lineage lineage = catalog.lineage();
+        StringBuilder text = new StringBuilder("cluster: ")
+                .append(profile.clusterId() == 0 ? "not recorded" : Long.toHexString(profile.clusterId()))
+                .append(profile.members() == 0 ? "" : ", members: " + profile.members());
+        Consent consent = lineage.trunk().profile().consent();
+        if (consent != null && lineage.awaits(consent.cluster())) {
+            text.append("; cluster %x is accepted, and has yet to be backed up".formatted(consent.cluster()));
+        } else if (consent != null && consent.cluster() == profile.clusterId()) {
+            text.append(", accepted by an operator");
+        } else if (consent != null && consent.awaited() != null) {
+            text.append("; the consent to cluster %x has lapsed".formatted(consent.cluster()));
+        }
+        for (Branch other : lineage.open()) {
+            if (!other.equals(catalog.own()))
+                text.append("; beside it is ")
+                        .append(Check.present(other.head()).describe());
+        }
+        return text.toString();
     }
 }

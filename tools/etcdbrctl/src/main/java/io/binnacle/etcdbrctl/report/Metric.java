@@ -31,7 +31,7 @@ public enum Metric {
     BACKUP_HEALTHY("gauge", "", "1 while the writer keeps up and the newest state in the store can be restored."),
     BACKUP_AGE_SECONDS("gauge", "", "Age of the newest moment that can be restored; 0 unless this is the writer."),
     BACKUP_LAG_REVISIONS("gauge", "", "Revisions that the cluster has and the store lacks."),
-    BACKUP_REFUSED_CLUSTERS("gauge", "", "Clusters that try to back up to the store, which belongs to another."),
+    BACKUP_REFUSED_CLUSTERS("gauge", "", "Other clusters that the store refuses, or that put a restore in doubt."),
     SNAPSHOT_RAW_BYTES_TOTAL("counter", "kind", "Bytes backed up, before compression."),
     SNAPSHOT_STORED_BYTES_TOTAL("counter", "kind", "Bytes written to the store."),
     SNAPSTORE_SIZE_BYTES("gauge", "", "Size of all snapshots and deltas in the store."),

@@ -93,7 +93,7 @@ public final class CompactCommand {
         }
         Optional<SnapshotLeases> leases = SnapshotLeases.open(call);
         log.info("Finding latest set of snapshot to recover from...");
-        archive.adopt();
+        archive.adopt(_ -> true);
         Plan plan = moment.planTarget(archive);
         Item base = plan.deltas().isEmpty() ? plan.base() : store(plan);
         log.info(
@@ -109,10 +109,11 @@ public final class CompactCommand {
             Path database = scratch.path().resolve("db");
             DatabaseFacts facts = fold(plan, scratch, database);
 
-            Item base = archive.putBase(
-                    plan.timeline(),
-                    new BaseFile(database, false, facts.revision(), plan.time(), false),
-                    Observation.NONE);
+            Item base = archive.at(plan.base().name().branch())
+                    .putBase(
+                            plan.timeline(),
+                            new BaseFile(database, false, facts.revision(), plan.time(), false),
+                            Observation.NONE);
             if (base == null) throw new IOException("another writer got ahead in the meantime: run compact again");
             return base;
         }

@@ -84,7 +84,11 @@ public final class DiffCommand {
 
     private void withLive(RestorePoint moment, boolean liveFirst, Path scratch) throws IOException, CommandFailure {
         try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
-                Replayed past = replayer(scratch).reach(moment, moment.planTarget(archive));
+                Replayed past = replayer(scratch)
+                        .reach(
+                                moment,
+                                moment.planTarget(archive.seenBy(
+                                        cluster.id(prefixes.keys().range().from()))));
                 OrderedPairs stored = past.pairs(keys(past), scratch);
                 OrderedPairs live = new LivePairs(cluster, prefixes.keys())) {
             print(liveFirst ? live : stored, liveFirst ? stored : live);

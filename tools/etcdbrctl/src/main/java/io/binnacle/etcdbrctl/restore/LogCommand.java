@@ -2,7 +2,7 @@ package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Takeover;
+import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
@@ -82,11 +82,11 @@ public final class LogCommand {
         Scope.Shape shape = prefixes.keys().shape();
         Catalog catalog = archive.catalog();
         List<Timeline> timelines = catalog.timelines();
-        if (timelines.isEmpty()) throw CommandFailure.of(1, "there is no backup in " + archive.location());
+        if (catalog.current() == null) throw CommandFailure.of(1, "there is no backup in " + archive.location());
         Target since = flags.given("since") ? RestorePoint.parse(flags.string("since"), timelines) : null;
         Target until = RestorePoint.parse(flags.string("until"), timelines);
         if (isReversed(since, until)) throw Options.invalid("--since lies after --until");
-        Timeline timeline = choose(timelines, until);
+        Timeline timeline = choose(catalog, until);
         try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
             ChangeLog log = ArchiveHistory.log(archive, timeline, scratch.path());
             ChangeLog.Span span = log.span(since, until);
@@ -97,8 +97,8 @@ public final class LogCommand {
             if (counts.isEmpty()) adviseOnNothing(shape, since == null && span.first() > ChangeLog.FIRST_REVISION);
         }
         if (timelines.size() == 1 || flags.given(RestorePoint.TIMELINE.name())) return;
-        Takeover takeover = catalog.takeover();
-        if (takeover != null) Log.of(call).warn(takeover.what());
+        Doubt doubt = catalog.doubt();
+        if (doubt != null) Log.of(call).warn(doubt.what());
         String began = HistoryText.time(timeline.origin().time());
         Log.of(call)
                 .info("timeline " + timeline.id() + " began at " + began + "; for the others, see list and --timeline");
@@ -113,13 +113,11 @@ public final class LogCommand {
                 && first > last;
     }
 
-    private Timeline choose(List<Timeline> timelines, Target until) throws CommandFailure {
+    private Timeline choose(Catalog catalog, Target until) throws CommandFailure {
         long id = flags.number(RestorePoint.TIMELINE.name());
         Instant time = until instanceof Target.Time(Instant then) ? then : Instant.MAX;
-        for (Timeline timeline : timelines.reversed()) {
-            if (id == 0 ? !timeline.origin().time().isAfter(time) : timeline.id() == id) return timeline;
-        }
-        if (id == 0) return timelines.getFirst();
+        Timeline timeline = id == 0 ? catalog.timelineAt(time) : catalog.timeline(id);
+        if (timeline != null) return timeline;
         throw CommandFailure.of(1, "there is no timeline " + id + ": list shows those that there are");
     }
 

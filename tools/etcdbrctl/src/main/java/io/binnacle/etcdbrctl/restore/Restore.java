@@ -1,7 +1,9 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.Consents;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Consent;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -17,6 +19,7 @@ import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.RestoredTerm;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.restore.ArchiveHistory;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
@@ -26,6 +29,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,9 +208,24 @@ public final class Restore {
             warnings.accept("leases that get --default-lease-ttl, as the backup has no TTL for them: "
                     + written.guessedLeases());
         }
+        return new Result(
+                past.plan(),
+                past.revision(),
+                past.time(),
+                bump,
+                written,
+                clusterId(past.plan(), cluster, written),
+                List.of());
+    }
+
+    private long clusterId(Plan plan, InitialCluster cluster, Rewrite.Result written) throws IOException {
+        boolean several = cluster.members().size() > 1;
         // Members with different data would diverge in silence. With different cluster ids they refuse each other.
-        long clusterId = cluster.clusterId() ^ (several ? Integer.toUnsignedLong(written.fingerprint()) : 0);
-        return new Result(past.plan(), past.revision(), past.time(), bump, written, clusterId, List.of());
+        long id = cluster.clusterId() ^ (several ? Integer.toUnsignedLong(written.fingerprint()) : 0);
+        if (settings.claim() == RestoreSettings.Claim.NONE || plan.timeline() == 0) return id;
+        return ArchiveHistory.timeline(archive, plan.timeline())
+                .origin()
+                .issueClusterId(several ? Long.hashCode(id) : new SecureRandom().nextInt());
     }
 
     private Rewrite.Result rewrite(
@@ -228,6 +247,15 @@ public final class Restore {
         return compactionsUnknown && facts.sizeBytes() > QUOTA_SHARE_MAX * ETCD_QUOTA_BYTES;
     }
 
+    private void accept(long clusterId) {
+        try {
+            new Consents(archive).acceptRestored(clusterId);
+        } catch (IOException e) {
+            warnings.accept("--accept is not recorded in the store: " + Log.describe(e) + "; with write access, run: "
+                    + Consent.command(0, clusterId));
+        }
+    }
+
     private Result install(
             Result staged, InitialCluster cluster, long term, SortedMap<String, DataDirectory> members, Path database)
             throws IOException {
@@ -242,9 +270,11 @@ public final class Restore {
         try { // first, so that no member can hand out revisions that the next bump does not know of
             archive.restored(staged.plan(), staged.startRevision(), staged.clusterId());
         } catch (IOException e) {
-            warnings.accept("the restore is not recorded in the store, so the next timeline will not name its origin: "
-                    + Log.describe(e));
+            warnings.accept(
+                    "the restore is not recorded in the store, so the next restore may choose the same revisions: "
+                            + Log.describe(e));
         }
+        if (settings.claim() == RestoreSettings.Claim.REPLACES) accept(staged.clusterId());
         List<Path> quarantines = new ArrayList<>();
         for (DataDirectory directory : members.reversed().values()) { // the first one holds the replay
             Path old = directory.install(Instant.now());

@@ -1,9 +1,11 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Consent;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.Bytes;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -48,16 +50,30 @@ public final class RestoreCommand {
     private final RestoreProgress progress;
     private final Restore restore;
 
-    private RestoreCommand(Invocation call, Archive archive) throws CommandFailure {
+    private RestoreCommand(Invocation call, Archive store) throws CommandFailure, IOException {
         this.call = call;
-        this.archive = archive;
         log = Log.of(call);
         settings = RestoreFlags.read(call.flags(), call.console());
+        archive = own(store);
         moment = RestorePoint.read(call.flags());
         summary = new CommandResult(call);
         ProgressDisplay display = new ProgressDisplay(call);
         progress = new RestoreProgress(display, display::note);
         restore = new Restore(archive, settings, call.flags().bool("all-members"), progress, log::warn);
+    }
+
+    /** A pod that restores its own member, and a rehearsal against a live cluster, know their timeline. */
+    private Archive own(Archive store) throws IOException, CommandFailure {
+        if (settings.once().isNamed()) return OwnBranch.of(store, settings, false);
+        if (!call.flags().bool("dry-run")
+                || !call.flags().given("endpoints")
+                || store.catalog().lineage().open().size() < 2) return store;
+        try (LiveCluster live = new LiveCluster(ClusterFlags.read(call))) {
+            return store.seenBy(live.id(Bytes.EMPTY));
+        } catch (LiveCluster.Failed e) {
+            log.warn("cannot ask the live cluster for its timeline: " + e.getMessage());
+            return store;
+        }
     }
 
     public static Command command() {
@@ -76,6 +92,7 @@ public final class RestoreCommand {
                         ProgressDisplay.FLAG,
                         KeySelection.KUBERNETES_PREFIX,
                         PlainSnapshot.FLAG,
+                        RestoreFlags.ACCEPT,
                         Flag.bool("all-members", "restore each member of --initial-cluster, to DATA-DIR/NAME.etcd"),
                         Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
                         Flag.string("progress-address", "serve /restore/progress at this host:port"))
@@ -108,7 +125,12 @@ public final class RestoreCommand {
                 dryRun();
             } else {
                 checkLog();
-                describe(restore.to(moment));
+                Restore.Result restored = restore.to(moment);
+                describe(restored);
+                if (settings.claim() == RestoreSettings.Claim.DESCENDS) {
+                    log.info("Unless this is a drill, make later restores take this cluster's backups: "
+                            + Consent.command(0, restored.clusterId()));
+                }
                 log.info("Successfully restored the etcd data directory.");
             }
         }
@@ -176,7 +198,7 @@ public final class RestoreCommand {
         }
     }
 
-    private void describe(Restore.Result restored) {
+    private void describe(Restore.Result restored) throws IOException {
         Plan plan = restored.plan();
         Rewrite.Result written = restored.written();
         long compacted = written.facts().compactRevision();
@@ -192,8 +214,8 @@ public final class RestoreCommand {
                 .put("startRevision", restored.startRevision())
                 .put("compactRevision", compacted, compacted < 0 ? "none" : Long.toString(compacted));
         String clusterId = Long.toHexString(restored.clusterId());
-        // The id depends on the members, which a rehearsal need not name.
-        if (call.flags().bool("dry-run") && !call.flags().given("initial-cluster")) {
+        // A sole member gets a new id each time.
+        if (call.flags().bool("dry-run") && restore.cluster().members().size() == 1) {
             summary.forPrograms("clusterId", clusterId);
         } else {
             summary.put("clusterId", clusterId);

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 public final class RestoreFlags {
     static final String UNUSED = "has no effect, as changes are replayed without a server";
 
+    static final Flag ACCEPT =
+            Flag.bool("accept", "this cluster replaces its original: later restores take its backups");
+
     private static final int FETCHERS_MAX = 32;
     /** Leaves room for any real revision below the largest number. */
     private static final long BUMP_MAX = 1L << 62;
@@ -109,7 +112,17 @@ public final class RestoreFlags {
                 flags.given(QUOTA) ? flags.number(QUOTA) : 0,
                 flags.has("bump-revision") ? bump(flags) : new RestoreSettings.Bump.By(0),
                 LeasePolicy.read(flags),
-                once);
+                once,
+                claim(flags));
+    }
+
+    private static RestoreSettings.Claim claim(FlagValues flags) throws CommandFailure {
+        boolean accepted = flags.has(ACCEPT.name()) && flags.bool(ACCEPT.name());
+        if (!flags.has(PlainSnapshot.FLAG.name()) || !flags.given(PlainSnapshot.FLAG.name())) {
+            return accepted ? RestoreSettings.Claim.REPLACES : RestoreSettings.Claim.DESCENDS;
+        }
+        if (accepted) throw Options.invalid("--accept needs a store, so it does not go with --snapshot-file");
+        return RestoreSettings.Claim.NONE;
     }
 
     private static void checkUrls(String cluster, String peerUrls) throws CommandFailure {

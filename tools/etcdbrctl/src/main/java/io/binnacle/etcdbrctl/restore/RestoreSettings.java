@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param bump how to raise the revision
  * @param leases what becomes of leases
  * @param once the restore's name, if it has one
+ * @param claim what the store is to make of the new cluster
  */
 public record RestoreSettings(
         Path dataDir,
@@ -33,7 +34,18 @@ public record RestoreSettings(
         long quotaBytes,
         Bump bump,
         LeasePolicy leases,
-        Once once) {
+        Once once,
+        Claim claim) {
+
+    /** How the restored cluster stands to the store. */
+    public enum Claim {
+        /** It comes from a file, and keeps the id that its flags imply. */
+        NONE,
+        /** Its id shows where it comes from. */
+        DESCENDS,
+        /** It is also accepted as the main cluster. */
+        REPLACES
+    }
 
     /** How to raise the revision. A raised revision is always marked compacted. */
     public sealed interface Bump {

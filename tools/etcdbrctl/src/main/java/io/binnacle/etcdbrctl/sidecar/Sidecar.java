@@ -53,7 +53,7 @@ final class Sidecar {
         leadership = new LeaderBackup(member, settings.pollPeriod(), backups, leases, monitor);
         duties = new MemberDuties(call.console(), settings, cluster, membership, leadership, monitor);
         snapshots = new SnapshotPaths(
-                archive, leadership, new LeaderForwarder(cluster, settings, monitor.log()), monitor.log());
+                backups, leadership, new LeaderForwarder(cluster, settings, monitor.log()), monitor.log());
     }
 
     /** Serves until the thread is interrupted. */

@@ -8,6 +8,7 @@ import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.etcdbrctl.backup.Backup;
+import io.binnacle.etcdbrctl.backup.Backups;
 import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.web.Request;
@@ -25,15 +26,15 @@ final class SnapshotPaths {
         JsonObject ask(Backup backup, Archive archive) throws IOException, InterruptedException;
     }
 
-    private final @Nullable Archive archive;
+    private final @Nullable Backups backups;
     private final LeaderBackup leadership;
     private final LeaderForwarder forwarder;
     private final Log log;
     /** A catalog takes memory in proportion to the store, so requests take turns to read one. */
     private final Object listing = new Object();
 
-    SnapshotPaths(@Nullable Archive archive, LeaderBackup leadership, LeaderForwarder forwarder, Log log) {
-        this.archive = archive;
+    SnapshotPaths(@Nullable Backups backups, LeaderBackup leadership, LeaderForwarder forwarder, Log log) {
+        this.backups = backups;
         this.leadership = leadership;
         this.forwarder = forwarder;
         this.log = log;
@@ -79,7 +80,7 @@ final class SnapshotPaths {
     }
 
     private Response serve(Request request, Query query) throws IOException, InterruptedException {
-        if (archive == null) {
+        if (backups == null) {
             log.warn("Ignoring a snapshot request, as no store is configured");
             return Response.empty(405);
         }
@@ -87,7 +88,7 @@ final class SnapshotPaths {
         if (backup == null) return forwarder.forward(request, leadership.status());
         log.info(request.method() + " " + request.target().getRawPath() + " from "
                 + request.from().getHostAddress());
-        return Response.text(200, String.valueOf(query.ask(backup, archive)));
+        return Response.text(200, String.valueOf(query.ask(backup, backups.ownBranch())));
     }
 
     private static JsonObject listed(ObjectName name, String location) {

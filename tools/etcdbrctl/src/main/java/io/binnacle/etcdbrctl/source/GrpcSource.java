@@ -4,6 +4,7 @@ import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.etcdbrctl.cluster.Calls;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -18,7 +19,7 @@ public record GrpcSource(ClusterConnection cluster) implements BackupSource {
 
     @Override
     public String place() {
-        return Place.of(endpoints());
+        return Place.of(endpoints(), Path.of("/"));
     }
 
     @Override

@@ -7,10 +7,11 @@ import io.binnacle.archive.format.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * Names endpoints together with all that decides where they lead. The host's name is not enough: a cloned machine has
@@ -18,25 +19,31 @@ import java.util.stream.Stream;
  */
 final class Place {
     private static final int BYTES = 8;
-    private static final List<String> NETWORK = Stream.of(
-                    "/proc/sys/kernel/hostname",
-                    "/proc/sys/kernel/random/boot_id",
-                    "/proc/self/ns/net",
-                    "/etc/resolv.conf")
-            .map(Place::read)
-            .toList();
+    private static final String HOST = "proc/sys/kernel/hostname";
+    private static final String ACCOUNT = "var/run/secrets/kubernetes.io/serviceaccount/";
+    private static final List<String> MACHINE =
+            List.of(HOST, "proc/sys/kernel/random/boot_id", "proc/self/ns/net", "etc/resolv.conf");
+    private static final Pattern LOOPBACK = Pattern.compile("(^|//)(localhost|127\\.|0\\.0\\.0\\.0|\\[::1?])|^unixs?:");
 
     private Place() {}
 
-    static String of(List<String> endpoints) {
-        byte[] hash = Sha256.digest().digest((NETWORK + " " + new TreeSet<>(endpoints)).getBytes(UTF_8));
+    /** A pod that knows its Kubernetes cluster keeps its place when it is made anew. {@code root} has the system's files. */
+    static String of(List<String> endpoints, Path root) {
+        List<String> files = new ArrayList<>(List.of(ACCOUNT + "ca.crt", ACCOUNT + "namespace"));
+        if (files.stream().anyMatch(file -> read(root.resolve(file)).isEmpty())) {
+            files = MACHINE;
+        } else if (endpoints.stream().anyMatch(LOOPBACK.asPredicate())) {
+            files.add(HOST);
+        }
+        List<String> network =
+                files.stream().map(file -> read(root.resolve(file))).toList();
+        byte[] hash = Sha256.digest().digest((network + " " + new TreeSet<>(endpoints)).getBytes(UTF_8));
         return HexFormat.of().formatHex(hash, 0, BYTES);
     }
 
-    private static String read(String name) {
-        Path file = Path.of(name);
+    private static String read(Path file) {
         try {
-            return Files.isSymbolicLink(file)
+            return file.endsWith("ns/net")
                     ? Files.readSymbolicLink(file).toString()
                     : Files.readString(file, ISO_8859_1);
         } catch (IOException absent) {

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,14 +60,12 @@ class CaptureTest {
                 new Context(
                         BackupFlags.read(call),
                         new GrpcSource(ClusterFlags.read(call)),
-                        archive,
+                        new AtomicReference<>(archive),
                         InstantSource.system(),
                         new SystemScheduler(),
                         new Context.Workspace(temp),
                         _ -> {},
-                        new AtomicBoolean(),
-                        new AtomicLong(),
-                        false),
+                        new AtomicBoolean()),
                 spool,
                 leases,
                 STORED);
@@ -92,7 +90,7 @@ class CaptureTest {
     }
 
     private static Batch.Mark mark(long revision) {
-        return new Batch.Mark(revision, Instant.EPOCH, LeaseLedger.Update.NONE, 0, 1, 1, null, 0);
+        return new Batch.Mark(revision, Instant.EPOCH, LeaseLedger.Update.NONE, 0, 1, List.of(), null, 0);
     }
 
     @Test

@@ -9,12 +9,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.Consents;
 import io.binnacle.archive.Copier;
+import io.binnacle.archive.Pruner;
+import io.binnacle.archive.SettingsConflict;
+import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.catalog.Plan;
-import io.binnacle.archive.catalog.Rival;
 import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.format.Codec;
+import io.binnacle.archive.format.Keyring;
+import io.binnacle.archive.format.ObjectName;
 import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
+import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,91 +42,156 @@ class DrillTest {
         this.temp = temp;
     }
 
+    /** Restores the newest backup of a site's cluster elsewhere, with read access only, and writes to it. */
     private static ModelSite copy(World world, ModelSite site) throws IOException, InterruptedException {
-        return copy(world, site, 0xc, 1000, true);
-    }
-
-    private static ModelSite copy(World world, ModelSite site, long id, long bump, boolean recorded)
-            throws IOException, InterruptedException {
-        Plan plan = Check.present(world.archive().health().plan());
-        ModelSite copy = world.elsewhere(site.cluster.restored(id, plan.revision(), plan.revision() + bump));
-        if (recorded) world.archive().restored(plan, plan.revision() + bump, id);
+        Plan plan = world.archive().seenBy(site.cluster.id).plan(new Target.Latest(), 0, Set.of());
+        ModelSite copy = world.elsewhere(site.cluster.restored(world.issueId(plan), plan.revision(), plan.revision()));
         world.write(copy);
         return copy;
     }
 
+    private static void writeAndBackUp(World world, ModelSite site) throws IOException, InterruptedException {
+        world.write(site);
+        backUp(world, site);
+    }
+
+    private static void requirePlain(World world, Archive archive, ModelSite site) throws IOException {
+        assertThat(archive.health().faults()).isEmpty();
+        assertThat(world.restore(archive, archive.plan(new Target.Latest(), 0, Set.of())))
+                .isEqualTo(site.cluster.keys(site.cluster.revision()));
+    }
+
+    private static void requireDoubt(Archive archive) throws IOException {
+        assertThatThrownBy(() -> archive.plan(new Target.Latest(), 0, Set.of()))
+                .hasMessageContainingAll("nothing shows which cluster", "backed up on model until 2030-", "--timeline");
+        assertThat(archive.health().restorable()).isFalse();
+    }
+
+    /** The cluster that etcd-backup-restore or an earlier release would restore. */
+    private static long inTrunk(World world) throws IOException {
+        return world.archive().at(0).profile().clusterId();
+    }
+
+    private static void accept(World world, ModelSite site) throws IOException {
+        new Consents(world.archive()).accept(0, site.cluster.id);
+    }
+
     @ParameterizedTest
-    @CsvSource({"0xc, 1000, true, 0", "0xc, 0, true, 2", "0xa, 1000, true, -2", "0xa, 0, true, 0", "0xa, 1000, false, 2"
-    })
-    void aCopyOfAnIdleClusterIsRefusedAndShownUntilItIsGone(long id, long bump, boolean recorded, int skewHours)
-            throws InterruptedException {
+    @ValueSource(ints = {0, -2})
+    void aDrillIsBackedUpBesideItsOriginalWhichWinsByWriting(int skewHours) throws InterruptedException {
         WriterTest.play(temp, (world, site) -> {
             World.Run original = serve(world, site);
-            ModelSite copy = copy(world, site, id, bump, recorded);
+            ModelSite copy = copy(world, site);
             copy.clockError = Duration.ofHours(skewHours);
             World.Run drill = serve(world, copy);
-            world.scheduler.pass(Rival.PRESENCE);
-            assertThat(drill.failures.getLast()).contains("is a copy");
-            assertThat(world.archive().profile().presentRivals()).hasSize(1);
-            assertThat(original.readiness.isGreen()).isTrue();
-            drill.close();
-            world.scheduler.pass(Rival.PRESENCE);
+            requireDoubt(world.archive());
+
             requireGreen(world, original);
-            assertThat(world.archive().profile().presentRivals()).isEmpty();
-            assertThat(timelines(world)).hasSize(1);
+            requireGreen(world, drill);
+            requirePlain(world, world.archive(), site);
+            assertThat(drill.failures).isEmpty();
+            assertThat(world.store.list(ObjectName.BRANCHES, ""))
+                    .noneMatch(object -> object.name().matches(".*v[12].*"));
+        });
+    }
+
+    /** The restores of earlier releases, and those of etcdutl with a bump. */
+    @ParameterizedTest
+    @CsvSource({"0xc, 1000, true", "0xc, 0, true", "0xa, 1000, true", "0xa, 1000, false"})
+    void aCopyWithoutAMarkGetsABranchToo(long id, long bump, boolean recorded) throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            Plan plan = Check.present(world.archive().health().plan());
+            ModelSite copy = world.elsewhere(site.cluster.restored(id, plan.revision(), plan.revision() + bump));
+            if (recorded) world.archive().restored(plan, plan.revision() + bump, id);
+            for (int round = 0; round < 2; round++) {
+                writeAndBackUp(world, copy);
+                writeAndBackUp(world, site);
+            }
+            requirePlain(world, world.archive(), site);
+            assertThat(timelines(world)).hasSize(2);
         });
     }
 
     @Test
-    void aCopyOutlivesItsOriginalWithoutTakingTheStoreUntilItIsAccepted() throws InterruptedException {
+    void aCopyThatOutlivesItsOriginalRaisesADoubtThatNoTimeEnds() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            ModelSite copy = copy(world, site);
+            backUp(world, copy);
+            writeAndBackUp(world, site);
+            for (int month = 0; month < 3; month++) {
+                world.scheduler.pass(Duration.ofDays(30));
+                writeAndBackUp(world, copy);
+                requireDoubt(world.archive());
+            }
+            requirePlain(world, world.archive().seenBy(site.cluster.id), site);
+            requirePlain(world, world.archive().seenBy(copy.cluster.id), copy);
+        });
+    }
+
+    @Test
+    void aLostSiteThatComesBackDoesNotWinOverARecoveryThatHasRunAlone() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            World.Run recovery = serve(world, copy(world, site));
+            world.scheduler.pass(Duration.ofMinutes(15));
+            requireGreen(world, serve(world, site));
+            requireDoubt(world.archive());
+
+            recovery.close();
+            world.scheduler.pass(Duration.ofMinutes(15));
+            requirePlain(world, world.archive(), site);
+        });
+    }
+
+    @Test
+    void anAcceptedRecoveryMovesToTheTrunkAndItsOriginalGoesOnInABranch() throws InterruptedException {
         WriterTest.play(temp, (world, site) -> {
             World.Run original = serve(world, site);
-            ModelSite copy = copy(world, site);
-            fail(world, copy, world.keys);
-            original.close();
-            world.scheduler.pass(Duration.ofDays(30));
-            assertThat(fail(world, copy, world.keys).getFirst()).contains("is a copy", "accept --timeline 2");
-            world.archive().accept(2);
-            backUp(world, copy);
-            assertThat(world.archive().profile().presentRivals()).isEmpty();
-        });
-    }
+            ModelSite recovered = copy(world, site);
+            World.Run recovery = serve(world, recovered);
+            Instant inBranch = world.now();
+            long revision = recovered.cluster.revision();
+            accept(world, recovered);
+            requirePlain(world, world.archive(), recovered);
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aTimerIsGivenTheTimeForItsNextRun(boolean lives) throws InterruptedException {
-        WriterTest.play(temp, (world, site) -> {
-            backUp(world, site);
-            world.scheduler.pass(Duration.ofHours(1));
-            backUp(world, site);
-            ModelSite copy = copy(world, site);
-            assertThat(fail(world, copy, world.keys).getFirst()).contains("may still live", "accept --timeline 2");
-            world.scheduler.pass(Duration.ofHours(1));
-            fail(world, copy, world.keys);
-            if (lives) backUp(world, site);
-            world.scheduler.pass(Duration.ofHours(1));
-            assertThat(serve(world, copy).readiness.isGreen()).isEqualTo(!lives);
+            requireGreen(world, recovery);
+            requireGreen(world, original);
+            assertThat(inTrunk(world)).isEqualTo(recovered.cluster.id);
+            requirePlain(world, world.archive(), recovered);
+            Plan earlier = world.archive().plan(new Target.Time(inBranch), 0, Set.of());
+            assertThat(world.restore(world.archive(), earlier)).isEqualTo(recovered.cluster.keys(revision));
         });
     }
 
     @Test
-    void aRecoveryGoesOnByItselfAlthoughTheOldWriterHadTheLastWord() throws InterruptedException {
+    void aBranchThatHasMovedExpiresAndADrillsStaysUntilItIsDropped() throws InterruptedException {
         WriterTest.play(temp, (world, site) -> {
-            World.Run old = serve(world, site);
+            backUp(world, site);
+            backUp(world, copy(world, site));
             ModelSite recovered = copy(world, site);
-            requireGreen(world, old);
-            World.Run next =
-                    world.run(recovered, world.keys, WriterTest.NO_FLAGS).serve();
-            world.scheduler.pass(Duration.ofSeconds(5));
-            old.close();
-            requireGreen(world, next);
-            assertThat(next.failures).isEmpty();
+            backUp(world, recovered);
+            accept(world, recovered);
+            for (int week = 0; week < 9; week++) {
+                writeAndBackUp(world, recovered);
+                world.scheduler.pass(Duration.ofDays(7));
+            }
+            assertThat(timelines(world)).extracting(Timeline::id).containsExactly(2L, 4L);
+
+            Pruner pruner = new Pruner(world.archive(), WriterTest.NO_FLAGS);
+            assertThatThrownBy(() -> pruner.drop(4, false)).isInstanceOf(SettingsConflict.class);
+            assertThat(pruner.drop(2, true).deleted())
+                    .isEqualTo(pruner.drop(2, false).deleted())
+                    .hasSize(1);
+            assertThat(world.store.list(ObjectName.BRANCHES, "")).isEmpty();
+            requirePlain(world, world.archive(), recovered);
         });
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRecoveryInPlaceDoesNotWait(boolean writerSurvives) throws InterruptedException {
+    void aRecoveryInPlaceGoesOnInTheTrunkAtOnce(boolean writerSurvives) throws InterruptedException {
         WriterTest.play(temp, (world, site) -> {
             World.Run writer = serve(world, site);
             if (!writerSurvives) writer.close();
@@ -126,53 +199,142 @@ class DrillTest {
             Instant restored = world.now();
             requireGreen(world, writerSurvives ? writer : serve(world, site));
             assertThat(timelines(world).getLast().origin().time()).isBetween(restored, restored.plusSeconds(10));
-        });
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0xc, true, 2", "0xc, true, 3", "0xa, false, 3"})
-    void anOriginalThatComesBackStopsPruningAndBlindRestoresUntilSomeoneChooses(long id, boolean recorded, int chosen)
-            throws InterruptedException {
-        WriterTest.play(temp, (world, site) -> {
-            backUp(world, site);
-            world.write(site);
-            backUp(world, site);
-            ModelSite copy = copy(world, site, id, 1000, recorded);
-            backUp(world, copy);
-            Archive second = new Archive(new MemoryStore(world::now), Archive.Settings.plain());
-            new Copier(world.archive(), second, 1).copy(-1, Instant.MIN);
-            assertThat(fail(world, site, world.keys).getFirst()).contains("accept --timeline 3");
-            new Copier(world.archive(), second, 1).copy(-1, Instant.MIN);
-            assertThat(second.catalog().takeover()).isNotNull();
-            assertThatThrownBy(() -> world.archive().plan(new Target.Latest(), 0, Set.of()))
-                    .hasMessageContainingAll(
-                            "may be of a copy",
-                            "restore with --timeline 1",
-                            "accept --timeline 2",
-                            "accept --timeline 3");
-            for (int day = 0; day < 9; day++) {
-                world.scheduler.pass(Duration.ofDays(1));
-                fail(world, copy, world.keys);
-            }
-            assertThat(world.archive().plan(new Target.Latest(), 1, Set.of()).revision())
-                    .isEqualTo(site.cluster.revision());
-            world.archive().accept(chosen);
-            World.Run winner = serve(world, chosen == 2 ? copy : site);
-            fail(world, chosen == 2 ? site : copy, world.keys);
-            requireGreen(world, winner);
+            assertThat(inTrunk(world)).isEqualTo(site.cluster.id);
         });
     }
 
     @Test
-    void anEmptiedClusterWithTheOriginalsIdPutsNoRecoveryInDoubt() throws InterruptedException {
+    void aClusterThatLeftAFinalBaseIsReplacedWithoutAConsentEvenInACopyOfTheStore() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            try (World.Run service = serve(world, site)) {
+                service.takeFinal();
+            }
+            Archive second = new Archive(new MemoryStore(world::now), Archive.Settings.plain());
+            new Copier(world.archive(), second, 1).copy(1, Instant.MIN);
+            assertThat(new Placement(second.catalog().lineage(), 7, "there")
+                            .restored(1, 4, "")
+                            .branch())
+                    .isZero();
+
+            ModelSite moved = copy(world, site);
+            backUp(world, moved);
+            requirePlain(world, world.archive(), moved);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aConsentGoesToItsClusterAloneAndLapsesWhenTheOriginalWrites(boolean writes) throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            ModelSite drill = copy(world, site);
+            backUp(world, drill);
+            ModelSite recovered = copy(world, site);
+            new Consents(world.archive()).acceptRestored(recovered.cluster.id);
+            writeAndBackUp(world, drill);
+            if (writes) writeAndBackUp(world, site);
+            backUp(world, recovered);
+            writeAndBackUp(world, site);
+            if (writes) {
+                requireDoubt(world.archive());
+            } else {
+                requirePlain(world, world.archive(), recovered);
+            }
+        });
+    }
+
+    @Test
+    void aTimelinesNumberAloneAcceptsNoDrillWhileAnotherRestoreAwaitsItsBackup() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            Plan plan = Check.present(world.archive().health().plan());
+            backUp(world, copy(world, site));
+            ModelSite recovered = copy(world, site);
+            world.archive().restored(plan, plan.revision(), recovered.cluster.id);
+            Consents consents = new Consents(world.archive());
+            assertThatThrownBy(() -> consents.accept(2, 0)).hasMessageContaining("add --cluster");
+            assertThat(consents.accept(3, 0).cluster()).isEqualTo(recovered.cluster.id);
+        });
+    }
+
+    @Test
+    void aConsentIsSpentSoThatAnEmptiedClusterCannotUseIt() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            accept(world, site);
+            world.replace(site, new ModelCluster(site.cluster.id, 3));
+            fail(world, site, world.keys);
+        });
+    }
+
+    @Test
+    void anOriginalThatIsPutBackInPlaceIsBackedUpAndInDoubtDespiteAConsent() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            ModelCluster original = site.cluster;
+            site.cluster = copy(world, site).cluster;
+            accept(world, site);
+            backUp(world, site);
+            site.cluster = original;
+            writeAndBackUp(world, site);
+            requireDoubt(world.archive());
+        });
+    }
+
+    @Test
+    void aMemberFindsItsOwnBranchByItsPeerUrlButAFreshInstallNoSettledDrill() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            ModelSite drill = copy(world, site);
+            backUp(world, drill);
+            String url = "peer-" + drill + 0;
+            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember("peer-" + site + 0, false)), site);
+            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember(url, false)), drill);
+            writeAndBackUp(world, site);
+            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember(url, true)), drill);
+            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember(url, false)), site);
+        });
+    }
+
+    @Test
+    void aCopyOfTheStoreHasItsBranchesDoubtsAndConsents() throws InterruptedException {
         WriterTest.play(temp, (world, site) -> {
             backUp(world, site);
             ModelSite recovered = copy(world, site);
             backUp(world, recovered);
-            world.replace(site, new ModelCluster(site.cluster.id, 3));
-            for (int writes = 0; writes < 5; writes++) world.write(site);
-            fail(world, site, world.keys);
-            backUp(world, recovered);
+            Archive second = new Archive(
+                    new MemoryStore(world::now), new Archive.Settings(Codec.GZIP, () -> world.keys, "", world::now));
+            Copier copier = new Copier(world.archive(), second, 1);
+            copier.copy(-1, Instant.MIN);
+            requireDoubt(second);
+            accept(world, recovered);
+            for (int round = 0; round < 2; round++) {
+                copier.copy(-1, Instant.MIN);
+                requirePlain(world, second, recovered);
+                writeAndBackUp(world, recovered);
+            }
+        });
+    }
+
+    @Test
+    void aCopyWithoutTheStoresKeyStoresNothing() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            assertThat(fail(world, copy(world, site), Keyring.NONE).getFirst()).contains("--encryption-key-file");
+            assertThat(world.store.list(ObjectName.BRANCHES, "")).isEmpty();
+        });
+    }
+
+    @Test
+    void aDrillsServiceDoesNotFillAnEmptiedTrunk() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            World.Run drill = serve(world, copy(world, site));
+            for (StoredObject object : world.store.list("", "")) world.store.delete(object.name());
+            requireGreen(world, drill);
+            requireDoubt(world.archive());
+            backUp(world, site);
+            assertThat(inTrunk(world)).isEqualTo(site.cluster.id);
         });
     }
 }

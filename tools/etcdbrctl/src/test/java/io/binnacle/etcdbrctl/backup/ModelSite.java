@@ -9,6 +9,7 @@ import io.binnacle.etcdbrctl.source.BackupSource;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.restore.Database;
+import io.binnacle.toolkit.web.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,6 +37,12 @@ final class ModelSite implements BackupSource {
 
     /** Replacing it ends all connections. */
     ModelCluster cluster;
+    /** Whether nothing answers at its addresses. */
+    boolean down;
+
+    /** Whether each writer runs in a container of its own, so that its place tells nothing. */
+    boolean roaming;
+
     /** How far its writers' clock is off from that of the others. */
     Duration clockError = Duration.ZERO;
 
@@ -64,7 +71,7 @@ final class ModelSite implements BackupSource {
 
     @Override
     public String place() {
-        return name;
+        return roaming ? name + "@" + random.nextLong(Long.MAX_VALUE) : name;
     }
 
     @Override
@@ -99,7 +106,7 @@ final class ModelSite implements BackupSource {
 
         private void call() throws IOException, InterruptedException {
             scheduler.pass(Duration.ofMillis(random.nextInt(20)));
-            if (closed || run != cluster) throw new IOException(url() + ": the connection was lost");
+            if (closed || down || run != cluster) throw new IOException(url() + ": the connection was lost");
         }
 
         @Override
@@ -116,7 +123,7 @@ final class ModelSite implements BackupSource {
         @Override
         public List<Voter> voters() {
             return IntStream.range(0, run.size)
-                    .mapToObj(at -> new Voter(at + 1L, List.of(name + at)))
+                    .mapToObj(at -> new Voter(at + 1L, List.of(name + at), List.of("peer-" + name + at)))
                     .toList();
         }
 
@@ -211,7 +218,7 @@ final class ModelSite implements BackupSource {
         }
 
         private boolean ended() {
-            return closed || run != cluster;
+            return closed || down || run != cluster;
         }
 
         @Override

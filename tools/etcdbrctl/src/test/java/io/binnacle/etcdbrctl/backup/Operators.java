@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.Consents;
 import io.binnacle.archive.RetentionRequest;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Retention;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies random operator actions, mistakes and accidents to a {@link World}. */
 final class Operators {
-    private static final Pattern ACCEPT = Pattern.compile("accept --timeline (\\d+)");
+    private static final Pattern ACCEPT = Pattern.compile("accept --timeline (\\d+) --cluster (\\p{XDigit}+)");
     private static final long BUMP = 1_000_000_000;
     private static final List<Duration> WINDOWS = List.of(Duration.ofHours(6), Duration.ofHours(72));
     private static final List<Duration> CLOCK_ERRORS =
@@ -38,7 +39,6 @@ final class Operators {
         START_OR_STOP_SERVICE(3),
         RECREATE_CLUSTER(2),
         RESTORE(3),
-        DRILL(2),
         FOLLOW_REMEDIES(3),
         STEP_CLOCK(3),
         EMPTY_STORE(1),
@@ -83,9 +83,9 @@ final class Operators {
             world.log(action + " at " + site);
             perform(action, site);
             if (!world.services.isEmpty()) world.scheduler.pass(World.SETTLING);
-            Promises.Moment newest = promises.check();
+            promises.check();
             for (World.Run service : world.services) {
-                if (service.readiness.isGreen()) Promises.requireState(newest, service.site);
+                if (service.readiness.isGreen()) Promises.requireOwn(world, service.site);
             }
         }
         followRemedies(world.sites.getFirst());
@@ -105,7 +105,6 @@ final class Operators {
             case START_OR_STOP_SERVICE -> startOrStop(site);
             case RECREATE_CLUSTER -> recreate(site);
             case RESTORE -> restore(site);
-            case DRILL -> drill(site);
             case FOLLOW_REMEDIES -> {
                 followRemedies(site);
                 if (random.nextBoolean()) startOrStop(site);
@@ -153,12 +152,9 @@ final class Operators {
         Promises.require(
                 !run.site.cluster.equals(owner) || run.failures.stream().noneMatch(ACCEPT.asPredicate()),
                 "the archive's own cluster was refused");
-        if (succeeded) promises.checkGreen(run.site);
+        if (succeeded) Promises.requireOwn(world, run.site);
         if (run.failures.stream().noneMatch(ACCEPT.asPredicate())) {
             owner = succeeded && world.services.isEmpty() ? run.site.cluster : null;
-        } else if (promises.wasBackedUp(run.site.cluster)
-                && world.archive().profile().stranger() != 0) {
-            owner = null; // an original has returned, so an operator must choose between it and its copy
         }
         return succeeded;
     }
@@ -179,10 +175,14 @@ final class Operators {
         if (service.readiness.isGreen() && world.services.size() == 1) promises.window = window;
     }
 
-    /** Recreates a cluster empty, with its old id. It may overtake the old one and compact before the next backup. */
+    private long idByFlags(ModelSite site) {
+        return world.clusters.get(world.sites.indexOf(site)).id;
+    }
+
+    /** Recreates a cluster empty, with its first id. It may overtake the old one and compact before the next backup. */
     private void recreate(ModelSite site) throws IOException, InterruptedException {
         long reached = Math.min(site.cluster.revision(), 20);
-        world.replace(site, new ModelCluster(site.cluster.id, site.cluster.size));
+        world.replace(site, new ModelCluster(idByFlags(site), site.cluster.size));
         if (random.nextInt(3) == 0) return;
         while (site.cluster.revision() <= reached + 1) world.write(site);
         if (random.nextBoolean()) site.cluster.compactRevision = site.cluster.revision();
@@ -200,50 +200,17 @@ final class Operators {
                 .orElse(null);
         if (origin == null) return;
         boolean recorded = random.nextBoolean();
-        long start = recorded && random.nextBoolean() ? revision : ++bumps * BUMP;
-        long id = recorded && random.nextBoolean() ? 0x100L + world.clusters.size() : site.cluster.id;
+        boolean marked = random.nextBoolean(); // as by this release, and otherwise with the id that the flags imply
+        long start = (recorded || marked) && random.nextBoolean() ? revision : ++bumps * BUMP;
+        long id = marked ? world.issueId(moment.plan()) : idByFlags(site);
         world.log("revision " + revision + " becomes " + start + " of cluster " + id + ", recorded: " + recorded);
         ModelCluster restored = origin.restored(id, revision, start);
         world.replace(site, restored);
         promises.restored(restored);
         Archive archive = world.archive();
         if (recorded) archive.restored(moment.plan(), start, id);
-        // Elsewhere it may have to wait for the next run of the old cluster's timer.
-        boolean inPlace = archive.profile().place().equals(site.place());
-        owner = world.services.isEmpty()
-                        && (inPlace || archive.profile().interval().isZero())
-                        && (recorded || archive.profile().clusterId() == id)
-                ? restored
-                : null;
+        owner = world.services.isEmpty() && marked ? restored : null;
         if (random.nextInt(4) != 0) once(timer(site), false);
-    }
-
-    /** Restores a copy beside a cluster that is being backed up, and gives it the same store. */
-    private void drill(ModelSite site) throws IOException, InterruptedException {
-        followRemedies(site);
-        startOrStop(site);
-        World.Run original = soleGreenService();
-        Archive archive = world.archive();
-        if (original == null) return;
-        Plan plan = Check.present(archive.health().plan());
-        if (archive.profile().accepted() > plan.timeline()) return;
-        boolean recorded = random.nextBoolean();
-        long id = random.nextBoolean() ? 0x100L + world.clusters.size() : site.cluster.id;
-        long start = id != site.cluster.id && random.nextBoolean() ? plan.revision() : ++bumps * BUMP;
-        ModelSite copy = world.elsewhere(site.cluster.restored(id, plan.revision(), start));
-        if (recorded) archive.restored(plan, start, id);
-        if (random.nextBoolean()) copy.clockError = any(CLOCK_ERRORS);
-        write(copy);
-        try (World.Run drill = timer(copy).serve()) {
-            if (random.nextBoolean()) write(site);
-            world.scheduler.pass(World.SETTLING);
-            Promises.require(original.readiness.isGreen(), "a drill has disturbed its original");
-            Promises.require(!archive.profile().presentRivals().isEmpty(), "status does not show a drill");
-            if (random.nextBoolean()) original.close();
-            world.scheduler.pass(World.SETTLING);
-            Promises.require(!drill.readiness.isGreen(), "a copy has taken its original's backups");
-        }
-        promises.checkGreen(site);
     }
 
     private void followRemedies(ModelSite site) throws IOException, InterruptedException {
@@ -253,7 +220,8 @@ final class Operators {
             if (once(run, attempt == 2)) return;
             Matcher accept = ACCEPT.matcher(String.join(" ", run.failures));
             if (!accept.find()) continue;
-            world.archive().accept(Long.parseLong(accept.group(1)));
+            new Consents(world.archive())
+                    .accept(Long.parseLong(accept.group(1)), Long.parseUnsignedLong(accept.group(2), 16));
             promises.accepted();
         }
         throw new AssertionError("the remedies that the writer names do not help");
@@ -276,7 +244,7 @@ final class Operators {
         if (service == null) return;
         world.write(service.site);
         world.scheduler.pass(World.SETTLING);
-        Item last = Check.present(world.archive().tip()).delta();
+        Item last = Check.present(service.ownBranch().tip()).delta();
         Promises.require(last == null || !last.time().isAfter(world.now()), "a change is dated in the future");
     }
 

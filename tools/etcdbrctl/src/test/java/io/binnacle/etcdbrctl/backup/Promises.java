@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.ArchiveHealth;
+import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.RestorePlanner;
@@ -36,8 +37,6 @@ final class Promises {
     /** The clusters that may begin a timeline although they do not descend from the newest state. */
     private final Set<ModelCluster> restored = new HashSet<>();
 
-    private final Set<ModelCluster> backedUp = new HashSet<>();
-
     private boolean anyMayBegin;
     private boolean damaged;
 
@@ -56,10 +55,6 @@ final class Promises {
         restored.add(cluster);
     }
 
-    boolean wasBackedUp(ModelCluster cluster) {
-        return backedUp.contains(cluster);
-    }
-
     void accepted() {
         anyMayBegin = true;
     }
@@ -73,9 +68,7 @@ final class Promises {
         if (window.compareTo(Retention.DEFAULT.deltas()) > 0) window = Retention.DEFAULT.deltas();
     }
 
-    /** Checks everything, and returns the newest state if it is called restorable. */
-    @Nullable
-    Moment check() throws IOException {
+    void check() throws IOException {
         if (!world.crashes.isEmpty()) throw new AssertionError("the writer crashed", world.crashes.getFirst());
         Archive archive = world.archive();
         Catalog catalog = archive.catalog();
@@ -83,7 +76,7 @@ final class Promises {
         ArchiveHealth health = archive.health(catalog);
         if (!health.restorable()) {
             world.log("status: " + health.faults());
-            return null;
+            return;
         }
         Plan plan = Check.present(health.plan());
         Map<String, String> keys = world.restore(archive, plan);
@@ -91,7 +84,6 @@ final class Promises {
                 .filter(cluster -> keys.equals(cluster.keys(plan.revision())))
                 .toList();
         require(!origins.isEmpty(), "what status calls restorable is no cluster's state: " + keys);
-        backedUp.addAll(origins);
         Instant written = keys.keySet().stream()
                 .map(key -> world.written.getOrDefault(key, Instant.EPOCH))
                 .max(Comparator.naturalOrder())
@@ -100,7 +92,6 @@ final class Promises {
         if (newest != null) checkDescent(newest, moment, origins);
         if (moments.isEmpty() || !moments.getLast().keys.equals(keys)) moments.add(moment);
         newest = moment;
-        return moment;
     }
 
     private void checkDescent(Moment before, Moment after, List<ModelCluster> origins) {
@@ -143,16 +134,17 @@ final class Promises {
         }
     }
 
-    /** A writer has reported success. */
-    void checkGreen(ModelSite site) throws IOException {
-        requireState(check(), site);
-    }
-
-    static void requireState(@Nullable Moment moment, ModelSite site) {
-        require(moment != null, "the writer is green, but status is not");
-        require(
-                Check.present(moment).keys.equals(site.cluster.keys(site.cluster.revision())),
-                "the writer is green, but a restore does not give its cluster's keys");
+    /** A writer has reported success, so a branch must restore its cluster's newest state. */
+    static void requireOwn(World world, ModelSite site) throws IOException {
+        Archive archive = world.archive();
+        Map<String, String> keys = site.cluster.keys(site.cluster.revision());
+        for (Branch branch : archive.catalog().lineage().open()) {
+            if (branch.profile().clusterId() != site.cluster.id) continue;
+            ArchiveHealth health = archive.at(branch.number()).health();
+            if (health.restorable()
+                    && world.restore(archive, Check.present(health.plan())).equals(keys)) return;
+        }
+        throw new AssertionError("the writer is green, but no restore gives its cluster's keys");
     }
 
     static void require(boolean holds, String otherwise) {

@@ -8,9 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real writer against {@link Operators}, judged by {@link Promises}. */
+/** The real writer against {@link Operators} and {@link Recoveries}. */
 class RandomWriterTest {
     private static final int STEPS = 30;
+    private static final int RECOVERY_STEPS = 12;
 
     private static List<String> play(long seed, Path temp) throws InterruptedException {
         return World.play(seed, temp, world -> {
@@ -23,6 +24,18 @@ class RandomWriterTest {
     void whatIsCalledRestorableRestoresAndTheWindowIsKept(@TempDir Path temp) throws InterruptedException {
         long first = Seed.value();
         for (int run = 0; run < Seed.count(3, 10); run++) play(first + run, temp);
+    }
+
+    @Test
+    void everyLivingClusterIsBackedUpAndAPlainRestoreNeverReturnsAnother(@TempDir Path temp)
+            throws InterruptedException {
+        long first = Seed.value();
+        for (int run = 0; run < Seed.count(20, 500); run++) {
+            World.play(first + run, temp, world -> {
+                new Recoveries(world).act(RECOVERY_STEPS);
+                return world;
+            });
+        }
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.binnacle.objects.RateLimit;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.restore.Replay;
+import io.binnacle.toolkit.restore.ArchiveHistory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,6 +92,14 @@ final class World implements Closeable {
             try (backups) {
                 return backups.once(this, full);
             }
+        }
+
+        void takeFinal() throws IOException, InterruptedException {
+            Check.present(backup).full(true, "it moves");
+        }
+
+        Archive ownBranch() {
+            return backups.ownBranch();
         }
 
         Run serve() {
@@ -216,6 +225,11 @@ final class World implements Closeable {
     void replace(ModelSite site, ModelCluster cluster) {
         clusters.add(cluster);
         site.cluster = cluster;
+    }
+
+    /** The id that a restore gives to its cluster. */
+    long issueId(Plan plan) throws IOException {
+        return ArchiveHistory.timeline(archive(), plan.timeline()).origin().issueClusterId(random.nextInt());
     }
 
     /** Runs a cluster at new addresses. */

@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.archive.Consents;
 import io.binnacle.archive.RetentionRequest;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Timeline;
@@ -58,7 +59,7 @@ class WriterTest {
     static World.Run backUp(World world, ModelSite site) throws IOException, InterruptedException {
         World.Run run = world.run(site, world.keys, NO_FLAGS);
         assertThat(run.once(false)).isTrue();
-        new Promises(world).checkGreen(site);
+        Promises.requireOwn(world, site);
         return run;
     }
 
@@ -80,7 +81,7 @@ class WriterTest {
         write(world, service.site, 1);
         world.scheduler.pass(World.SETTLING);
         assertThat(service.readiness.isGreen()).isTrue();
-        new Promises(world).checkGreen(service.site);
+        Promises.requireOwn(world, service.site);
     }
 
     static List<Timeline> timelines(World world) throws IOException {
@@ -88,7 +89,7 @@ class WriterTest {
     }
 
     @Test
-    void ofTwoClustersTheSecondIsRefusedUntilItIsAcceptedAndThenTheFirst() throws InterruptedException {
+    void ofTwoClustersTheSecondIsRefusedUntilItIsAcceptedAndThenTheFirstGoesOnBesideIt() throws InterruptedException {
         play((world, site) -> {
             World.Run first = serve(world, site);
             World.Run second = serve(world, world.sites.getLast());
@@ -97,26 +98,28 @@ class WriterTest {
             assertThat(second.failures.getLast()).contains("its id is b, not a", "accept --timeline 2");
             assertThat(world.archive().profile().members()).isEqualTo(3);
 
-            world.archive().accept(2);
+            new Consents(world.archive()).accept(2, 0);
             requireGreen(world, second);
-            assertThat(first.readiness.isGreen()).isFalse();
-            assertThat(timelines(world)).hasSize(2);
+            assertThat(first.readiness.isGreen()).isTrue();
+            assertThat(timelines(world)).hasSize(3);
             assertThat(world.archive().profile().members()).isOne();
         });
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"went back", "differs from the stored one", "are not the stored ones"})
-    void aClusterThatIsMadeAnewWithItsOldIdChangesNothingInTheStore(String difference) throws InterruptedException {
+    void aClusterThatIsMadeAnewWithItsOldIdStoresNothingAndShowsAsRefused(String difference)
+            throws InterruptedException {
         play((world, site) -> {
             backUp(world, site);
-            List<String> stored = world.store.names();
+            List<StoredObject> stored = world.store.list("v2/", "");
             world.replace(site, new ModelCluster(site.cluster.id, 3));
             if (!difference.startsWith("went")) write(world, site, 6);
             if (difference.startsWith("are")) site.cluster.compactRevision = 6;
 
             assertThat(fail(world, site, world.keys)).allMatch(line -> line.contains(difference));
-            assertThat(world.store.names()).isEqualTo(stored);
+            assertThat(world.store.list("v2/", "")).isEqualTo(stored);
+            assertThat(world.archive().catalog().lineage().objection()).contains("accept --timeline 2 --cluster a");
         });
     }
 
@@ -271,7 +274,7 @@ class WriterTest {
             world.scheduler.pass(World.SETTLING);
 
             assertThat(service.readiness.isGreen()).isFalse();
-            new Promises(world).checkGreen(other);
+            Promises.requireOwn(world, other);
         });
     }
 
@@ -318,7 +321,7 @@ class WriterTest {
             assertThat(fail(world, site, Keyring.NONE)).allMatch(line -> line.contains("--encryption-key-file"));
             assertThat(world.store.names()).isEqualTo(stored);
 
-            world.archive().acceptOtherKey();
+            new Consents(world.archive()).acceptOtherKey();
             assertThat(world.run(site, Keyring.NONE, NO_FLAGS).once(false)).isTrue();
         });
     }

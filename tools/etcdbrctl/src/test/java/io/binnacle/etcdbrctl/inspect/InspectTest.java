@@ -45,7 +45,7 @@ class InspectTest {
     void backUp() throws IOException {
         history = new History(home);
         archive = history.open(new FolderStore(home.resolve("a")));
-        archive.beginTimeline(0, 1, "first\u001b[2J", history.file(1, 1, false), Observation.NONE);
+        archive.beginTimeline(History.inTrunk(0, 1, "first\u001b[2J"), history.file(1, 1, false), Observation.NONE);
         history.delta(archive, 2, 3);
         history.base(archive, 3);
         last = history.delta(archive, 4, 5);
@@ -148,7 +148,7 @@ class InspectTest {
 
     @Test
     void aStrangerFailsStatusUntilItIsAccepted() throws IOException {
-        archive.beginTimeline(1, 2, "the store has none", history.file(2, 3, false), Observation.NONE);
+        archive.beginTimeline(History.inTrunk(1, 2, "the store has none"), history.file(2, 3, false), Observation.NONE);
         String flags = "--store-folder a --max-age 0 --max-verification-age 0";
         assertThat(unmet(flags)).containsExactly("SameCluster");
         assertThat(run(1, "accept --store-folder a --timeline 1").err).contains("newest timeline");

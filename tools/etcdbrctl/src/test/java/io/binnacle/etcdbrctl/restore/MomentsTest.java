@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.BaseFile;
+import io.binnacle.archive.History;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Observation;
@@ -41,7 +42,11 @@ final class MomentsTest {
                 new GZIPInputStream(Files.newInputStream(SharedFolder.file("golden/kubernetes/snapshot.db.gz")))) {
             Files.copy(in, file);
         }
-        site.archive().beginTimeline(0, 7, "", new BaseFile(file, true, namedRevision, TAKEN, false), Observation.NONE);
+        site.archive()
+                .beginTimeline(
+                        History.inTrunk(0, 7, ""),
+                        new BaseFile(file, true, namedRevision, TAKEN, false),
+                        Observation.NONE);
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
+import io.binnacle.archive.History;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
@@ -76,7 +77,8 @@ final class RestoreTest {
                 0,
                 new RestoreSettings.Bump.By(0),
                 new LeasePolicy(false, 60),
-                Once.NONE);
+                Once.NONE,
+                RestoreSettings.Claim.DESCENDS);
         return new Restore(
                 new Archive(store, Archive.Settings.plain()), settings, new RestoreProgress(listener), warnings::add);
     }
@@ -177,7 +179,7 @@ final class RestoreTest {
         archive.reader().readBase(RestorePoint.LATEST.planTarget(archive).base(), file, false, _ -> {});
         archive.adopt();
         BaseFile smaller = new BaseFile(file, false, 22, Instant.now().plus(Duration.ofDays(1)), false);
-        archive.beginTimeline(1, 7, "emptied", smaller, Observation.NONE);
+        archive.beginTimeline(History.inTrunk(1, 7, "emptied"), smaller, Observation.NONE);
         assertThat(site.run("restore -d d").failure()).contains("--timeline 1");
         assertThat(site.root.resolve("d")).doesNotExist();
         assertThat(site.run("log").err()).contains("emptied or another cluster");

@@ -25,13 +25,13 @@ import java.util.Set;
  * A point in a cluster's past, as a user names it.
  *
  * @param target a revision, a time or the latest state
- * @param timeline 0 for the newest, or for the one that was current at the time
+ * @param timeline 0 for the main one, or for the one that was current at the time
  * @param beforeChangeOf if not empty, the moment lies just before this key's last change up to the target
  */
 public record RestorePoint(Target target, long timeline, Bytes beforeChangeOf) {
     public static final RestorePoint LATEST = new RestorePoint(new Target.Latest(), 0, Bytes.EMPTY);
-    public static final Flag TIMELINE =
-            Flag.of(FlagType.UINT32, "timeline", "0", "the history to use, as numbered by list; by default the newest");
+    public static final Flag TIMELINE = Flag.of(
+            FlagType.UINT32, "timeline", "0", "the history to use, as numbered by list; by default the main one");
 
     private static final List<String> TARGETS = List.of("to-revision", "to-time", "latest");
     /** A smaller number, which as Unix time lies before July 2017, is always a revision. */

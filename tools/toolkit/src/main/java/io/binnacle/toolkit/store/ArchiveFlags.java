@@ -14,6 +14,8 @@ import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -133,12 +135,21 @@ public final class ArchiveFlags {
 
     private static Archive.Settings settings(Invocation call) throws CommandFailure {
         Map<String, String> environment = call.console().environment();
-        String host = environment.getOrDefault("POD_NAME", environment.getOrDefault("HOSTNAME", "etcdbrctl"));
+        String host = environment.getOrDefault("POD_NAME", environment.getOrDefault("HOSTNAME", hostName()));
         return new Archive.Settings(
                 codec(call.flags()),
                 KeyFlags.PRIMARY.read(call, () -> Keyring.NONE),
                 host + "/" + ProcessHandle.current().pid(),
                 InstantSource.system());
+    }
+
+    /** Asks no name server, which may be away. */
+    private static String hostName() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+        } catch (IOException notLinux) {
+            return "etcdbrctl";
+        }
     }
 
     private static Codec codec(FlagValues flags) throws CommandFailure {
