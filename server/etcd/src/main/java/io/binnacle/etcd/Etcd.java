@@ -9,6 +9,7 @@ import io.binnacle.etcd.config.DiscoveryFlags;
 import io.binnacle.etcd.config.ImageLayouts;
 import io.binnacle.etcd.config.LogFlags;
 import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.config.TakeoverGuard;
 import io.binnacle.etcd.discovery.DiscoveryService;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.ConfigFile;
@@ -214,8 +215,9 @@ public final class Etcd {
                     .addKeyValue("flag", "--" + old)
                     .addKeyValue("instead", now)
                     .log("the flag was renamed in etcd 3.6"));
-            if (image.isPresent()) image.orElseThrow().locateData(flags);
+            List<Path> searched = image.isPresent() ? image.orElseThrow().locateData(flags) : List.of();
             ServerConfig config = ServerConfig.of(flags);
+            TakeoverGuard.check(environment, config, searched);
             if (flags.ofFile()) sayLoaded(file, flags, environment);
             warnOfDeprecated(flags);
             for (String name : flags.harmless()) {

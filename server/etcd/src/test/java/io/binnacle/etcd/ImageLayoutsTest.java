@@ -68,8 +68,20 @@ final class ImageLayoutsTest {
         assertThat(dataDir(bitnamis, "--name=a")).isEqualTo(root.resolve("bitnami/etcd/data"));
         assertThat(dataDir(Map.of("ETCD_DATA_DIR", named.toString()), "--name=a"))
                 .isEqualTo(named);
-        make("data/member");
-        assertThat(dataDir(bitnamis, "--name=a")).isEqualTo(named);
+    }
+
+    @Test
+    void aStoreUnderThatVariableDoesNotOutrankTheOneThatBitnamiServed() throws Exception {
+        Path served = make("bitnami/etcd/data/member").resolve("..").normalize();
+        Path named = make("data/member").resolve("..").normalize();
+        Map<String, String> bitnamis = Map.of("ETCD_DATA_DIR", named.toString(), "ALLOW_NONE_AUTHENTICATION", "yes");
+
+        assertThatThrownBy(() -> dataDir(bitnamis, "--name=a"))
+                .hasMessageContainingAll("[" + named + ", " + served + "]", "unset ETCD_DATA_DIR");
+        for (Path chosen : List.of(served, named)) {
+            assertThat(dataDir(Map.of("ALLOW_NONE_AUTHENTICATION", "yes"), "--data-dir=" + chosen))
+                    .isEqualTo(chosen);
+        }
     }
 
     @Test

@@ -179,6 +179,7 @@ class OwnFlagsTest {
                 "bin/binnacle",
                 "packages/runtime/build",
                 "packages/oci/launcher.c",
+                "server/etcd/src/main/java/io/binnacle/etcd/config/TakeoverGuard.java",
                 "lib/io/src/main/java/io/binnacle/io/Residency.java")) {
             launchers.append(read(name));
         }

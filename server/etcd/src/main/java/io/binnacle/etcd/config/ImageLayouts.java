@@ -49,22 +49,24 @@ public record ImageLayouts(Path root, Path workingDirectory, Map<String, String>
     /**
      * Sets the data directory to the one place that has a store. Without any, a place that is mounted goes first.
      *
+     * @return the places that were searched
      * @throws ConfigError if several have one
      */
-    public void locateData(Flags flags) throws ConfigError {
+    public List<Path> locateData(Flags flags) throws ConfigError {
         String given = flags.text(DATA_DIR, "");
         Path named = Path.of(given.isEmpty() ? flags.text("name", ServerConfig.NAME) + ".etcd" : given);
         Path bitnami = root.resolve(BITNAMI_VOLUME).resolve("data");
         Path usual = given.isEmpty() ? root.resolve("var/lib/etcd") : workingDirectory.resolve(named);
         List<Path> places = new ArrayList<>();
         for (Path base : bases()) places.add(base.resolve(named));
-        if (given.isEmpty() || (isMeantForBitnami() && !mayHoldStore(usual))) places.add(bitnami);
+        if (given.isEmpty() || isMeantForBitnami()) places.add(bitnami);
         places.add(usual);
 
         List<Path> stores = stores(places);
         if (stores.size() > 1) {
             throw new ConfigError("there is a store in each of " + stores
-                    + ": set data-dir to the absolute path of the one that this member is to serve");
+                    + ": set data-dir to the absolute path of the one that this member is to serve"
+                    + (isMeantForBitnami() ? ". Use the flag or the configuration file, and unset ETCD_DATA_DIR" : ""));
         }
         if (stores.isEmpty() && hasBitnamisPassword()) {
             LOG.warn("ETCD_ROOT_PASSWORD does not protect a new store; set BINNACLE_ROOT_PASSWORD_FILE");
@@ -76,6 +78,7 @@ public record ImageLayouts(Path root, Path workingDirectory, Map<String, String>
                 .findFirst()
                 .orElse(workingDirectory);
         locateLog(flags, chosen.equals(bitnami) ? root.resolve(BITNAMI_HOME) : storeBase);
+        return places.stream().distinct().toList();
     }
 
     /** The other bases count only if the store's has no log, since an absolute path or a mount reveals no base. */

@@ -112,6 +112,8 @@ public final class OwnFlags {
                     "BINNACLE_MINCORE",
                     "auto",
                     "Whether the system call mincore is safe to use: 'on', 'off' or 'auto'."),
+            new LauncherVariable(
+                    "BINNACLE_TAKEOVER", "off", "'on' stops a member that finds no data from founding a store."),
             new LauncherVariable("JAVA_HOME", "", "In a checkout, the JDK to try first."));
 
     private OwnFlags() {}
