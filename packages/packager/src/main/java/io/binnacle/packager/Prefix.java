@@ -41,7 +41,11 @@ final class Prefix {
     }
 
     /** Installs or upgrades. Files are listed before they are made, so an interrupted run can be repeated or undone. */
-    void install(Tree tree, Instant time) throws IOException {
+    void install(Tree offered, Instant time) throws IOException {
+        Tree tree = new Tree();
+        offered.nodes().forEach((name, node) -> {
+            if (!hidesUnit(name)) tree.put(name, node);
+        });
         requireFree(tree);
         for (String name : tree.nodes().keySet()) {
             if (!exists(directory.resolve(name))) ours.add(name);
@@ -60,6 +64,24 @@ final class Prefix {
         removeAllBut(Set.of());
         Files.delete(list);
         removeAllBut(Set.of()); // the directories that held the list
+    }
+
+    /** systemd prefers a unit in {@code /usr/local} to the system's, whose member would then found an empty store. */
+    private boolean hidesUnit(String name) {
+        if (!directory.normalize().endsWith("usr/local")
+                || !name.startsWith("lib/systemd/system/")
+                || ours.contains(name)) {
+            return false;
+        }
+        for (String above : List.of("..", "../..")) {
+            Path unit = directory.resolve(above).resolve(name).normalize();
+            if (Files.exists(unit)) {
+                System.err.println(unit + " stays in force, so our unit is left out. To move its member, point its"
+                        + " ExecStart at the program in " + directory.resolve("bin"));
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A file is never written in place, because a running member has it mapped. */

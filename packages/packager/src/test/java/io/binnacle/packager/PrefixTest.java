@@ -29,6 +29,21 @@ final class PrefixTest {
     }
 
     @Test
+    void aUnitOfTheSystemIsNotHiddenUnlessOursWasThereFirst(@TempDir Path root) throws IOException {
+        String unit = "lib/systemd/system/etcd.service";
+        Path prefix = root.resolve("usr/local");
+        install(prefix, unit, "ours");
+        Files.createFile(
+                Files.createDirectories(root.resolve("usr/lib/systemd/system")).resolve("etcd.service"));
+        install(prefix, unit, "upgraded");
+        assertThat(prefix.resolve(unit)).hasContent("upgraded");
+
+        new Prefix(prefix, Product.SERVER).uninstall();
+        install(prefix, unit, "ours");
+        assertThat(prefix.resolve(unit)).doesNotExist();
+    }
+
+    @Test
     void anUpgradeLeavesNoOldJarOrCache(@TempDir Path prefix) throws IOException {
         install(prefix, JAR, "");
         Files.createFile(prefix.resolve("lib/binnacle/lib/server-1.aot"));
