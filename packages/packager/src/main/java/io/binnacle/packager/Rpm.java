@@ -69,8 +69,8 @@ record Rpm(Workspace workspace, Debian debian, Contents contents) {
         return text.toString();
     }
 
-    /** The package owns only those directories that bear its name. */
-    private String list(Tree files, SystemPackage common) {
+    /** The package owns only those directories that bear its name, and the server's those of {@code rpm/files}. */
+    private String list(Tree files, SystemPackage common) throws IOException {
         StringBuilder text = new StringBuilder();
         for (String directive : List.of("files", "defattr(-,root,root,-)")) text.append("%" + directive + "\n");
         for (Map.Entry<String, Tree.Node> named : files.nodes().entrySet()) {
@@ -82,6 +82,7 @@ record Rpm(Workspace workspace, Debian debian, Contents contents) {
             if (path.equals(common.settings())) text.append("%config(noreplace) ");
             text.append("\"/" + path + "\"\n");
         }
+        if (contents.product().isServer()) text.append(common.source("packages/rpm/files"));
         return text.toString();
     }
 }
