@@ -28,6 +28,8 @@ record HostTakeoverProof(Podman podman, Path debian, Built release, Path etcd) {
             echo 'DAEMON_ARGS="--wal-dir /srv/log/wal"' >>/etc/default/etcd
             """);
         backToDebiansPackage();
+        oneOfThree();
+        withoutTheBlock();
         copiedPrograms();
         rpm();
     }
@@ -51,6 +53,47 @@ record HostTakeoverProof(Podman podman, Path debian, Built release, Path etcd) {
         finish(host, "Debian's package, and back", state);
     }
 
+    /** The block does not begin while another member is down, since it would cost the quorum. */
+    private void oneOfThree() {
+        Container host = serving("""
+            cp /media/server /usr/bin/etcd
+            for n in 1 2 3; do
+              printf 'ETCD_%s\\n' NAME=m$n DATA_DIR=/var/lib/etcd/m$n \\
+                {LISTEN,ADVERTISE}_CLIENT_URLS=http://127.0.0.$n:2379 \\
+                {LISTEN,INITIAL_ADVERTISE}_PEER_URLS=http://127.0.0.$n:2380 \\
+                INITIAL_CLUSTER=m1=http://127.0.0.1:2380,m2=http://127.0.0.2:2380,m3=http://127.0.0.3:2380 >/srv/m$n
+              printf '%s\\n' [Service] Type=notify EnvironmentFile=/srv/m$n ExecStart=/media/server \\
+                >/etc/systemd/system/m$n.service
+            done
+            cp /srv/m1 /etc/default/etcd && systemctl start m2 m3
+            """);
+        String state = host.sh(STATE);
+        host.sh("systemctl stop m3");
+        host.await("etcdctl endpoint health");
+        host.sh("cd && ! {\n" + MANUAL.commands("over-deb") + "} && [ ! -e /usr/lib/binnacle ]");
+        host.sh("systemctl start m3");
+        host.await("etcdctl endpoint health --cluster");
+        follow(host, "over-deb", state);
+        finish(host, "one member of three", state);
+    }
+
+    /** Plain apt loses the unit. Both ways out are followed: to the old data, and to an empty store. */
+    private void withoutTheBlock() {
+        Container host = serving("");
+        String state = host.sh(STATE);
+        host.sh("apt-get install /mnt/binnacle_*amd64.deb && ! systemctl is-enabled etcd && ! systemctl start etcd");
+        host.await("journalctl --unit etcd | grep 'there is no log in /var/lib/etcd/member/wal'");
+        host.sh("systemctl stop etcd && [ ! -e /var/lib/etcd/member ] && cd /\n" + MANUAL.commands("unit-from-deb"));
+        Claim.equal("the store under the old unit", host.sh(STATE), state.strip());
+
+        host.sh("systemctl stop etcd && mv /var/lib/etcd/default /srv && ! systemctl start etcd");
+        host.sh("journalctl --unit etcd --all | sed -n 's/.*run: \\(rm .*daemon-reload\\).*/\\1/p' | tail -n 1 | sh");
+        Claim.equal("the founded store", host.sh("systemctl start etcd && etcdctl get --prefix ''"), "");
+        host.sh("systemctl stop etcd && rm -r /var/lib/etcd/default && mv /srv/default /var/lib/etcd");
+        host.sh("systemctl start etcd");
+        finish(host, "plain apt, and its advice", state);
+    }
+
     /** A hardened unit, whose data directory is etcd's default. */
     private void copiedPrograms() {
         Container host = serving(WITHOUT_DEBIANS + """
@@ -69,7 +112,10 @@ record HostTakeoverProof(Podman podman, Path debian, Built release, Path etcd) {
         finish(host, "copied programs, and back", state);
     }
 
-    /** Debian's own dnf and rpm, with a package that is laid out like Fedora's, and one that stands for the system. */
+    /**
+     * Debian's own dnf and rpm, with a package that is laid out like Fedora's, and one that stands for the system. The
+     * data is on another disk, so the working directory is empty.
+     */
     private void rpm() {
         Shell.run("""
             printf '%s\\n' [Service] Type=notify User=etcd WorkingDirectory=/var/lib/etcd ExecStart=/usr/bin/etcd \\
@@ -89,21 +135,23 @@ record HostTakeoverProof(Podman podman, Path debian, Built release, Path etcd) {
             %install
             install -D $2/server %buildroot/usr/bin/etcd && cp $2/etcdctl %buildroot/usr/bin
             install -D -m 644 $1/srv/etcd.service -t %buildroot/usr/lib/systemd/system
-            mkdir -p %buildroot/etc/etcd && echo ETCD_DATA_DIR=/var/lib/etcd/default.etcd >%buildroot/etc/etcd/etcd.conf
+            mkdir -p %buildroot/{etc,var/lib}/etcd
+            echo ETCD_DATA_DIR=/var/lib/etcd/default.etcd >%buildroot/etc/etcd/etcd.conf
             %preun
             systemctl --no-reload disable --now etcd
             %files
             /usr/bin/*
             /usr/lib/systemd/system/*
             %config(noreplace) /etc/etcd
+            %dir %attr(700,etcd,root) /var/lib/etcd
             %files -n system
             END
             rpmbuild -bb --define="_topdir $1/srv" --define='_binary_payload w0.ufdio' "$1/srv/spec"
             """, debian, etcd);
         Container host = serving(WITHOUT_DEBIANS + """
-            useradd --system --gid nogroup etcd && install -d -o etcd /var/lib/etcd /etc/dnf
+            useradd --system --gid nogroup etcd && install -d -o etcd /srv/disk /etc/dnf
             printf '[main]\\nassumeyes=1\\n' >/etc/dnf/dnf.conf && dnf install /srv/RPMS/*/*.rpm
-            echo ETCD_NAME=fedora >>/etc/etcd/etcd.conf
+            printf 'ETCD_%s\\n' NAME=fedora DATA_DIR=/srv/disk >>/etc/etcd/etcd.conf
             """);
         String state = host.sh(STATE);
         follow(host, "over-rpm", state);
@@ -132,6 +180,7 @@ record HostTakeoverProof(Podman podman, Path debian, Built release, Path etcd) {
 
     private static void follow(Container host, String block, String state) {
         host.sh("cd\n" + MANUAL.commands(block));
+        host.sh("! systemctl show --property=Environment etcd | grep BINNACLE_TAKEOVER");
         requireBinnacle(host, state);
     }
 

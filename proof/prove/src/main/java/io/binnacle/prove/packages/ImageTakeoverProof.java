@@ -23,6 +23,13 @@ record ImageTakeoverProof(Podman podman, Path directory, Built release, Path etc
         move("bitnamis", image, "/bitnami/etcd", "--name=s1");
         move(ours, image, "/data", "--data-dir=data");
         Path second = move(ours, image, "/var/lib/etcd", "--name=s1");
+        hiddenByOurVolume(image);
+
+        Container etcds =
+                podman.create("--volume=" + second + ":/var/lib/etcd", "etcds", "etcd", "--data-dir=/var/lib/etcd");
+        etcds.startMember();
+        Claim.contains("our store in etcd's image", state(etcds), "\"key149\"");
+        etcds.stopMember();
 
         Files.move(second.resolve("member"), volume.resolve("member"));
         String mount = "--volume=" + volume + ":/var/lib/etcd";
@@ -33,6 +40,27 @@ record ImageTakeoverProof(Podman podman, Path directory, Built release, Path etc
         Container decided = podman.create(mount, image, "etcd", "--name=s1", "--data-dir=/var/lib/etcd/s1.etcd");
         decided.startMember();
         Claim.contains("the chosen store", state(decided), "\"key149\"");
+    }
+
+    /** The block fails, and founds no store in the volume that hides the old one. */
+    private void hiddenByOurVolume(String image) throws IOException {
+        String mount = "--volume=" + Files.createTempDirectory(directory, "volume") + ":/var/lib";
+        Container old = podman.create("--name=etcd", mount, "etcds", "etcd", "--name=s1");
+        old.startMember();
+        follow("! {\n" + HostTakeoverProof.MANUAL.commands("over-image") + "}", image, "--name=s1", mount);
+        Claim.equal("the exit code without data", podman.run("wait", "etcd"), "1");
+        Claim.contains("the refusal", new Container(podman, "etcd").log(), "finds no data", "/var/lib/etcd/s1.etcd");
+        podman.run("rm", "--force", "--time=0", old.id(), "etcd");
+    }
+
+    private void follow(String block, String image, String flag, String options) {
+        Shell.run(
+                "cd \"$1\"; PODMAN=$2 IMAGE=$3 FLAGS=$4 OPTIONS=$5; docker() { $PODMAN \"$@\"; }\n" + block,
+                directory,
+                String.join(" ", podman.line(List.of())),
+                image,
+                flag,
+                String.join(" ", Podman.OPTIONS) + " --network=none " + options);
     }
 
     private void imitate(String name, String... instructions) {
@@ -57,14 +85,7 @@ record ImageTakeoverProof(Podman podman, Path directory, Built release, Path etc
         inNetworkOf(old, "for n in {1..200}; do $0 put key$((n % 150)) $n; done");
         String state = state(old);
         String user = from.equals("bitnamis") ? "--user=1001" : "";
-        Shell.run(
-                "cd \"$1\"; PODMAN=$2 IMAGE=$3 FLAGS=$4 OPTIONS=$5; docker() { $PODMAN \"$@\"; }\n"
-                        + HostTakeoverProof.MANUAL.commands("over-image"),
-                directory,
-                String.join(" ", podman.line(List.of())),
-                image,
-                flag,
-                String.join(" ", String.join(" ", Podman.OPTIONS), "--network=none", user, mount));
+        follow(HostTakeoverProof.MANUAL.commands("over-image"), image, flag, user + " " + mount);
         Container member = new Container(podman, "etcd");
         member.awaitMember(0);
         Claim.equal("the store after " + from + " " + flag, state(member), state);
