@@ -5,14 +5,17 @@ import io.binnacle.base.Bytes;
 /**
  * What a value holds, with nothing masked.
  *
+ * @param bytes the value, decrypted and expanded as far as that was possible
  * @param tree null unless the format has a structure
  * @param note why a value that began like a structure has none, or empty
  */
 record Content(ValueFormat format, Bytes bytes, Node tree, String note) {
 
-    static Content read(Bytes value) {
-        ValueFormat format = claimed(value);
+    static Content read(Bytes stored) {
+        Bytes value = stored;
         try {
+            value = Compression.unwrap(stored);
+            ValueFormat format = claimed(value);
             return switch (format) {
                 case PROTOBUF -> new Content(format, value, ProtobufReader.read(value), "");
                 case CBOR -> new Content(format, value, CborReader.read(value), "");

@@ -185,7 +185,7 @@ public final class EncryptionConfig {
 
     /**
      * CBC is not authenticated, and one wrong key in 256 yields valid padding. So the plaintext must also begin like
-     * protobuf, JSON or CBOR.
+     * protobuf, JSON, CBOR or a compressed object.
      */
     private static @Nullable Bytes openCbc(SecretKeySpec secret, Bytes sealed) throws GeneralSecurityException {
         if (sealed.length() <= CBC_IV_BYTES) return null;
@@ -193,6 +193,6 @@ public final class EncryptionConfig {
         Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
         cipher.init(Cipher.DECRYPT_MODE, secret, new IvParameterSpec(bytes, 0, CBC_IV_BYTES));
         Bytes plain = Bytes.of(cipher.doFinal(bytes, CBC_IV_BYTES, bytes.length - CBC_IV_BYTES));
-        return Content.claimed(plain) == ValueFormat.BINARY ? null : plain;
+        return Compression.isFramed(plain) || Content.claimed(plain) != ValueFormat.BINARY ? plain : null;
     }
 }

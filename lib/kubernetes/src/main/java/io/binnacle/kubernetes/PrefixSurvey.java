@@ -34,7 +34,12 @@ public final class PrefixSurvey {
     private static final Bytes USUAL = Bytes.utf8(KubernetesKey.USUAL_PREFIX);
     private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
     private static final List<Bytes> OBJECT_STARTS = List.of(
-            ProtobufReader.MAGIC, CborReader.MAGIC, ENCRYPTED, Bytes.utf8("{\"kind\""), Bytes.utf8("{\"apiVersion\""));
+            ProtobufReader.MAGIC,
+            CborReader.MAGIC,
+            Compression.MAGIC,
+            ENCRYPTED,
+            Bytes.utf8("{\"kind\""),
+            Bytes.utf8("{\"apiVersion\""));
     private static final Pattern PLAIN = Pattern.compile("[!-~]{1,256}");
 
     private final NavigableSet<String> clusters = new TreeSet<>();
@@ -85,8 +90,10 @@ public final class PrefixSurvey {
         return before != null && key.startsWith(before);
     }
 
-    private static boolean mayState(Bytes value, String word) {
+    private static boolean mayState(Bytes stored, String word) {
+        Bytes value = Compression.unwrapIfReadable(stored);
         return value.startsWith(ENCRYPTED)
+                || Compression.isFramed(value)
                 || value.slice(0, Math.min(value.length(), HEAD_BYTES)).toUtf8().contains(word);
     }
 

@@ -1,6 +1,6 @@
 package io.binnacle.kubernetes;
 
-/** How a value is stored, inside its encryption if that was opened. */
+/** How a value is stored, inside any encryption and compression that was opened. */
 public enum ValueFormat {
     /** A built-in kind, in Kubernetes' envelope. */
     PROTOBUF,

@@ -33,7 +33,7 @@ final class KeyringTest {
     @ParameterizedTest
     @ValueSource(strings = {"aescbc", "aesgcm"})
     void aValueOpensOnlyWithItsKey(String provider) throws IOException, GeneralSecurityException {
-        Bytes sealed = seal(provider);
+        Bytes sealed = seal(provider, Values.protobuf(Values.POD));
         Decoded opened = decoder(provider, WRONG, RIGHT).decode(KEY, sealed, 1);
         assertThat(opened.text(View.YAML)).contains("kind: Pod");
         assertThat(opened.encryption()).isEqualTo("k8s:enc:" + provider + ":v1:k");
@@ -42,6 +42,14 @@ final class KeyringTest {
         Decoded closed = Values.decode(sealed);
         assertThat(closed.note()).contains("give --encryption-config");
         assertThat(closed.text(View.YAML)).endsWith(" bytes, encrypted as k8s:enc:" + provider + ":v1:k)\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aescbc", "aesgcm"})
+    void aCompressedValueIsExpandedAfterItIsDecrypted(String provider) throws IOException, GeneralSecurityException {
+        Bytes sealed = seal(provider, Values.compressed(Values.protobuf(Values.POD)));
+        assertThat(decoder(provider, RIGHT).decode(KEY, sealed, 1).text(View.YAML))
+                .contains("kind: Pod");
     }
 
     @ParameterizedTest
@@ -71,7 +79,7 @@ final class KeyringTest {
         return new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.read(Files.writeString(file, text)));
     }
 
-    private static Bytes seal(String provider) throws GeneralSecurityException {
+    private static Bytes seal(String provider, Bytes plain) throws GeneralSecurityException {
         boolean gcm = provider.equals("aesgcm");
         byte[] nonce = new byte[gcm ? 12 : 16];
         Cipher cipher = Cipher.getInstance(gcm ? "AES/GCM/NoPadding" : "AES/CBC/PKCS5Padding");
@@ -80,7 +88,7 @@ final class KeyringTest {
                 new SecretKeySpec(new byte[32], "AES"),
                 gcm ? new GCMParameterSpec(128, nonce) : new IvParameterSpec(nonce));
         if (gcm) cipher.updateAAD(KEY.toByteArray());
-        byte[] text = cipher.doFinal(Values.protobuf(Values.POD).toByteArray());
+        byte[] text = cipher.doFinal(plain.toByteArray());
         return Values.message(out -> {
             out.raw(Bytes.utf8("k8s:enc:" + provider + ":v1:k:"));
             out.raw(Bytes.of(nonce));

@@ -2,8 +2,12 @@ package io.binnacle.kubernetes;
 
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.HexFormat;
 import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import java.util.zip.Deflater;
 
 /** Makes stored values. */
 final class Values {
@@ -36,6 +40,41 @@ final class Values {
 
     static Bytes protobuf(String json) {
         return Encoder.encode((Node.Mapping) json(json).revealed().tree());
+    }
+
+    /** As Kubernetes 1.38 compresses an object. */
+    static Bytes compressed(Bytes plain) {
+        return deflated(plain.length(), deflate(plain));
+    }
+
+    static Bytes deflated(long statedLength, Bytes stream) {
+        return frame(1, message(out -> {
+            out.varint(statedLength);
+            out.raw(stream);
+        }));
+    }
+
+    static Bytes deflate(Bytes plain) {
+        Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
+        deflater.setInput(plain.toByteArray());
+        deflater.finish();
+        byte[] stream = new byte[2 * plain.length() + 64];
+        int length = deflater.deflate(stream);
+        deflater.end();
+        return Bytes.of(stream, 0, length);
+    }
+
+    static Bytes frame(int algorithm, Bytes body) {
+        byte[] head = {0, 'k', '8', 's', (byte) algorithm};
+        CRC32C crc = new CRC32C();
+        crc.update(head);
+        crc.update(body.toByteArray());
+        return Bytes.of(ByteBuffer.allocate(9 + body.length())
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(head)
+                .putInt((int) crc.getValue())
+                .put(body.toByteArray())
+                .array());
     }
 
     static Bytes hex(String digits) {

@@ -173,7 +173,7 @@ public final class Bursts {
         return Stream.concat(whole.stream(), others).toList();
     }
 
-    /** The deletion of an encrypted namespace shows only at its end, when its keys are already counted. */
+    /** The deletion of an unreadable namespace shows only at its end, when its keys are already counted. */
     private static boolean repeats(Burst burst, Burst namespace) {
         return burst.overlaps(namespace)
                 && burst.first().revision() > namespace.first().revision()

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /**
  * Follows the namespaces that Kubernetes deletes: it marks the Namespace object, deletes the content over seconds or
- * minutes, and removes the object last. If the object is encrypted the mark cannot be seen, and the first of the
+ * minutes, and removes the object last. If the object cannot be read the mark cannot be seen, and the first of the
  * updates that lead up to the removal is taken for it.
  */
 final class NamespaceDeletions {
@@ -18,7 +18,7 @@ final class NamespaceDeletions {
 
     private final Consumer<Burst> deletions;
     private final Map<String, Burst> marked = new HashMap<>();
-    private final Map<String, Suspect> encrypted = new HashMap<>();
+    private final Map<String, Suspect> opaque = new HashMap<>();
 
     NamespaceDeletions(Consumer<Burst> deletions) {
         this.deletions = deletions;
@@ -29,25 +29,25 @@ final class NamespaceDeletions {
         String name = object.namespace();
         if (edit.kind() == ChangeLogEntry.Kind.DELETED) {
             marked.computeIfPresent(name, (unused, deletion) -> deletion.and(edit.at()));
-            encrypted.computeIfPresent(name, (unused, old) -> new Suspect(old.deletion.and(edit.at()), old.updated));
+            opaque.computeIfPresent(name, (unused, old) -> new Suspect(old.deletion.and(edit.at()), old.updated));
         }
         if (!object.isNamespace()) return marked.containsKey(name);
         Burst.Group group = new Burst.Group(Burst.Type.WHOLE_NAMESPACE, name);
-        boolean fits = marked.size() + encrypted.size() < OPEN_MAX;
+        boolean fits = marked.size() + opaque.size() < OPEN_MAX;
         if (edit.kind() == ChangeLogEntry.Kind.TERMINATING) {
             if (fits) marked.computeIfAbsent(name, unused -> Burst.marked(group, edit));
             return true;
         }
         Burst ended = marked.remove(name);
-        Suspect suspect = encrypted.remove(name);
+        Suspect suspect = opaque.remove(name);
         boolean leadsUp = suspect != null
                 && edit.at().elapsedSeconds() - suspect.updated.elapsedSeconds() <= UPDATE_PAUSE_SECONDS_MAX;
         Burst begun = suspect != null && leadsUp ? suspect.deletion : null;
         if (edit.kind() == ChangeLogEntry.Kind.DELETED && ended == null) ended = begun;
         if (edit.kind() == ChangeLogEntry.Kind.UPDATED
                 && fits
-                && ObjectMeta.isEncrypted(edit.pair().value())) {
-            encrypted.put(name, new Suspect(begun == null ? Burst.marked(group, edit) : begun, edit.at()));
+                && ObjectMeta.read(edit.pair().value()) == null) {
+            opaque.put(name, new Suspect(begun == null ? Burst.marked(group, edit) : begun, edit.at()));
         }
         if (ended != null) deletions.accept(ended);
         return ended != null;

@@ -6,6 +6,12 @@ import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.kubernetes.Compression;
+import io.binnacle.kubernetes.Decoded;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.kubernetes.EncryptionConfig;
+import io.binnacle.kubernetes.KubernetesPrefixes;
+import io.binnacle.kubernetes.Metadata;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +30,9 @@ public record ObjectMeta(
         String uid, List<String> owners, @Nullable Instant deletionRequested) {
     private static final Bytes PROTOBUF = Bytes.utf8("k8s\0");
     private static final Bytes JSON = Bytes.utf8("{");
+    private static final Bytes CBOR = Bytes.of(new byte[] {(byte) 0xd9, (byte) 0xd9, (byte) 0xf7});
     private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
+    private static final Decoder KEYLESS = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY);
 
     private static final int ENVELOPE_OBJECT = 2;
     private static final int OBJECT_METADATA = 1;
@@ -35,9 +43,11 @@ public record ObjectMeta(
     private static final int OWNER_UID = 4;
     private static final int TIME_SECONDS = 1 << 3 | Wire.VARINT;
 
-    /** Reads protobuf and JSON. Returns null for a value that is encrypted, in another format, or malformed. */
-    public static @Nullable ObjectMeta read(Bytes value) {
+    /** Reads protobuf, JSON and CBOR, compressed or not. Returns null for any other value, such as an encrypted one. */
+    public static @Nullable ObjectMeta read(Bytes stored) {
+        Bytes value = Compression.unwrapIfReadable(stored);
         try {
+            if (value.startsWith(CBOR)) return of(KEYLESS.decode(Bytes.EMPTY, value, 0));
             if (value.startsWith(JSON)) return ofJson(Json.parse(value).get("metadata"));
             if (!value.startsWith(PROTOBUF)) return null;
             Bytes envelope = value.slice(PROTOBUF.length(), value.length());
@@ -47,14 +57,28 @@ public record ObjectMeta(
         }
     }
 
+    /** Null unless the value is an object. */
+    public static @Nullable ObjectMeta of(Decoded value) {
+        Metadata object = value.metadata();
+        if (object == null) return null;
+        return new ObjectMeta(
+                object.uid(), object.owners().stream().map(Metadata.Owner::uid).toList(), object.deletionRequested());
+    }
+
     /** Whether the value is an object that is marked for deletion. */
     public static boolean isTerminating(Bytes value) {
         ObjectMeta meta = read(value);
         return meta != null && meta.deletionRequested != null;
     }
 
-    public static boolean isEncrypted(Bytes value) {
-        return value.startsWith(ENCRYPTED);
+    /** Whether a value is wrapped as only an API server does it, whatever its key. */
+    public static boolean isWrapped(Bytes value) {
+        return value.startsWith(ENCRYPTED) || Compression.isFramed(value);
+    }
+
+    /** Whether a value may be an object, but does not show its uid, its owners and its mark. */
+    public static boolean isOpaque(Bytes value, boolean hasKubernetesKey) {
+        return (hasKubernetesKey || isWrapped(value)) && read(value) == null;
     }
 
     private static ObjectMeta ofJson(Json metadata) {

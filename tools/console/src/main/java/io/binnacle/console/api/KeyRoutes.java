@@ -18,6 +18,7 @@ import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
+import io.binnacle.kubernetes.Compression;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Metadata;
 import io.binnacle.kubernetes.Plain;
@@ -77,6 +78,7 @@ public record KeyRoutes(Source source, Log log) {
     private @Nullable String editable(KeyValue pair, Decoded shown) {
         boolean plain = (shown.format() == ValueFormat.TEXT || shown.format() == ValueFormat.JSON)
                 && shown.encryption().isEmpty()
+                && !Compression.isFramed(pair.value())
                 && !shown.isMasked()
                 && !isKubernetes(pair.key());
         String text = plain ? RawText.of(pair.value()) : "";

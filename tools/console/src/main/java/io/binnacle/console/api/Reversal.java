@@ -88,7 +88,10 @@ record Reversal(
         for (Change change : new ChangeReader(source)
                 .changes(rewritten, span.first(), span.last(), edits.size())
                 .reversed()) {
-            deleted.follow(change.kind(), change.pair());
+            deleted.follow(
+                    change.kind(),
+                    change.pair(),
+                    source.decoder().key(change.pair().key()) != null);
         }
         return new Reversal(deleted, deleted::over, Collections.emptyNavigableMap(), lost, "");
     }

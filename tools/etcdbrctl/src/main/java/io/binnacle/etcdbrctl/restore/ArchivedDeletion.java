@@ -43,7 +43,8 @@ record ArchivedDeletion(long revisionBefore, Predicate<Bytes> keys, UnaryOperato
                     + ": log --deletions lists all");
         }
         log.read(span, scope, entry -> {
-            if (entry instanceof ChangeLogEntry.Edit edit) deleted.follow(edit.kind(), edit.pair());
+            if (entry instanceof ChangeLogEntry.Edit edit)
+                deleted.follow(edit.kind(), edit.pair(), edit.object() != null);
         });
         return new ArchivedDeletion(revisions.first() - 1, deleted, deleted::over);
     }

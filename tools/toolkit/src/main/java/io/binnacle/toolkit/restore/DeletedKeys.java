@@ -64,12 +64,12 @@ public final class DeletedKeys implements Predicate<Bytes> {
         return Arrays.binarySearch(hashes, hash(key)) >= 0;
     }
 
-    /** Takes the changes of the deletion's revisions, in order. Skips encrypted updates, which may be marks. */
-    public void follow(ChangeLogEntry.Kind kind, KeyValue pair) throws IOException {
+    /** Takes the changes of the deletion's revisions, in order. Skips unreadable updates, which may be marks. */
+    public void follow(ChangeLogEntry.Kind kind, KeyValue pair, boolean hasKubernetesKey) throws IOException {
         if (ends(kind)) {
             KeyValue last = written.remove(pair.key());
             if (last != null) valuesBytes -= heapBytes(lost.put(last.key(), last));
-        } else if (test(pair.key()) && (pair.version() == 1 || !ObjectMeta.isEncrypted(pair.value()))) {
+        } else if (test(pair.key()) && (pair.version() == 1 || !ObjectMeta.isOpaque(pair.value(), hasKubernetesKey))) {
             KeyValue copy = KeyValue.decode(pair.encoded());
             valuesBytes += heapBytes(copy) - heapBytes(written.remove(copy.key()));
             written.put(copy.key(), copy);

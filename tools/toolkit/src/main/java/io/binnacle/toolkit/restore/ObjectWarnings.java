@@ -2,6 +2,7 @@ package io.binnacle.toolkit.restore;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.ObjectMeta;
+import io.binnacle.base.text.RawText;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
@@ -21,9 +22,16 @@ final class ObjectWarnings {
     private long writes;
     private long terminating;
     private long owned;
+    private long opaque;
+    private String firstOpaque = "";
 
     ObjectWarnings(Safeguards safeguards) {
         this.safeguards = safeguards;
+    }
+
+    /** Takes each key that the safeguards had to judge by its content. */
+    void noteJudged(Difference write) {
+        if (safeguards.isOpaque(write) && opaque++ == 0) firstOpaque = Log.printable(RawText.of(write.key()));
     }
 
     /** Takes each write of the plan. */
@@ -44,6 +52,10 @@ final class ObjectWarnings {
         for (Map.Entry<String, Boolean> namespace : namespaces.entrySet()) {
             String trouble = trouble(cluster, namespace.getKey(), namespace.getValue());
             if (!trouble.isEmpty()) warnings.add("namespace " + Log.printable(namespace.getKey()) + trouble);
+        }
+        if (opaque > 0) {
+            warnings.add("values that are encrypted, damaged or of an unknown form, so their uids, owners and marks for"
+                    + " deletion are not checked: " + opaque + ", such as " + firstOpaque);
         }
         if (terminating > 0) {
             warnings.add(

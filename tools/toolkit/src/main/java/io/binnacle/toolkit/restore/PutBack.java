@@ -110,6 +110,7 @@ public final class PutBack implements Closeable {
         safeguards.survey(differences);
         differences.each(_ -> true, (index, write) -> {
             Omission omission = omission(write, wanted);
+            if (omission == null || omission == Omission.RECREATED) warnings.noteJudged(write);
             if (omission == null) {
                 plan(index, write);
             } else {

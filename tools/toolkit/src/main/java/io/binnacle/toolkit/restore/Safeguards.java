@@ -6,13 +6,13 @@ import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;
-import io.binnacle.kubernetes.Metadata;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Safeguards {
     private static final int GENERATIONS_MAX = 8;
     private static final int OWNERS_MAX = 1_000_000;
-    private static final Bytes STORED_OBJECT = Bytes.utf8("k8s");
+    private static final Bytes PROTOBUF = Bytes.utf8("k8s\0");
     private static final ObjectMeta UNKNOWN = new ObjectMeta("", List.of(), null);
 
     private final Decoder decoder;
@@ -119,7 +119,7 @@ public final class Safeguards {
         return met.getOrDefault(objection, 0L);
     }
 
-    /** Where encryption hides a uid, a key that was created again counts as another object. */
+    /** Where a uid cannot be read, a key that was created again counts as another object. */
     boolean isRecreated(Difference write) {
         KeyValue live = write.from();
         KeyValue past = write.to();
@@ -127,8 +127,16 @@ public final class Safeguards {
         String liveUid = meta(live).uid();
         String pastUid = meta(past).uid();
         if (!liveUid.isEmpty() && !pastUid.isEmpty()) return !liveUid.equals(pastUid);
-        return (ObjectMeta.isEncrypted(live.value()) || ObjectMeta.isEncrypted(past.value()))
-                && live.createRevision() != past.createRevision();
+        return isOpaque(write) && live.createRevision() != past.createRevision();
+    }
+
+    /** Whether one of the values may be an object, but cannot be read. */
+    boolean isOpaque(Difference write) {
+        return isOpaque(write.from()) || isOpaque(write.to());
+    }
+
+    private boolean isOpaque(@Nullable KeyValue pair) {
+        return pair != null && mayBeObject(pair) && read(pair) == null;
     }
 
     /** Until the garbage collector took it, an old pod would run beside its successor, on the same volume. */
@@ -142,16 +150,20 @@ public final class Safeguards {
         return meta(pair).deletionRequested() != null;
     }
 
-    /** Empty unless the pair is an object that can be read. Only encrypted and CBOR ones are decoded whole. */
+    /** Empty unless the pair is an object that can be read. */
     ObjectMeta meta(@Nullable KeyValue pair) {
-        if (pair == null || (!pair.value().startsWith(STORED_OBJECT) && decoder.key(pair.key()) == null))
-            return UNKNOWN;
+        if (pair == null || !(mayBeObject(pair) || pair.value().startsWith(PROTOBUF))) return UNKNOWN;
+        return Objects.requireNonNullElse(read(pair), UNKNOWN);
+    }
+
+    private boolean mayBeObject(KeyValue pair) {
+        return ObjectMeta.isWrapped(pair.value()) || decoder.key(pair.key()) != null;
+    }
+
+    /** Decodes the whole value only if the quick way fails, as it does for an encrypted one. */
+    private @Nullable ObjectMeta read(KeyValue pair) {
         ObjectMeta plain = ObjectMeta.read(pair.value());
-        if (plain != null) return plain;
-        Metadata opened = decoder.decode(pair).metadata();
-        if (opened == null) return UNKNOWN;
-        return new ObjectMeta(
-                opened.uid(), opened.owners().stream().map(Metadata.Owner::uid).toList(), opened.deletionRequested());
+        return plain != null ? plain : ObjectMeta.of(decoder.decode(pair));
     }
 
     private static boolean hasLease(@Nullable KeyValue pair) {
