@@ -94,6 +94,10 @@ public record KubernetesKey(String prefix, String kind, String namespace, String
         return RESOURCES.getOrDefault(kind, kind.substring(kind.indexOf('/') + 1));
     }
 
+    public boolean isEvent() {
+        return kind.equals("events");
+    }
+
     public boolean isNamespace() {
         return kind.equals(NAMESPACES);
     }

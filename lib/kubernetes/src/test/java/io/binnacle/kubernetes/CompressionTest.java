@@ -20,10 +20,9 @@ final class CompressionTest {
     /** The writer of k8s.io/apiserver 0.38.0 made these frames. */
     @Test
     void theFramesOfKubernetesAreRead() {
-        Decoded deflated =
-                decode(hex("006b387301f61c472f9909ecc2310a02311086d1bb7c751adb69ad6ded7fc82a83985d34918190bb7b"
-                    + "886de7f1263afcbe7dbebe378cdf85c2cb5bc5b8eeede1cf9b0e0aefadabaa0b9b0caf188355a8eac226c28888889c523a89b5"
-                    + "fe010000ffff"));
+        Decoded deflated = decode(hex("006b3873 01 f61c472f 9909"
+                + "ecc2310a02311086d1bb7c751adb69ad6ded7fc82a83985d34918190bb7b886de7f1263afcbe7dbebe378cdf85c2"
+                + "cb5bc5b8eeede1cf9b0e0aefadabaa0b9b0caf188355a8eac226c28888889c523a89b5fe010000ffff"));
         assertThat(deflated.tree().get("data", "a").text()).isEqualTo("x".repeat(1100));
         assertThat(decode(hex("006b387300bd9eff057b2261223a317d"))
                         .tree()

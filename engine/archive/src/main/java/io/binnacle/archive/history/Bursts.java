@@ -83,8 +83,7 @@ public final class Bursts {
     }
 
     private static boolean isRoutine(KubernetesKey object, ChangeLogEntry.Kind kind) {
-        return object.kind().equals("events")
-                || (kind == ChangeLogEntry.Kind.UPDATED && RENEWED.contains(object.kind()));
+        return object.isEvent() || (kind == ChangeLogEntry.Kind.UPDATED && RENEWED.contains(object.kind()));
     }
 
     private void mark(Bytes key, RevisionTime at) {

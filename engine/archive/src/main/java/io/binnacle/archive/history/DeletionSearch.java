@@ -140,6 +140,18 @@ public final class DeletionSearch {
         return newer.first().elapsedSeconds() - older.last().elapsedSeconds() <= pause.toSeconds();
     }
 
+    /**
+     * Whether a deletion may be meant just as well as one that came after the log's end, at a time that nobody knows.
+     *
+     * @param count how many keys the later one took
+     * @param wholeNamespace whether the later one took a Namespace object
+     */
+    public static boolean rivalsUnseen(Burst older, Instant end, long count, boolean wholeNamespace) {
+        boolean larger = older.count() > 2 * count;
+        boolean close = older.last().time().plus(MARGIN).isAfter(end);
+        return wholeNamespace ? larger && close : larger || close || older.isWholeNamespace();
+    }
+
     private static boolean rivals(Burst older, Burst newest) {
         boolean larger = older.count() > 2 * newest.count();
         // A deletion that paused is several bursts, and a namespace may have been emptied before it was deleted.

@@ -115,10 +115,12 @@ record Reversal(
         if (backups != null && source.compacted() >= span.first()) backups.awaitChanges();
         List<Edit> edits = source.edits(after + 1, span.last());
         if (source.firstEdited() > span.first() || source.lastEdited() < span.last()) return null;
+        Revisions gap = source.unlisted();
+        if (gap != null && gap.first() <= span.last() && span.first() <= gap.last()) return null;
         return edits.stream().filter(edit -> keys.contains(edit.key())).toList();
     }
 
-    /** A deletion that has left the list took the keys that existed before it, and not after it. */
+    /** A deletion that has left the list took the keys that existed before it, and then no more or anew. */
     private static Reversal byComparison(Source source, KeySelection keys, Revisions span, RevisionView past)
             throws IOException {
         boolean hasEnd = source.canShow(span.last());
@@ -129,7 +131,7 @@ record Reversal(
         try (OrderedPairs after = source.at(span.last()).pairs(keys.range(), keys.filter());
                 OrderedPairs before = past.pairs(keys.range(), keys.filter())) {
             DeletedKeys deleted = new DeletedKeys(gone -> Difference.each(before, after, one -> {
-                if (one.to() == null) gone.accept(one.key());
+                if (one.isDeletion()) gone.accept(one.key());
             }));
             return ofKeys(deleted, danger);
         }

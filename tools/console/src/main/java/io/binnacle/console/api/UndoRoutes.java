@@ -6,6 +6,7 @@ import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
 import io.binnacle.console.contract.PlanContract;
+import io.binnacle.console.source.Backups;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Origin;
@@ -20,6 +21,7 @@ import io.binnacle.kubernetes.Node;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.restore.DeletedKeys;
+import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.Revisions;
 import java.io.IOException;
@@ -64,6 +66,13 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
             dangers.add("this would write old" + everywhere);
         }
         List<String> warnings = new ArrayList<>();
+        Revisions gap = source.unlisted();
+        if (gap != null
+                && past.revision() == gap.first() - 1
+                && query.text("at").isEmpty()) {
+            warnings.add("the changes of revisions " + gap + " are in no backup, so these values may be older than"
+                    + " the lost ones");
+        }
         if (query.has("namespace")) warnings.addAll(missingOutside(query.text("namespace"), live, past));
         if (query.has("namespace")) warnings.addAll(source.decoder().survey().warnings());
         Snapshots.Saved saved =
@@ -116,7 +125,9 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
                 ? KeyRange.point(namespaceKey(query))
                 : plain(query).range();
         long until = source.revision(query.text("until"));
-        Revisions span = query.has("prefix") || query.flag("fromSnapshot") ? null : lastDeletion(own.from(), until);
+        Revisions span = query.has("prefix") || query.flag("fromSnapshot")
+                ? null
+                : orUnlisted(lastDeletion(own.from(), until), own.from(), until);
         RevisionView past = source.at(lastWhole(query, own, span == null ? 0 : span.first() - 1, until));
         return span == null ? moment(query, past) : deletion(query, span, past);
     }
@@ -211,11 +222,21 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         return new KeySelection(Keys.under(query.key("prefix")), _ -> true, Scope.Shape.RANGE);
     }
 
+    /** The revisions after the newest backup that are not listed, if they deleted the key; or else the listed deletion. */
+    private @Nullable Revisions orUnlisted(@Nullable Revisions listed, Bytes key, long until) throws IOException {
+        Revisions gap = source.unlisted();
+        if (gap == null || until < gap.last() || (listed != null && listed.last() >= gap.first())) return listed;
+        KeyValue saved = source.at(gap.first() - 1).get(key);
+        return new Difference(saved, source.at(until).get(key)).isDeletion() ? gap : listed;
+    }
+
     /**
      * A key's last deletion up to a revision, or null. A Kubernetes object's begins when it is marked, and a
      * namespace's when its own object is. It lasts until the key is written again.
      */
     private @Nullable Revisions lastDeletion(Bytes key, long until) throws IOException {
+        Backups backups = source.backups();
+        if (backups != null) backups.awaitChanges();
         long began = 0;
         long ended = source.last();
         for (Edit edit : source.listed(1, ended).reversed()) {

@@ -12,6 +12,7 @@ import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.restore.Revisions;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
@@ -401,6 +402,13 @@ public final class Source implements Closeable {
     /** The last revision whose changes have arrived. */
     public long lastEdited() {
         return Math.max(mirror.journal().last(), archived.last());
+    }
+
+    /** The revisions between the backups' changes and the cluster's, which {@link #edits} lacks; null if they meet. */
+    public @Nullable Revisions unlisted() {
+        long own = mirror.journal().first();
+        if (archived.last() == 0 || own == Long.MAX_VALUE || own <= archived.last() + 1) return null;
+        return new Revisions(archived.last() + 1, own - 1);
     }
 
     /** The changes from {@code first} to {@code last} that the journals still hold, once they have arrived. */

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A deletion, as the backups have it.
+ * A deletion, and the revision of the backups that its undo begins with.
  *
  * @param keys picks those that it took
  * @param values turns the state at {@code revisionBefore} into their last values

@@ -5,10 +5,6 @@ import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
-import io.binnacle.archive.history.Burst;
-import io.binnacle.archive.history.ChangeLog;
-import io.binnacle.archive.history.ChangeLogEntry;
-import io.binnacle.archive.history.DeletionSearch;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Bytes;
@@ -43,10 +39,8 @@ import io.binnacle.toolkit.restore.Safeguards;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
+import java.time.Instant;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code put-back}: writes a part of the past into the live cluster. */
@@ -55,7 +49,6 @@ public final class PutBackCommand {
     private static final String ALLOW_OTHER = "allow-other-cluster";
     private static final String BEFORE_DELETION = "before-deletion";
     private static final String DELETION = Revisions.DELETION.name();
-    private static final int NAMED_MAX = 5;
 
     private final Invocation call;
     private final FlagValues flags;
@@ -132,10 +125,12 @@ public final class PutBackCommand {
         try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
                 Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
             Plan end = moment.planTarget(archive);
-            long clusterId = cluster.id(prefixes.keys().range().from());
-            checkCluster(archive.catalog(), end.timeline(), clusterId, cluster);
+            long clusterId = cluster.header(prefixes.keys().range().from()).getClusterId();
+            boolean own = checkCluster(archive.catalog(), end.timeline(), clusterId, cluster);
+            LiveCluster later = own && reachesPastTheBackups(archive, end, clusterId) ? cluster : null;
+            AccidentSearch search = new AccidentSearch(archive, end, later, prefixes, scratch.path(), log);
             CommandResult summary = new CommandResult(call);
-            ArchivedDeletion deletion = deletion(archive, end, scratch.path(), summary);
+            ArchivedDeletion deletion = deletion(search, summary);
             RestorePoint from = deletion == null
                     ? moment
                     : new RestorePoint(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
@@ -145,6 +140,7 @@ public final class PutBackCommand {
                                     archive, scratch.path(), mode, RestoreProgress.logged(log::info), log::warn)
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
                     PutBack writes = new PutBack(safeguards(past, undone), UnaryOperator.identity(), scratch.path())) {
+                if (!from.beforeChangeOf().isEmpty()) search.checkLastChange(from.beforeChangeOf(), past);
                 try (OrderedPairs old = past.pairs(prefixes.keys(), scratch.path())) {
                     writes.compare(
                             new LivePairs(cluster, prefixes.keys()),
@@ -204,8 +200,9 @@ public final class PutBackCommand {
         if (!writes.replacementDanger().isEmpty()) log.warn(writes.replacementDanger());
     }
 
-    /** A cluster that was restored from this archive has another id, but is no stranger. */
-    private void checkCluster(Catalog catalog, long timeline, long liveId, LiveCluster cluster) throws CommandFailure {
+    /** Returns false for a stranger. A cluster that was restored from this archive has another id, but is none. */
+    private boolean checkCluster(Catalog catalog, long timeline, long liveId, LiveCluster cluster)
+            throws CommandFailure {
         long storedId = catalog.facts(Fact.Began.class).stream()
                 .filter(began -> began.timeline() == timeline)
                 .mapToLong(Fact.Began::clusterId)
@@ -215,26 +212,37 @@ public final class PutBackCommand {
                 || catalog.timelines().stream()
                         .map(Timeline::origin)
                         .anyMatch(began -> began.clusterId() == liveId && began.parent() != 0);
-        if (storedId == 0 || storedId == liveId || descends) return;
+        if (storedId == 0 || storedId == liveId || descends) return true;
         String danger =
                 "the backup is of cluster %x, but %s is cluster %x".formatted(storedId, cluster.endpoints(), liveId);
         if (!flags.bool(ALLOW_OTHER) && !flags.bool("dry-run")) {
             throw CommandFailure.of(1, danger + ": check --endpoints and the store, or add --" + ALLOW_OTHER);
         }
         log.warn(danger);
+        return false;
+    }
+
+    /** Whether the flags allow for an accident after the newest backup. None came in a timeline that the cluster left. */
+    private boolean reachesPastTheBackups(Archive archive, Plan end, long liveId) throws IOException {
+        boolean left = archive.catalog().timelines().stream()
+                .anyMatch(one -> one.id() > end.timeline() && one.origin().clusterId() == liveId);
+        if (left) return false;
+        return moment.target() instanceof Target.Latest
+                || (moment.target() instanceof Target.Time(Instant time)
+                        && time.isAfter(end.time())
+                        && end.revision()
+                                == ArchiveHistory.timeline(archive, end.timeline())
+                                        .last());
     }
 
     /** Null if the flags name a moment. */
-    private @Nullable ArchivedDeletion deletion(Archive archive, Plan end, Path scratch, CommandResult summary)
-            throws IOException, CommandFailure {
-        if (namedDeletion == null && !flags.bool(BEFORE_DELETION)) return null;
-        Timeline timeline = ArchiveHistory.timeline(archive, end.timeline());
-        Scope scope = prefixes.learn(archive, timeline, scratch).scope();
-        ChangeLog changes = ArchiveHistory.log(archive, timeline, scratch);
-        if (namedDeletion != null) return ArchivedDeletion.read(changes, scope, namedDeletion);
-        Burst found = findDeletion(changes, scope, end);
-        summary.put("deletion", HistoryText.json(found), HistoryText.sentence(found));
-        return ArchivedDeletion.of(changes, scope, found);
+    private @Nullable ArchivedDeletion deletion(AccidentSearch search, CommandResult summary)
+            throws IOException, CommandFailure, InterruptedException {
+        if (namedDeletion != null) return search.named(namedDeletion);
+        if (!flags.bool(BEFORE_DELETION)) return null;
+        String needsItsMoment =
+                given(Consent.DELETE_NEWER) ? "--delete-newer" : flags.given("to-time") ? "--to-time" : "";
+        return search.last(decoder, needsItsMoment, summary);
     }
 
     private void checkSelection(Replayed past, PutBack writes) throws IOException, CommandFailure {
@@ -288,50 +296,5 @@ public final class PutBackCommand {
         if (skipped > 0) {
             throw CommandFailure.of(1, "some keys were skipped: run the command again to see their new state");
         }
-    }
-
-    /** Searches back from a plan's end for the deletion that {@code --before-deletion} means. Fails if in doubt. */
-    private Burst findDeletion(ChangeLog changes, Scope scope, Plan end) throws IOException {
-        DeletionSearch.Result found = DeletionSearch.find(
-                changes,
-                scope,
-                end.revision(),
-                end.time(),
-                since -> log.info("looking for the deletion before " + HistoryText.time(since) + " too"));
-        List<Burst> candidates = found.candidates();
-        ChangeLogEntry.Gap gap = found.gap();
-        if (candidates.isEmpty()) {
-            throw new IOException("timeline " + end.timeline() + " has no deletion of these keys up to revision "
-                    + end.revision() + " of " + HistoryText.time(end.time())
-                    + (gap == null ? "" : " (" + HistoryText.sentence(gap) + ")")
-                    + ": if it came later, use --latest --only-missing instead of --before-deletion; otherwise check"
-                    + " the name"
-                    + (scope.shape() == Scope.Shape.NAMESPACE
-                            ? " (" + prefixes.survey().searched() + ")"
-                            : "") + " and --timeline");
-        }
-        if (candidates.size() > 1) {
-            throw new IOException("several deletions may be meant, so choose one instead of --before-deletion: "
-                    + offers(candidates) + "; log --deletions lists all");
-        }
-        Burst deletion = candidates.getFirst();
-        if (!found.lesser().isEmpty()) log.warn("there are other deletions: " + offers(found.lesser()));
-        if (gap != null && gap.last() >= deletion.revisionBefore()) log.warn(HistoryText.sentence(gap));
-        if (!deletion.first().dated()
-                && shape != Scope.Shape.KEY
-                && deletion.group().type() != Burst.Type.WHOLE_NAMESPACE) {
-            log.warn("these changes have no times, so only their order tells where the deletion began");
-        }
-        return deletion;
-    }
-
-    private static String offers(List<Burst> deletions) {
-        int older = Math.max(0, deletions.size() - NAMED_MAX);
-        return deletions.stream()
-                        .skip(older)
-                        .map(one ->
-                                "--deletion " + ArchivedDeletion.revisions(one) + " for " + HistoryText.sentence(one))
-                        .collect(Collectors.joining("; "))
-                + (older == 0 ? "" : "; and " + older + " older ones");
     }
 }

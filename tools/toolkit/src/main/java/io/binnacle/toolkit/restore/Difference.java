@@ -78,6 +78,11 @@ public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
         return Check.present(from == null ? to : from).key();
     }
 
+    /** Whether the key was deleted between the states, though it may have been created again. */
+    public boolean isDeletion() {
+        return from != null && (to == null || to.createRevision() > from.modRevision());
+    }
+
     public Kind kind() {
         if (from == null) return Kind.ADDED;
         if (to == null) return Kind.REMOVED;

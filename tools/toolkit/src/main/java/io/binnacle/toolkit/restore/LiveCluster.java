@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Client;
@@ -58,17 +59,17 @@ public record LiveCluster(ClusterConnection cluster, Client client) implements A
         }
     }
 
-    /** The id of the cluster that answers. It asks for a key, which needs no more rights than the work itself. */
-    public long id(Bytes readableKey) throws Failed {
+    /** The cluster's id and revision. It asks for a key, which needs no more rights than the work itself. */
+    public ResponseHeader header(Bytes readableKey) throws Failed {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(readableKey.isEmpty() ? KeyRanges.ZERO : wire(readableKey))
                 .setCountOnly(true)
                 .build();
-        return call(Rpc.range(), request).getHeader().getClusterId();
+        return call(Rpc.range(), request).getHeader();
     }
 
-    @Nullable
-    KeyValue get(Bytes key) throws Failed {
+    /** Null if the key does not exist. */
+    public @Nullable KeyValue get(Bytes key) throws Failed {
         RangeResponse found =
                 call(Rpc.range(), RangeRequest.newBuilder().setKey(wire(key)).build());
         return found.getKvsCount() == 0
