@@ -68,6 +68,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+    </dependency>
     <!-- Writes the answers. The parent gives it the test scope. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -29,6 +29,8 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 /** Many keys are written at once: from snapshots, from a file, or from another prefix. */
 final class PlansTest {
@@ -109,6 +111,28 @@ final class PlansTest {
                         .ok())
                 .contains("monday.gz");
         assertThat(writer.read("/c/", 0)).isEqualTo(Map.of("/c/a", "monday", "/c/early", "1"));
+    }
+
+    @Test
+    void anXzFileBesideASnapshotCountsByItsContent() throws IOException {
+        writer.put("/a", "older");
+        save(endpoint, "older.db");
+        writer.put("/a", "newer");
+        Path newer = save(endpoint, "newer.db");
+        xz("newer.db.xz", Files.readAllBytes(newer));
+        Files.delete(newer);
+        xz("ca.crt.xz", "a certificate".getBytes(StandardCharsets.UTF_8));
+        writer.delete("/a");
+
+        run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y").ok();
+
+        assertThat(writer.read("/", 0)).isEqualTo(Map.of("/a", "newer"));
+    }
+
+    private void xz(String name, byte[] content) throws IOException {
+        try (OutputStream out = new XZOutputStream(Files.newOutputStream(folder.resolve(name)), new LZMA2Options(0))) {
+            out.write(content);
+        }
     }
 
     @Test

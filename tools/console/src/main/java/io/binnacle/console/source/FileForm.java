@@ -10,10 +10,10 @@ enum FileForm {
     GZIP("\\x1f\\x8b", ""),
     /** pzstd begins with a skippable frame. */
     ZSTD("\\x28\\xb5\\x2f\\xfd|[\\x50-\\x5f]\\x2a\\x4d\\x18", ""),
+    XZ("\\xfd7zXZ", ""),
     ZIP("PK(\\x03\\x04|\\x05\\x06|\\x07\\x08)", ""),
     /** Either of bbolt's two meta pages, since one may be damaged. */
     DATABASE("(.{4096})?.{16}\\xed\\xda\\x0c\\xed", ""),
-    XZ("\\xfd7zXZ", "it is packed with xz: unpack it with xz -dk"),
     BZIP2("BZh[1-9]1AY", "it is packed with bzip2: unpack it with bzip2 -dk"),
     LZ4("\\x04\\x22\\x4d\\x18", "it is packed with lz4: unpack it with lz4 -d"),
     SEVEN_ZIP("7z\\xbc\\xaf", "it is packed with 7-Zip: unpack it with 7z x"),

@@ -31,15 +31,19 @@ import org.apache.commons.compress.archivers.zip.ZipMethod;
 import org.apache.commons.io.input.ChecksumInputStream;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.jspecify.annotations.Nullable;
+import org.tukaani.xz.XZIOException;
+import org.tukaani.xz.XZInputStream;
 
 /**
- * Finds the databases in one file, through any layers of tar, zip, gzip and zstd. No name from an archive becomes a
+ * Finds the databases in one file, through any layers of tar, zip, gzip, zstd and xz. No name from an archive becomes a
  * path on disk. One thread uses it, for one file.
  */
 final class Unpacker {
     private static final int LAYERS_MAX = 8;
     private static final int ENTRIES_MAX = 200_000;
     private static final int READ_BYTES = 64 << 10;
+    /** Enough for xz -9. */
+    private static final int XZ_MEMORY_KIB_MAX = 66 << 10;
 
     /** Only its name tells a ruined snapshot from another file. A member's TERM-INDEX.snap has no keys. */
     private static final Pattern SNAPSHOT_NAME =
@@ -98,6 +102,7 @@ final class Unpacker {
             case EOFException _ -> "it is cut short";
             case ZipException _ -> "it is damaged (" + Log.describe(failure) + "): use another copy";
             case ZstdIOException _ -> "it cannot be unpacked (" + Log.describe(failure) + "): try zstd -d --long=31";
+            case XZIOException _ -> "it cannot be unpacked (" + Log.describe(failure) + "): try xz -dk";
             case FileSystemException own when entry.path().equals(own.getFile()) -> FileFault.reason(own);
             default -> Log.describe(failure);
         };
@@ -116,17 +121,21 @@ final class Unpacker {
             case DATABASE -> visitor.database(entry, content);
             case TAR -> readTar(entry, in, layers + 1);
             case ZIP -> readZip(entry, content, layers + 1);
-            case GZIP, ZSTD -> {
-                try (InputStream plain = form == FileForm.GZIP ? new GZIPInputStream(in, READ_BYTES) : unzstd(in)) {
-                    read(entry, name.replaceFirst("(?i)\\.(gz|zst)$", ""), plain, layers + 1);
-                }
-            }
-            case XZ, BZIP2, LZ4, SEVEN_ZIP, RAR, AGE, GPG, OPENSSL, BACKUP -> throw new IOException(form.obstacle());
+            case GZIP -> readPacked(entry, name, new GZIPInputStream(in, READ_BYTES), layers + 1);
+            case ZSTD -> readPacked(entry, name, unzstd(in), layers + 1);
+            case XZ -> readPacked(entry, name, new XZInputStream(in, XZ_MEMORY_KIB_MAX), layers + 1);
+            case BZIP2, LZ4, SEVEN_ZIP, RAR, AGE, GPG, OPENSSL, BACKUP -> throw new IOException(form.obstacle());
             case NAMESAKE -> others++;
             case BLANK, UNKNOWN -> {
                 if (isNamedAsSnapshot(name, form)) throw new IOException(form.obstacle());
                 others++;
             }
+        }
+    }
+
+    private void readPacked(TreeEntry entry, String name, InputStream plain, int layers) throws IOException {
+        try (plain) {
+            read(entry, name.replaceFirst("(?i)\\.(gz|zst|xz)$", ""), plain, layers);
         }
     }
 
@@ -155,7 +164,7 @@ final class Unpacker {
                     fail(entry, unreadable);
                 }
             }
-            in.transferTo(OutputStream.nullOutputStream()); // gzip and zstd end with their checksums
+            in.transferTo(OutputStream.nullOutputStream()); // the compressions end with their checksums
         }
     }
 
@@ -186,7 +195,7 @@ final class Unpacker {
     }
 
     private static InputStream unzip(ZipFile zip, ZipArchiveEntry header) throws IOException {
-        // For xz, Commons Compress needs a library that is not shipped.
+        // Commons Compress puts no bound on the memory of xz in a zip.
         if (!zip.canReadEntryData(header) || header.getMethod() == ZipMethod.XZ.getCode())
             throw new IOException("its zip has a password or a rare compression: unpack it first");
         return ChecksumInputStream.builder()
