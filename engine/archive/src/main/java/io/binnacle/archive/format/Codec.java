@@ -44,7 +44,7 @@ public enum Codec {
     }
 
     /** An expanding stream that refuses bytes after the compressed data. */
-    InputStream expand(InputStream in) throws IOException {
+    public InputStream expand(InputStream in) throws IOException {
         return switch (this) {
             case NONE -> in;
             case GZIP -> Deflate.gunzip(in);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.github.luben.zstd.Zstd;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
@@ -27,6 +28,7 @@ import io.binnacle.wal.WalReading;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,6 +45,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -356,6 +359,27 @@ final class RestoreTest {
                     .contains("cannot restore", file);
         }
         assertThat(site.database("e")).doesNotExist();
+    }
+
+    @Test
+    void aPackedSnapshotIsRestoredOrCalledPacked() throws IOException {
+        site.run("compact --to-revision 22 --snapshot-file saved.db");
+        long revision = site.run("restore -d plain --snapshot-file saved.db").number("revision");
+        byte[] bytes = Files.readAllBytes(site.root.resolve("saved.db"));
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(site.root.resolve("gzip")))) {
+            out.write(bytes);
+        }
+        Files.write(site.root.resolve("zstd"), Zstd.compress(bytes));
+        for (String file : List.of("gzip", "zstd")) {
+            assertThat(site.run("restore -d " + file + ".etcd --snapshot-file " + file)
+                            .number("revision"))
+                    .isEqualTo(revision);
+        }
+
+        Files.write(site.root.resolve("cut"), Arrays.copyOf(Files.readAllBytes(site.root.resolve("gzip")), 99));
+        assertThat(site.run("restore -d e --snapshot-file cut").failure()).contains("cannot be unpacked");
+        Files.writeString(site.root.resolve("bzip2"), "BZh91AY");
+        assertThat(site.run("restore -d e --snapshot-file bzip2").failure()).contains("unpack the snapshot first");
     }
 
     @Test
