@@ -10,6 +10,7 @@ import { KeyName } from "../ui/KeyName";
 import { Notice } from "../ui/Notice";
 import { Pager } from "../ui/Pager";
 import { type Column, Table } from "../ui/Table";
+import { isFailure } from "./resources";
 
 /** Longer cells wrap. */
 const CELL_LENGTH_MAX = 30;
@@ -121,7 +122,11 @@ function ofObjects({ columns, rows }: ObjectTable, now: Time | null): Column<Obj
       title,
       look: rows.some(({ cells }) => (cells[index]?.length ?? 0) > CELL_LENGTH_MAX) ? "wide" : undefined,
       cell: ({ cells, trouble }) =>
-        title === "Status" && trouble !== null ? <Badge tone="warn">{cells[index]}</Badge> : cells[index] || UNKNOWN,
+        title === "Status" && trouble !== null ? (
+          <Badge tone={isFailure(cells[index] ?? "") ? "bad" : "warn"}>{cells[index]}</Badge>
+        ) : (
+          cells[index] || UNKNOWN
+        ),
     }),
   );
   return [

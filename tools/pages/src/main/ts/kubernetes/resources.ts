@@ -24,6 +24,10 @@ const SECTIONS = {
 /** What kubectl calls the kind that a key names. */
 export const resourceOf = (kind: string) => RENAMED.get(kind) ?? kind;
 
+/** Whether a pod's status says that something has failed, and not that it is still on its way. */
+export const isFailure = (status: string) =>
+  /BackOff|Err|Fail|OOMKilled|Evicted|Invalid|CannotRun|Exceeded|OutOf|Unknown/.test(status);
+
 export const nameOf = ({ resource, group }: Kind) => (group ? `${resource}.${group}` : resource);
 
 /** The sections that have any of these kinds. The last one ends with those that none names. */

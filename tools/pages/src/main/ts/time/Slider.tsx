@@ -86,13 +86,17 @@ export function Slider({ timeline, revision, large }: Props) {
   );
 }
 
+/** The slider is in revisions. Their times stand for them only if all are known, so that the axis has one unit. */
 function Axis({ buckets }: Pick<Timeline, "buckets">) {
   const ticks = [0, 0.25, 0.5, 0.75, 1].map((share) => buckets[Math.round(share * (buckets.length - 1))]);
+  const timed = ticks.every((bucket) => bucket?.time);
   return (
     <div class="axis muted">
       {ticks.map((bucket, index) => (
         <span key={index}>
-          {bucket?.time ? clock(bucket.time) : `revision ${index === ticks.length - 1 ? bucket?.last : bucket?.first}`}
+          {timed && bucket?.time
+            ? clock(bucket.time)
+            : `revision ${index === ticks.length - 1 ? bucket?.last : bucket?.first}`}
         </span>
       ))}
     </div>

@@ -9,8 +9,9 @@ import { Scroller } from "../ui/Scroller";
 export function HeatMap({ heat: { axis, columns, rows } }: { heat: Heat }) {
   if (rows.length === 0) return <p class="nothing">The history that is kept has no write here.</p>;
   const most = Math.max(1, ...rows.flatMap(({ writes }) => writes));
+  const timed = columns.every(({ time }) => time);
   const label = (column?: Column) =>
-    column?.time ? `${axis === "time" ? "" : "about "}${clock(column.time)}` : `revision ${column?.first}`;
+    timed && column?.time ? `${axis === "time" ? "" : "about "}${clock(column.time)}` : `revision ${column?.first}`;
   const cell = (writes: number, column: Column | undefined, prefix?: string) => (
     // biome-ignore lint/a11y/useAnchorContent: the cells are hidden from screen readers
     <a
