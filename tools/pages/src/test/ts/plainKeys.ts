@@ -117,6 +117,21 @@ export const PLAIN_KEYS: Claims = {
     await member.call("lease/revoke", { ID: 71 });
   },
 
+  "an undo that leaves out only Events ends in green, with those folded": async ({ ui, member }) => {
+    await member.call("lease/grant", { ID: 72, TTL: 600 });
+    await member.put("/registry/events/calm/e", "{}", "72");
+    const revision = await member.put("/registry/configmaps/calm/c", "{}");
+    await member.call("lease/revoke", { ID: 72 });
+    await member.call("kv/deleterange", { key: base64("/registry/configmaps/calm/c") });
+    const page = await ui.open(`/undo?namespace=calm&at=${revision}`);
+    await button(page, "Put back 1 key").click();
+    await button(page.getByRole("dialog"), "Put back").click();
+    await shows(card(page, "Result").locator(".notice.good"), "Put back 1 key.");
+    assert.equal(await page.getByText("had a lease").isVisible(), false);
+    await page.getByText("1 Event", { exact: true }).click();
+    await page.getByText("had a lease").waitFor();
+  },
+
   "an undo that deletes says so, wants the prefix typed, and can be undone": async ({ ui, member }) => {
     const revision = await member.put("/flags/a", "old");
     await member.put("/flags/b", "new");

@@ -467,6 +467,8 @@ export type UndoPlan = {
   removed: number;
   unchanged: number;
   newerKept: number;
+  shortfall: number;
+  rest: string | null;
   keys: PlannedKey[];
   choices: Choices;
   id: string | null;

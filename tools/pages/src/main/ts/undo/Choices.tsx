@@ -48,7 +48,7 @@ export function Choices({ plan, choice, onChange }: Props) {
           `Also change ${plural(held, "key")} on a living lease, which may take a lock from its holder`,
         )}
       {Object.keys(kinds).length > 1 && (
-        <details class="kinds-to-write">
+        <details class="folded">
           <summary>Choose among {plural(Object.keys(kinds).length, "kind")}</summary>
           <div class="toolbar">
             {Object.entries(kinds).map(([kind, keys]) => (

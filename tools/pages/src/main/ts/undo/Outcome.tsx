@@ -1,7 +1,8 @@
 import { CallError } from "../api/client";
-import type { UndoPlan, UndoResult } from "../api/contract";
+import type { Key, UndoPlan, UndoResult } from "../api/contract";
+import { useAbout } from "../app/about";
 import { go, link, param } from "../app/router";
-import { Badge } from "../ui/Badge";
+import { Badge, type Tone } from "../ui/Badge";
 import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { count, plural, sentence } from "../ui/format";
@@ -53,44 +54,64 @@ export function Outcome() {
   );
 }
 
+interface Row {
+  key: Key;
+  text: string;
+  tone: Tone;
+}
+
 function Result({ result, plan, verb }: Applied) {
+  const { kubernetesPrefix } = useAbout();
   if (result instanceof CallError)
     return <Notice tone="bad">{sentence(result.message)} Make a new plan for the rest, or undo this one.</Notice>;
   const { written, skipped, skips } = result;
-  const { omitted, omittedKeys } = plan.choices;
-  const done = plan.keys.filter(({ key }) => !skips.some((skip) => skip.key === key));
+  const { shortfall, rest } = plan;
+  const done = plan.keys
+    .filter(({ key }) => !skips.some((skip) => skip.key === key))
+    .map(({ key, change }): Row => ({ key, text: change === "removed" ? "deleted" : "written", tone: "good" }));
+  const omitted = plan.choices.omittedKeys.map(
+    ({ key, omission }): Row => ({ key, text: `left out: ${OMISSIONS[omission ?? "declined"]}`, tone: "plain" }),
+  );
+  const planned = shortfall > 0 ? [...omitted, ...done] : [...done, ...omitted];
+  const isEvent = ({ key }: Row) => key.startsWith(`${kubernetesPrefix}events/`);
+  const events = planned.every(isEvent) ? [] : planned.filter(isEvent);
   const rows = [
-    ...skips.map(({ key, reason }) => ({ key, text: reason, done: false })),
-    ...omittedKeys.map(({ key, omission }) => ({
-      key,
-      text: `left out: ${OMISSIONS[omission ?? "declined"]}`,
-      done: false,
-    })),
-    ...done.map(({ key, change }) => ({ key, text: change === "removed" ? "deleted" : "written", done: true })),
+    ...skips.map(({ key, reason }): Row => ({ key, text: reason, tone: "warn" })),
+    ...planned.filter((row) => events.length === 0 || !isEvent(row)),
   ];
   return (
     <>
-      <Notice tone={skipped + omitted > 0 ? "warn" : "good"}>
+      <Notice tone={skipped + shortfall > 0 || rest ? "warn" : "good"}>
         {plan.removed === 0 ? verb : plan.added + plan.changed === 0 ? "Deleted" : `${verb} or deleted`}{" "}
         {plural(written, "key")}.{skipped > 0 && ` Left alone: ${count(skipped)}. Make a new plan for those.`}
-        {omitted > 0 && ` The plan left out ${plural(omitted, "key")}.`}
+        {shortfall > 0 && ` The plan left out ${plural(shortfall, "key")}.`}
+        {rest && ` ${sentence(rest)}`}
       </Notice>
-      <Table
-        label="Result by key"
-        rows={rows}
-        empty="No key was written."
-        columns={[
-          {
-            title: "Key",
-            look: "wide",
-            cell: ({ key }) => <KeyName name={key} href={link("/keys", { key, at: null })} />,
-          },
-          {
-            title: "Result",
-            cell: (row) => <Badge tone={row.done ? "good" : "warn"}>{row.text}</Badge>,
-          },
-        ]}
-      />
+      <Rows label="Result by key" rows={rows} />
+      {events.length > 0 && (
+        <details class="folded">
+          <summary>{plural(events.length, "Event")}</summary>
+          <Rows label="Events" rows={events} />
+        </details>
+      )}
     </>
+  );
+}
+
+function Rows({ label, rows }: { label: string; rows: Row[] }) {
+  return (
+    <Table
+      label={label}
+      rows={rows}
+      empty="No key was written."
+      columns={[
+        {
+          title: "Key",
+          look: "wide",
+          cell: ({ key }) => <KeyName name={key} href={link("/keys", { key, at: null })} />,
+        },
+        { title: "Result", cell: ({ text, tone }) => <Badge tone={tone}>{text}</Badge> },
+      ]}
+    />
   );
 }

@@ -113,10 +113,11 @@ function Summary({ plan, subject }: { plan: UndoPlan; subject: Subject }) {
           <span class="muted">It does not touch {plural(plan.unchanged + plan.newerKept, "other key")}.</span>
         )}
       </p>
-      {plan.id === null && plan.choices.omitted === 0 && (
+      {plan.id === null && plan.choices.omitted + plan.shortfall === 0 && (
         <Notice tone="good">There is nothing to write. The cluster has these values already.</Notice>
       )}
       {plan.danger && <Notice tone="bad">{sentence(plan.danger)}</Notice>}
+      {plan.rest && <Notice tone="warn">{sentence(plan.rest)}</Notice>}
       {plan.warnings.map((warning) => (
         <Notice key={warning} tone="warn">
           {sentence(warning)}

@@ -38,6 +38,7 @@ import java.nio.file.Files;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,8 @@ final class WriteCommands {
                 .describes("""
                     Shows how a key, a prefix or a namespace differs from the past, asks, and writes the old values.
                     Without --at, the past is the newest snapshot that has it. A key that changes meanwhile is left alone.
-                    A namespace or a deletion gets back only the keys that are missing.\
+                    A namespace or a deletion gets back only the keys that are missing.
+                    Exits with 1 if it leaves out a key that you named.\
                     """)
                 .example("binnacle put-back --endpoints 10.0.0.1:2379 --snapshot night.db.gz --namespace shop")
                 .flags(
@@ -215,16 +217,24 @@ final class WriteCommands {
                                 plan.newerKept(),
                                 plan.choices().omitted()))
                 .flush();
-        Stream.concat(plan.warnings().stream(), Stream.ofNullable(plan.danger()))
+        Stream.concat(
+                        plan.warnings().stream(),
+                        Stream.of(plan.rest(), plan.danger()).filter(Objects::nonNull))
                 .forEach(warning -> call.err().line("Warning: " + warning));
         if (flags.bool("dry-run")) return;
         boolean refused = plan.choices().omittedKeys().stream().anyMatch(row -> row.omission() == Omission.UNREADABLE);
         if (plan.id() == null && refused) throw CommandFailure.of(1, "nothing was written: heed the last warning");
-        if (plan.id() == null) return;
+        if (plan.id() != null) write(call, source, plans, plan, plan.id());
+        if (plan.shortfall() > 0) throw PutBack.fellShort(plan.shortfall());
+    }
+
+    private static void write(Invocation call, Source source, Plans plans, PlanContract.UndoPlan plan, String id)
+            throws IOException, CommandFailure, InterruptedException {
+        FlagValues flags = call.flags();
         if (plan.danger() != null && !flags.bool("force"))
             throw CommandFailure.of(1, "nothing was written: heed the last warning, or add --force");
         if (!flags.bool("yes")) Confirmation.require(call, "Write this to " + source.name() + "?");
-        PlanContract.UndoResult result = plans.apply(new Query(Map.of("id", plan.id(), "force", "true")));
+        PlanContract.UndoResult result = plans.apply(new Query(Map.of("id", id, "force", "true")));
         result.skips().forEach(skip -> call.out().line("skipped\t" + Keys.text(skip.key()) + "\t" + skip.reason()));
         call.out().line(result.written() + " written, " + result.skipped() + " skipped");
         if (result.skipped() > 0)

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,11 @@ final class RandomUndoTest {
         Object[] line = {
             "put-back", "--endpoints=" + endpoint, "--" + scope + "=" + name, "--deletion=" + deletion, "-y"
         };
+        Map<String, String> now = living;
+        boolean whole = expected.entrySet().stream()
+                .allMatch(
+                        lost -> now.getOrDefault(lost.getKey(), lost.getValue()).equals(lost.getValue()));
+        Consumer<Run> ends = run -> assertThat(run.exit()).as(run.err()).isEqualTo(whole ? 0 : 1);
         switch (round / 2 % 4) {
             case 0 -> {
                 JsonNode id = console.post("/api/undo/plan", Map.of(scope, name, "deletion", deletion))
@@ -67,17 +73,16 @@ final class RandomUndoTest {
                 if (!id.isNull())
                     console.post("/api/undo/apply", Map.of("id", id.asText())).ok();
             }
-            case 1 -> Run.of(line).ok();
+            case 1 -> ends.accept(Run.of(line));
             case 2 -> {
                 backUp();
-                Run.ofBackups(backups, line).ok();
+                ends.accept(Run.ofBackups(backups, line));
             }
             default -> {
                 backUp();
                 writer.compact();
-                Run.of(Stream.concat(Stream.of(line), Stream.of("--store-folder=" + backups))
-                                .toArray())
-                        .ok();
+                ends.accept(Run.of(Stream.concat(Stream.of(line), Stream.of("--store-folder=" + backups))
+                        .toArray()));
             }
         }
         expected.putAll(living);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -82,14 +83,16 @@ final class SafeguardsTest {
         writer.put(CLAIM, object("c2", ""));
         Map<String, String> expected = writer.read("/", 0);
 
-        assertThat(goBack(program, at, "--namespace=shop").ok())
+        Run partial = goBack(program, at, "--namespace=shop");
+        assertThat(partial.refusal()).contains("left out 6 keys that you named");
+        assertThat(partial.out())
                 .startsWith("This brings back 1 key, overwrites none and leaves out 6 keys.")
                 .contains(CLAIM + "\tit was made anew", "pods/shop/web\tits owner was made anew");
         expected.put(NAMESPACE, object("n", ""));
         assertThat(writer.read("/", 0)).isEqualTo(expected);
 
-        goBack(program, at, "--etcd-key=" + CLAIM).ok();
-        goBack(program, at, "--namespace=shop --overwrite").ok();
+        goBack(program, at, "--etcd-key=" + CLAIM).refusal();
+        goBack(program, at, "--namespace=shop --overwrite").refusal();
         expected.put(settings, object("s", ""));
         assertThat(writer.read("/", 0)).isEqualTo(expected);
 
@@ -127,6 +130,51 @@ final class SafeguardsTest {
         Files.writeString(file, configuration + "  - identity: {}\n");
         assertThat(goBack(program, at, flags).err()).contains("namespace shop is gone");
         assertThat(writer.read(SECRET, 0)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"binnacle", "etcdbrctl"})
+    void aCommandFailsIfItLeavesOutWhatWasNamedUnlessThatWasAskedFor(String program) {
+        String event = "/registry/events/shop/e";
+        writer.put(NAMESPACE, object("n", ""));
+        writer.put(event, object("e", ""));
+        long at = writer.put(CLAIM, object("c", ""));
+        writer.put(event, object("e", "") + " ");
+        writer.delete(CLAIM);
+        assertThat(goBack(program, at, "--namespace=shop").ok()).contains("leaves out 1 key");
+
+        writer.put(CLAIM, object("c2", ""));
+        assertThat(goBack(program, at, "--namespace=shop").refusal()).contains("left out 1 key that you named");
+        goBack(program, at, "--namespace=shop --dry-run").ok();
+        goBack(program, at, "--namespace=shop --only-missing").ok();
+        if (program.equals("binnacle"))
+            goBack(program, at, "--namespace=shop --without-key=" + CLAIM).ok();
+    }
+
+    @Test
+    void theUndoOfABurstsMainPartNamesTheRestAndTheWholeIsOfferedToo() {
+        writer.put("/app/licence", "");
+        writer.fill(9, at -> "/app/users/" + at, "");
+        Map<String, String> whole = writer.read("/", 0);
+        whole.keySet().forEach(writer::delete);
+        try (RunningConsole console = console()) {
+            console.get("/api/changes").ok();
+            Map<String, JsonNode> plans = new TreeMap<>();
+            for (JsonNode burst : console.get("/api/timeline").ok().get("bursts")) {
+                if (!burst.get("kind").asText().equals("deleted")) continue;
+                String name = burst.get("name").asText();
+                var subject = Map.of("prefix", name, "deletion", burst.get("first") + "-" + burst.get("last"));
+                plans.put(name, console.post("/api/undo/plan", subject).ok());
+            }
+            assertThat(plans).containsOnlyKeys("/app/", "/app/users/");
+            assertThat(plans.values().stream().map(plan -> plan.get("added").asInt()))
+                    .containsExactly(10, 9);
+            assertThat(plans.values().stream().map(plan -> plan.get("rest").asText("")))
+                    .containsExactly(
+                            "",
+                            "deleted in the same burst, but left out of this plan: /app/licence. To get those too, undo"
+                                    + " revisions 4-13 under /app/");
+        }
     }
 
     @Test

@@ -277,7 +277,7 @@ final class PutBackIT {
         Map<String, String> held = everything();
 
         String line = "put-back -o json --prefix /pg/ --latest --yes";
-        assertThat(run(0, line)).contains("\"heldOmitted\":1", "--with-held");
+        assertThat(run(1, line)).contains("\"heldOmitted\":1", "--with-held");
         assertThat(everything()).isEqualTo(held);
         run(0, line + " --with-held");
         assertThat(everything()).isEqualTo(old);

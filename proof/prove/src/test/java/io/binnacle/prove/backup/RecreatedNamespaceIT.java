@@ -100,12 +100,14 @@ final class RecreatedNamespaceIT {
         assertThat(binnacle("put-back", endpoints, "--etcd-key=" + PLAIN_SECRET, "--at=" + beforeEncryption, "-y")
                         .stderr())
                 .contains("no live value is unencrypted");
-        binnacle("put-back", endpoints, "--snapshot", snapshot, "--namespace=shop", "--overwrite", "-y")
-                .output();
+        assertThat(binnacle("put-back", endpoints, "--snapshot", snapshot, "--namespace=shop", "--overwrite", "-y")
+                        .stderr())
+                .contains("that you named");
         assertUnharmed("snapshot", living);
 
-        folder.run("put-back", folder.flags(endpoints, "--namespace=shop", "--before-deletion", "-y"))
-                .output();
+        assertThat(folder.run("put-back", folder.flags(endpoints, "--namespace=shop", "--before-deletion", "-y"))
+                        .stderr())
+                .contains("that you named");
         assertUnharmed("backups", living);
 
         String export = binnacle(

@@ -105,6 +105,7 @@ public record BulkRoutes(Source source, Plans plans) {
                 source.at(""),
                 () -> pairs(all.tailMap(first)),
                 file.warnings(),
+                null,
                 List.of(),
                 Reversal.NONE,
                 UnaryOperator.identity());

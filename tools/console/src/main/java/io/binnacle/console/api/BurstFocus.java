@@ -23,11 +23,9 @@ final class BurstFocus {
 
     private BurstFocus() {}
 
-    /** The main part, and also the whole if the rest could be a burst. Takes the edits of its revisions. */
+    /** The main part, and also the whole if that has more. Takes the edits of its revisions. */
     static List<Contract.Burst> of(Contract.Burst burst, List<Edit> edits) {
-        List<Edit> all = edits.stream()
-                .filter(edit -> !edit.after().exists() && edit.key().startsWith(burst.name()))
-                .toList();
+        List<Edit> all = deletions(burst, edits);
         if (all.size() != burst.count()) return List.of(burst);
         List<Edit> main = largest(all, Edit::revision);
         if (!isMostOf(main, all)) main = all;
@@ -50,7 +48,14 @@ final class BurstFocus {
                 first.time() == null ? burst.time() : first.time(),
                 main.size(),
                 burst.partial());
-        return all.size() - main.size() < KEYS_MIN ? List.of(narrow) : List.of(narrow, burst);
+        return main.size() == all.size() ? List.of(narrow) : List.of(narrow, burst);
+    }
+
+    /** Picks a burst's deletions from the edits of its revisions. */
+    static List<Edit> deletions(Contract.Burst burst, List<Edit> edits) {
+        return edits.stream()
+                .filter(edit -> !edit.after().exists() && edit.key().startsWith(burst.name()))
+                .toList();
     }
 
     private static List<Edit> largest(List<Edit> edits, Function<Edit, Object> group) {

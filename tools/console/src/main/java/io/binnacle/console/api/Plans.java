@@ -82,6 +82,7 @@ public final class Plans implements Closeable {
      * @param subject for the log
      * @param deletes whether selected keys that are not wanted are deleted
      * @param past the moment that the wanted keys and their leases come from
+     * @param rest names the keys that went in the same burst and are not selected; null if there are none
      * @param dangers why the plan needs force
      * @param original gives the key that a key is copied from, or that key itself
      */
@@ -92,6 +93,7 @@ public final class Plans implements Closeable {
             RevisionView past,
             Wanted wanted,
             List<String> warnings,
+            @Nullable String rest,
             List<String> dangers,
             Reversal reversal,
             UnaryOperator<Bytes> original) {
@@ -102,7 +104,7 @@ public final class Plans implements Closeable {
                 RevisionView past,
                 Wanted wanted,
                 UnaryOperator<Bytes> original) {
-            this(subject, keys, deletes, past, wanted, List.of(), List.of(), Reversal.NONE, original);
+            this(subject, keys, deletes, past, wanted, List.of(), null, List.of(), Reversal.NONE, original);
         }
     }
 
@@ -155,6 +157,8 @@ public final class Plans implements Closeable {
                     new Contract.Counts(writes::count),
                     writes.count(Difference.Kind.UNCHANGED),
                     writes.newerKept(),
+                    writes.shortfall() + filter.irrecoverable(),
+                    draft.rest,
                     rows.written,
                     new PlanContract.Choices(
                             safeguards.met(Omission.EXISTS),
@@ -224,7 +228,7 @@ public final class Plans implements Closeable {
         try (OrderedPairs now =
                         live.pairs(draft.keys.range(), draft.keys.filter().and(filter::see));
                 OrderedPairs then = draft.wanted.open()) {
-            writes.compare(now, then, filter::admit);
+            writes.compare(now, then, filter::wants);
         } catch (PutBack.Incomplete incomplete) {
             throw new Problem(Problem.Kind.CONFLICT, incomplete.getMessage() + ": choose an earlier moment");
         }
@@ -240,7 +244,7 @@ public final class Plans implements Closeable {
         Rows rows = new Rows(new ArrayList<>(), new ArrayList<>());
         Set<Omission> reasons = EnumSet.noneOf(Omission.class);
         plan.writes.each((difference, omission) -> {
-            filter.see(difference.key());
+            filter.note(difference, omission);
             KeyValue old = difference.to();
             if (omission == null && old != null && old.lease() != 0) noteLease(old.lease(), past, plan.ttls);
             List<PlanContract.PlannedKey> list = omission == null ? rows.written : rows.omitted;

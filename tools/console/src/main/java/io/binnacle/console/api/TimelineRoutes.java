@@ -20,9 +20,11 @@ import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Span;
 import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Decoder;
+import io.binnacle.toolkit.restore.Revisions;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,16 @@ public record TimelineRoutes(Source source) {
                         .toList(),
                 reading,
                 notes(oldest, reading != null));
+    }
+
+    /** The widest burst of deletions that holds those of a prefix in some revisions, or null. */
+    Contract.@Nullable Burst around(Bytes prefix, Revisions span) throws IOException {
+        return bursts(source.spans().getFirst().first(), source.last()).stream()
+                .filter(one -> one.kind() == ChangeLogEntry.Kind.DELETED && one.group() == Burst.Type.PREFIX)
+                .filter(one ->
+                        prefix.startsWith(one.name()) && one.first() <= span.first() && span.last() <= one.last())
+                .max(Comparator.comparingLong(Contract.Burst::count))
+                .orElse(null);
     }
 
     /** A deletion that has partly left the journal is joined again. One whose start is not known says so. */

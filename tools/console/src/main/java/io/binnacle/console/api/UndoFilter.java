@@ -7,6 +7,7 @@ import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.toolkit.restore.Difference;
+import io.binnacle.toolkit.restore.Omission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,19 +53,20 @@ final class UndoFilter {
         return true;
     }
 
-    boolean admit(Difference write) {
-        String key = Keys.text(write.key());
-        if (!admitKind(write.key()) || withoutKeys.contains(key)) return false;
-        if (reversal.hasChangedSince(write)) changedSince = key;
-        if (reversal.skipsAChange(write)) outdated = key;
-        return true;
+    boolean wants(Difference write) {
+        String kind = kind(write.key());
+        return !withoutKeys.contains(Keys.text(write.key())) && (kind.isEmpty() || !withoutKinds.contains(kind));
     }
 
-    private boolean admitKind(Bytes key) {
-        String kind = kind(key);
-        if (kind.isEmpty()) return true;
-        if (kinds.size() < KINDS_MAX || kinds.containsKey(kind)) kinds.merge(kind, 1L, Long::sum);
-        return !withoutKinds.contains(kind);
+    /** Notes a row of the plan. {@code omission} is null for a key that is written. */
+    void note(Difference write, @Nullable Omission omission) {
+        see(write.key());
+        if (omission != null && omission != Omission.DECLINED) return;
+        String kind = kind(write.key());
+        if (!kind.isEmpty() && (kinds.size() < KINDS_MAX || kinds.containsKey(kind))) kinds.merge(kind, 1L, Long::sum);
+        if (omission != null) return;
+        if (reversal.hasChangedSince(write)) changedSince = Keys.text(write.key());
+        if (reversal.skipsAChange(write)) outdated = Keys.text(write.key());
     }
 
     private String kind(Bytes key) {
@@ -92,6 +94,11 @@ final class UndoFilter {
         if (unseen.isEmpty()) return List.of();
         return List.of("lost keys that are newer than this past, and cannot come back: " + unseen.size() + ", such as "
                 + Keys.text(unseen.first()));
+    }
+
+    /** How many lost keys cannot come back, because they are newer than the past. */
+    long irrecoverable() {
+        return unseen.size();
     }
 
     /** How many keys of each kind the safeguards have admitted. */

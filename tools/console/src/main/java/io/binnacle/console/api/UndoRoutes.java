@@ -5,6 +5,7 @@ import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
+import io.binnacle.console.contract.Contract;
 import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.source.Backups;
 import io.binnacle.console.source.Edit;
@@ -49,6 +50,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
     private record Goal(KeySelection keys, RevisionView past, Reversal reversal, String flag) {}
 
     private static final List<String> SUBJECTS = List.of("key", "prefix", "namespace");
+    private static final int NAMED_MAX = 10;
 
     /** Compares some keys with the past, and keeps the writes that lead back to it. */
     public PlanContract.UndoPlan plan(Query query) throws IOException {
@@ -91,10 +93,29 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
                 past,
                 () -> goal.reversal.values().apply(past.pairs(keys.range(), keys.filter())),
                 warnings,
+                rest(query, keys, live),
                 dangers,
                 goal.reversal,
                 UnaryOperator.identity());
         return plans.make(draft, query, "brings back", commands.line(query, goal.flag));
+    }
+
+    /** Names the keys that are still gone from the burst around a prefix's deletion; null if there are none. */
+    private @Nullable String rest(Query query, KeySelection keys, RevisionView live) throws IOException {
+        Revisions span = query.has("prefix") ? Revisions.parse(query.text("deletion")) : null;
+        Contract.Burst whole = span == null ? null : new TimelineRoutes(source).around(query.key("prefix"), span);
+        if (span == null || whole == null) return null;
+        List<String> gone = new ArrayList<>();
+        for (Edit edit : BurstFocus.deletions(whole, source.editsSoFar(whole.first(), whole.last()))) {
+            boolean planned =
+                    keys.contains(edit.key()) && edit.revision() >= span.first() && edit.revision() <= span.last();
+            if (!planned && gone.size() <= NAMED_MAX && live.get(edit.key()) == null) gone.add(Keys.text(edit.key()));
+        }
+        if (gone.isEmpty()) return null;
+        if (gone.size() > NAMED_MAX) gone.set(NAMED_MAX, "and more");
+        return "deleted in the same burst, but left out of this plan: " + String.join(", ", gone)
+                + ". To get those too, undo revisions " + new Revisions(whole.first(), whole.last()) + " under "
+                + Keys.text(whole.name());
     }
 
     /** {@code undo} is the id of an applied plan, or a list of revisions. */
@@ -222,7 +243,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         return new KeySelection(Keys.under(query.key("prefix")), _ -> true, Scope.Shape.RANGE);
     }
 
-    /** The revisions after the newest backup that are not listed, if they deleted the key; or else the listed deletion. */
+    /** The unlisted revisions after the newest backup, if they deleted the key; or else the listed deletion. */
     private @Nullable Revisions orUnlisted(@Nullable Revisions listed, Bytes key, long until) throws IOException {
         Revisions gap = source.unlisted();
         if (gap == null || until < gap.last() || (listed != null && listed.last() >= gap.first())) return listed;

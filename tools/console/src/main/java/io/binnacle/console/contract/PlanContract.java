@@ -17,6 +17,8 @@ public interface PlanContract {
      * What putting back the shown moment would write, with the first of the keys: deletions, overwrites, the rest.
      *
      * @param newerKept the keys that did not exist then, and stay
+     * @param shortfall the keys that were named and do not come back, though nobody asked for that
+     * @param rest names the keys that were deleted in the same burst, and are no part of the plan
      * @param id null if there is nothing to write; only the newest plans are kept, for ten minutes
      * @param danger if set, applying the plan needs {@code force}
      */
@@ -27,6 +29,8 @@ public interface PlanContract {
             @JsonUnwrapped Counts counts,
             long unchanged,
             long newerKept,
+            long shortfall,
+            @Nullable String rest,
             List<PlannedKey> keys,
             Choices choices,
             @Nullable String id,

@@ -149,8 +149,8 @@ final class AccidentSearch {
     }
 
     /**
-     * Fails if {@code --before-change-of} has found an older change than the key's last. That does not matter if the key
-     * is already as it was then, as when the command is run again.
+     * Fails if {@code --before-change-of} has found an older change than the key's last. That does not matter if the
+     * key is already as it was then, as when the command is run again.
      */
     void checkLastChange(Bytes key, Replayed past) throws IOException, CommandFailure, InterruptedException {
         if (cluster == null) return;

@@ -95,7 +95,8 @@ public final class PutBackCommand {
                 .describes("""
                     Shows how a key, range, prefix or Kubernetes namespace differs from a moment of the past, asks,
                     and writes the old values, owners before what they own. A key that changes in the meantime is
-                    reported and left alone. A namespace or a deletion gets back only the keys that are missing.\
+                    reported and left alone. A namespace or a deletion gets back only the keys that are missing.
+                    Exits with 1 if it leaves out a key that you named.\
                     """)
                 .flags(ArchiveFlags.flags())
                 .flags(ClusterFlags.flags())
@@ -155,9 +156,12 @@ public final class PutBackCommand {
                         .put("endpoints", cluster.endpoints());
                 show(writes, summary, cluster);
                 checkEncryption(writes.encryptionDanger(cluster));
-                if (flags.bool("dry-run") || writes.changes() == 0) return;
-                if (!flags.bool("yes")) confirm(clusterId, cluster, writes.changes());
-                write(cluster, past, writes);
+                if (flags.bool("dry-run")) return;
+                if (writes.changes() > 0) {
+                    if (!flags.bool("yes")) confirm(clusterId, cluster, writes.changes());
+                    write(cluster, past, writes);
+                }
+                if (writes.shortfall() > 0) throw PutBack.fellShort(writes.shortfall());
             }
         }
     }
@@ -193,6 +197,7 @@ public final class PutBackCommand {
         summary.counts(writes::count)
                 .put("newerKept", writes.newerKept())
                 .put("omitted", writes.omitted())
+                .put("shortfall", writes.shortfall())
                 .put("leasedOmitted", writes.omitted(Omission.DECLINED))
                 .put("heldOmitted", writes.omitted(Omission.HELD))
                 .print(call.out());
@@ -222,7 +227,7 @@ public final class PutBackCommand {
         return false;
     }
 
-    /** Whether the flags allow for an accident after the newest backup. None came in a timeline that the cluster left. */
+    /** Whether the flags allow for an accident after the newest backup, and the cluster is still in that timeline. */
     private boolean reachesPastTheBackups(Archive archive, Plan end, long liveId) throws IOException {
         boolean left = archive.catalog().timelines().stream()
                 .anyMatch(one -> one.id() > end.timeline() && one.origin().clusterId() == liveId);

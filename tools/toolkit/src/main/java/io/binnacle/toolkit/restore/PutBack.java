@@ -2,6 +2,7 @@ package io.binnacle.toolkit.restore;
 
 import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.base.Bytes;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.restore.OrderedPairs;
 import java.io.Closeable;
 import java.io.IOException;
@@ -80,6 +81,7 @@ public final class PutBack implements Closeable {
     private long unchanged;
     private long newerKept;
     private long replaced;
+    private long shortfall;
 
     /**
      * Spools into files in the scratch directory.
@@ -95,7 +97,7 @@ public final class PutBack implements Closeable {
         warnings = new ObjectWarnings(safeguards);
     }
 
-    /** Compares the keys now and then, once. {@code wanted} may decline a write that the safeguards admit. */
+    /** Compares the keys now and then, once. {@code wanted} is false for a write that the user declines. */
     public void compare(OrderedPairs live, OrderedPairs past, Predicate<Difference> wanted) throws IOException {
         Difference.each(live, past, difference -> {
             safeguards.checkWhole(difference);
@@ -115,6 +117,7 @@ public final class PutBack implements Closeable {
                 plan(index, write);
             } else {
                 omitted.computeIfAbsent(omission, _ -> new BitSet()).set(index);
+                if (wanted.test(write) && safeguards.fallsShort(write, omission)) shortfall++;
             }
         });
     }
@@ -190,6 +193,19 @@ public final class PutBack implements Closeable {
 
     public long omitted(Omission why) {
         return omitted.getOrDefault(why, new BitSet()).cardinality();
+    }
+
+    /** How many of the omitted keys the user has named, and has not asked to leave out. */
+    public long shortfall() {
+        return shortfall;
+    }
+
+    /** The failure of a command that has written all it planned, but less than the user named. */
+    public static CommandFailure fellShort(long shortfall) {
+        return CommandFailure.of(
+                1,
+                "left out " + keys(shortfall) + " that you named: the plan above says why, and --only-missing accepts"
+                        + " those that exist");
     }
 
     public List<String> warnings(LiveCluster cluster) throws IOException {

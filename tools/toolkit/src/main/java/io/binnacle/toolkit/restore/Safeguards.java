@@ -100,6 +100,17 @@ public final class Safeguards {
         return hasLease(write.to()) && stands(Omission.LEASED, consent.withLeased()) ? Omission.LEASED : null;
     }
 
+    /** Whether to leave a key out gives the user less than they named. Nobody names a namespace for its Events. */
+    boolean fallsShort(Difference write, Omission omission) {
+        KubernetesKey object = shape == Scope.Shape.NAMESPACE ? decoder.key(write.key()) : null;
+        if (object != null && object.isEvent()) return false;
+        return switch (omission) {
+            case PRESENT, OTHER_DELETION, DECLINED -> false;
+            case RECREATED, HELD -> !consent.onlyMissing();
+            case UNREADABLE, EXISTS, ORPHAN, LEASED -> true;
+        };
+    }
+
     /** An object that is marked for deletion is as good as missing. */
     private boolean unmarks(Difference write) {
         return !consent.onlyMissing() && isTerminating(write.from()) && !isTerminating(write.to());
