@@ -6,4 +6,6 @@ def run(program, *words, **how):
     return subprocess.run([f'{BIN}/{program}', *words, '--endpoints=' + URL], stderr=subprocess.PIPE, text=True, timeout=100, **how)
 def delete(key): ask(URL + '/v3/kv/deleterange', {'key': b64(key)})
 def thing(kind, name, meta={}, **body): return json.dumps({'apiVersion': 'v1', 'kind': kind, 'metadata': {'name': name, **meta}, **body})
+def backups(*words): return run('etcdbrctl', *words, '--store-folder=store')
+def back_up(): (done := backups('snapshot', '--once')).returncode and unfit(done.stderr)
 member()
