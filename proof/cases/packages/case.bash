@@ -23,7 +23,7 @@ need() { for program; do try sh -c "command -v $program" || skip "$program"; don
 need systemctl systemd-sysusers
 ! try sh -c 'command -v etcd || systemctl is-enabled etcd' || skip "a ROOT without etcd"
 
-unit() { printf '%s\n' [Service] Type=notify "$@" [Install] WantedBy=multi-user.target; }
+unit() { printf '%s\n' [Service] Type=notify "$@" [Install] WantedBy=multi-user.target Alias=etcd2.service; }
 is_enabled() { try systemctl is-enabled etcd; }
 may_found() { ! grep -qsx Environment=BINNACLE_TAKEOVER=on "$r"/etc/systemd/system/etcd.service.d/*.conf; }
 
