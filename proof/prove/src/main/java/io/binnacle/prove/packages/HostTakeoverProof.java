@@ -135,7 +135,7 @@ record HostTakeoverProof(Podman podman, Path debian, Built release, Path etcd) {
             %install
             install -D $2/server %buildroot/usr/bin/etcd && cp $2/etcdctl %buildroot/usr/bin
             install -D -m 644 $1/srv/etcd.service -t %buildroot/usr/lib/systemd/system
-            mkdir -p %buildroot/{etc,var/lib}/etcd
+            mkdir -p %buildroot/etc/etcd %buildroot/var/lib/etcd
             echo ETCD_DATA_DIR=/var/lib/etcd/default.etcd >%buildroot/etc/etcd/etcd.conf
             %preun
             systemctl --no-reload disable --now etcd
