@@ -37,12 +37,6 @@ export const DEMO: Claims<{ ui: Console }> = {
     await checkAccessible(page);
   },
 
-  "a crash loop is red, and a pending pod amber": async ({ ui }) => {
-    const pods = card(await ui.open("/kubernetes?troubled=1"), "pods");
-    await shows(pods.locator(".badge.warn"), "Pending");
-    await shows(pods.locator(".badge.bad"), "CrashLoopBackOff");
-  },
-
   "the axis of History has one unit": async ({ ui }) => {
     const ticks = (await ui.open("/history")).locator(".slider .axis > span");
     await ticks.first().waitFor();

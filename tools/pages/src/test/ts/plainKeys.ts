@@ -128,8 +128,24 @@ export const PLAIN_KEYS: Claims = {
     await button(page.getByRole("dialog"), "Put back").click();
     await shows(card(page, "Result").locator(".notice.good"), "Put back 1 key.");
     assert.equal(await page.getByText("had a lease").isVisible(), false);
-    await page.getByText("1 Event", { exact: true }).click();
+    await page.getByText("1 Event left out").click();
     await page.getByText("had a lease").waitFor();
+  },
+
+  "a crash loop is red, and a pending pod amber": async ({ ui, member }) => {
+    const containerStatuses = [{ name: "web", state: { waiting: { reason: "CrashLoopBackOff" } } }];
+    const statuses = { looping: { phase: "Running", containerStatuses }, pending: { phase: "Pending" } };
+    for (const [name, status] of Object.entries(statuses)) {
+      const pod = { apiVersion: "v1", kind: "Pod", metadata: { name, namespace: "tones" }, status };
+      await member.put(`/registry/pods/tones/${name}`, JSON.stringify(pod));
+    }
+    const pods = card(await ui.open("/kubernetes?namespace=tones"), "pods");
+    await shows(pods.locator(".badge.warn"), "Pending");
+    await shows(pods.locator(".badge.bad"), "CrashLoopBackOff");
+    await member.call("kv/deleterange", {
+      key: base64("/registry/pods/tones/"),
+      range_end: base64("/registry/pods/tones0"),
+    });
   },
 
   "an undo that deletes says so, wants the prefix typed, and can be undone": async ({ ui, member }) => {

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Timeline } from "../api/contract";
 import { changed, go } from "../app/router";
-import { clock } from "../ui/format";
+import { axisLabels, clock } from "../ui/format";
 import { Bars } from "./Bars";
 import { describe, isLoss, shownBy } from "./timeline";
 
@@ -86,18 +86,15 @@ export function Slider({ timeline, revision, large }: Props) {
   );
 }
 
-/** The slider is in revisions. Their times stand for them only if all are known, so that the axis has one unit. */
 function Axis({ buckets }: Pick<Timeline, "buckets">) {
-  const ticks = [0, 0.25, 0.5, 0.75, 1].map((share) => buckets[Math.round(share * (buckets.length - 1))]);
-  const timed = ticks.every((bucket) => bucket?.time);
+  const ticks = [0, 0.25, 0.5, 0.75, 1].map((share) => {
+    const bucket = buckets[Math.round(share * (buckets.length - 1))];
+    return { time: bucket?.time, revision: share === 1 ? bucket?.last : bucket?.first };
+  });
   return (
     <div class="axis muted">
-      {ticks.map((bucket, index) => (
-        <span key={index}>
-          {timed && bucket?.time
-            ? clock(bucket.time)
-            : `revision ${index === ticks.length - 1 ? bucket?.last : bucket?.first}`}
-        </span>
+      {axisLabels(ticks).map((label, index) => (
+        <span key={index}>{label}</span>
       ))}
     </div>
   );

@@ -86,6 +86,12 @@ export function clock(time: Time): string {
   return day === DAY.format(new Date()) ? CLOCK.format(date) : `${day} ${CLOCK.format(date)}`;
 }
 
+/** Labels an axis in one unit: with times if at least two ticks have one, or else with revisions. */
+export function axisLabels(ticks: { time?: Time | null; revision?: number }[], about = ""): string[] {
+  if (ticks.filter(({ time }) => time).length < 2) return ticks.map(({ revision }) => `revision ${revision}`);
+  return ticks.map(({ time }) => (time ? about + clock(time) : "time unknown"));
+}
+
 /** The zone of all times on the pages. */
 export const ZONE = CLOCK.resolvedOptions().timeZone;
 

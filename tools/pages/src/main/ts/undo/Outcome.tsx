@@ -90,7 +90,10 @@ function Result({ result, plan, verb }: Applied) {
       <Rows label="Result by key" rows={rows} />
       {events.length > 0 && (
         <details class="folded">
-          <summary>{plural(events.length, "Event")}</summary>
+          <summary>
+            {plural(events.length, "Event")}
+            {events.every(({ tone }) => tone === "plain") && " left out"}
+          </summary>
           <Rows label="Events" rows={events} />
         </details>
       )}

@@ -1,7 +1,7 @@
 import type { Column, Heat } from "../api/contract";
 import { changed, link } from "../app/router";
 import { foldersOf } from "../ui/Crumbs";
-import { clock, count, plural } from "../ui/format";
+import { axisLabels, clock, count, plural } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Scroller } from "../ui/Scroller";
 
@@ -9,9 +9,12 @@ import { Scroller } from "../ui/Scroller";
 export function HeatMap({ heat: { axis, columns, rows } }: { heat: Heat }) {
   if (rows.length === 0) return <p class="nothing">The history that is kept has no write here.</p>;
   const most = Math.max(1, ...rows.flatMap(({ writes }) => writes));
-  const timed = columns.every(({ time }) => time);
-  const label = (column?: Column) =>
-    timed && column?.time ? `${axis === "time" ? "" : "about "}${clock(column.time)}` : `revision ${column?.first}`;
+  const about = axis === "time" ? "" : "about ";
+  const label = (column?: Column) => (column?.time ? about + clock(column.time) : `revision ${column?.first}`);
+  const ticks = [columns[0], columns[columns.length >> 1], columns.at(-1)].map((column) => ({
+    time: column?.time,
+    revision: column?.first,
+  }));
   const cell = (writes: number, column: Column | undefined, prefix?: string) => (
     // biome-ignore lint/a11y/useAnchorContent: the cells are hidden from screen readers
     <a
@@ -45,9 +48,9 @@ export function HeatMap({ heat: { axis, columns, rows } }: { heat: Heat }) {
         <li class="muted">
           <span />
           <span class="axis">
-            <span>{label(columns[0])}</span>
-            <span>{label(columns[columns.length >> 1])}</span>
-            <span>{label(columns.at(-1))}</span>
+            {axisLabels(ticks, about).map((text, index) => (
+              <span key={index}>{text}</span>
+            ))}
           </span>
           <span>writes</span>
         </li>
