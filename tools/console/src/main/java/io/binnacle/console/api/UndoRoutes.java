@@ -29,7 +29,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -105,15 +107,16 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         Revisions span = query.has("prefix") ? Revisions.parse(query.text("deletion")) : null;
         Contract.Burst whole = span == null ? null : new TimelineRoutes(source).around(query.key("prefix"), span);
         if (span == null || whole == null) return null;
-        List<String> gone = new ArrayList<>();
+        NavigableSet<Bytes> gone = new TreeSet<>();
         for (Edit edit : BurstFocus.deletions(whole, source.editsSoFar(whole.first(), whole.last()))) {
-            boolean planned =
-                    keys.contains(edit.key()) && edit.revision() >= span.first() && edit.revision() <= span.last();
-            if (!planned && gone.size() <= NAMED_MAX && live.get(edit.key()) == null) gone.add(Keys.text(edit.key()));
+            if (!keys.contains(edit.key()) || edit.revision() < span.first() || edit.revision() > span.last())
+                gone.add(edit.key());
         }
+        if (!gone.isEmpty()) live.each(selection(gone).range(), gone::contains, pair -> gone.remove(pair.key()));
         if (gone.isEmpty()) return null;
-        if (gone.size() > NAMED_MAX) gone.set(NAMED_MAX, "and more");
-        return "deleted in the same burst, but left out of this plan: " + String.join(", ", gone)
+        return "deleted in the same burst, but left out of this plan: "
+                + gone.stream().limit(NAMED_MAX).map(Keys::text).collect(Collectors.joining(", "))
+                + (gone.size() > NAMED_MAX ? " and " + (gone.size() - NAMED_MAX) + " more" : "")
                 + ". To get those too, undo revisions " + new Revisions(whole.first(), whole.last()) + " under "
                 + Keys.text(whole.name());
     }
