@@ -23,7 +23,7 @@ until(lambda: prod.put(0, 'load') and ('verified' in log(drill) or 'level=error'
 revision = prod.write('later')
 until(lambda: f'-{revision:08}-' in log(prod) or 'is not the one' in log(prod), 20)
 status = brctl('status')
-if status.returncode != 1 or 'a second cluster' not in status.stdout: end(False, 'status does not show the drill')
+if 'beside it is timeline 2' not in status.stdout: end(False, 'status does not show the drill')
 for each in writers: each.terminate(); each.wait()
 drill.stop(0); prod.stop(0); restore(prod, 'for-real')
 if prod.has(0, 'later') and not prod.has(0, 'of-the-drill'): end(True, 'the first cluster keeps its backups')

@@ -3,6 +3,7 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -133,8 +134,8 @@ class PlanTest extends ArchiveCase {
     void aRestoredClusterInheritsThePastOfItsParent() throws IOException {
         history.begin(archive, 1);
         history.delta(archive, 2, 9);
-        archive.restored(plan(5), 5, History.CLUSTER);
-        history.begin(archive, 5);
+        Opening restored = new Opening(0, 1, 1, 1, History.CLUSTER, 1, 5, "", null, null);
+        archive.beginTimeline(restored, history.file(2, 5, false), Observation.NONE);
         history.delta(archive, 6, 7);
         assertThat(restore().revision()).isEqualTo(7);
         assertThat(plan(4).timeline()).isEqualTo(1);

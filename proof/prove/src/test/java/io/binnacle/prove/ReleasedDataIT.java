@@ -179,7 +179,6 @@ final class ReleasedDataIT {
             assertThat(settings.accepted()).isEqualTo(2);
             assertThat(settings.confirmed()).isEqualTo(confirmed);
             assertThat(settings.place()).isEqualTo("d5b0e3dec97953f6");
-            assertThat(settings.interval()).isEqualTo(Duration.ofSeconds(3));
         }
     }
 

@@ -188,7 +188,7 @@ public final class Profile {
     }
 
     /** The last timeline of the trunk that an operator chose. The cluster of an earlier one raises no doubt. */
-    long confirmed() {
+    public long confirmed() {
         return number(CONFIRMED);
     }
 

@@ -32,8 +32,8 @@ final class CopyScenarios {
 
             drill.set("backup.existingClaim=backups");
             drill.helm(1);
-            other.awaitLog("deployment/etcd-backup", "is a copy");
-            drill.check("the drill's backup into the same store refused");
+            other.awaitLog("deployment/etcd-backup", "saved Full-");
+            drill.check("the drill backed up into the same store");
         }
         release.check("the original, after the drill");
         long later = data.backUp("later");

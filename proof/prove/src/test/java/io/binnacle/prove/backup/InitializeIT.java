@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
+import io.binnacle.archive.catalog.Lineage;
+import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Rpc;
@@ -332,7 +334,9 @@ class InitializeIT {
         pod = stopped("3.5");
         try (Archive archive = archive(pod)) { // the restored cluster kept its id, and went on in a timeline of its own
             var base = new BaseFile(MemberDamage.database(home.resolve("newer")), false, 31, Instant.now(), false);
-            archive.beginTimeline(1, archive.profile().clusterId(), "restored", base, Observation.NONE);
+            Lineage lineage = archive.catalog().lineage();
+            Placement placement = new Placement(lineage, archive.profile().clusterId(), "");
+            archive.beginTimeline(placement.within(lineage.trunk(), "restored"), base, Observation.NONE);
         }
         assertThat(initialize(pod)).as(log).isEqualTo("1 unchanged");
         pod.environment.put("ETCDBRCTL_KEEP_DATA", "true");

@@ -2,6 +2,7 @@ package io.binnacle.console.source;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
@@ -123,7 +124,8 @@ public final class Backups implements History {
     private Holdings look() {
         Holdings found;
         try {
-            found = holdings(archive.catalog(), clusterId.getAsLong());
+            long live = clusterId.getAsLong();
+            found = holdings(archive.seenBy(live).catalog(), live);
         } catch (IOException failure) {
             found = new Holdings(null, List.of(), "cannot read the backups: " + Log.describe(failure));
         }
@@ -136,6 +138,10 @@ public final class Backups implements History {
         if (newest == null || newest.last() == 0) {
             return new Holdings(null, List.of(), location() + " holds no backup yet");
         }
+        Doubt doubt = catalog.lineage().ofCluster(clusterId) == null
+                ? catalog.lineage().doubt()
+                : null;
+        if (doubt != null) return new Holdings(null, List.of(), doubt.what() + "; see etcdbrctl status");
         long stored = newest.origin().clusterId();
         if (clusterId != 0 && stored != 0 && stored != clusterId) {
             String fault = "the backups are of cluster %x, but this is cluster %x: check the store and --endpoints"

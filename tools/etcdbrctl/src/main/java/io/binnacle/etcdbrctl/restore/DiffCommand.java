@@ -88,7 +88,8 @@ public final class DiffCommand {
                         .reach(
                                 moment,
                                 moment.planTarget(archive.seenBy(
-                                        cluster.id(prefixes.keys().range().from()))));
+                                        cluster.header(prefixes.keys().range().from())
+                                                .getClusterId())));
                 OrderedPairs stored = past.pairs(keys(past), scratch);
                 OrderedPairs live = new LivePairs(cluster, prefixes.keys())) {
             print(liveFirst ? live : stored, liveFirst ? stored : live);

@@ -125,8 +125,8 @@ public final class PutBackCommand {
         PlanReplayer.Mode mode = flags.bool("dry-run") ? PlanReplayer.Mode.LOOK : PlanReplayer.Mode.PINNED;
         try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
                 Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
-            Plan end = moment.planTarget(archive);
             long clusterId = cluster.header(prefixes.keys().range().from()).getClusterId();
+            Plan end = moment.planTarget(archive.seenBy(clusterId));
             boolean own = checkCluster(archive.catalog(), end.timeline(), clusterId, cluster);
             LiveCluster later = own && reachesPastTheBackups(archive, end, clusterId) ? cluster : null;
             AccidentSearch search = new AccidentSearch(archive, end, later, prefixes, scratch.path(), log);
@@ -213,7 +213,8 @@ public final class PutBackCommand {
                 .mapToLong(Fact.Began::clusterId)
                 .findFirst()
                 .orElse(0);
-        boolean descends = catalog.restores().stream().anyMatch(restore -> restore.clusterId() == liveId)
+        boolean descends = catalog.lineage().sourceOf(liveId) != 0
+                || catalog.restores().stream().anyMatch(restore -> restore.clusterId() == liveId)
                 || catalog.timelines().stream()
                         .map(Timeline::origin)
                         .anyMatch(began -> began.clusterId() == liveId && began.parent() != 0);

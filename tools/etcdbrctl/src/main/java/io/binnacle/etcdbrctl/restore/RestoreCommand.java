@@ -69,7 +69,7 @@ public final class RestoreCommand {
                 || !call.flags().given("endpoints")
                 || store.catalog().lineage().open().size() < 2) return store;
         try (LiveCluster live = new LiveCluster(ClusterFlags.read(call))) {
-            return store.seenBy(live.id(Bytes.EMPTY));
+            return store.seenBy(live.header(Bytes.EMPTY).getClusterId());
         } catch (LiveCluster.Failed e) {
             log.warn("cannot ask the live cluster for its timeline: " + e.getMessage());
             return store;

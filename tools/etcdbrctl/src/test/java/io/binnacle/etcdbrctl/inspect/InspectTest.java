@@ -151,7 +151,7 @@ class InspectTest {
         archive.beginTimeline(History.inTrunk(1, 2, "the store has none"), history.file(2, 3, false), Observation.NONE);
         String flags = "--store-folder a --max-age 0 --max-verification-age 0";
         assertThat(unmet(flags)).containsExactly("SameCluster");
-        assertThat(run(1, "accept --store-folder a --timeline 1").err).contains("newest timeline");
+        assertThat(run(1, "accept --store-folder a --timeline 1").err).contains("accept either timeline 2");
         run(0, "accept --store-folder a --timeline 2");
         run(0, "status " + flags);
         assertThat(run(0, "list --store-folder a").out)
