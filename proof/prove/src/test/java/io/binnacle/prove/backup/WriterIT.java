@@ -220,11 +220,14 @@ final class WriterIT {
         Path recorded = Needs.shared().resolve("golden/backup/buckets/gzip-3.7/etcd-main");
         wipe();
         Directories.copy(recorded, folder.store());
+        // By way of a file, the member is like the one that was backed up.
+        String file = "--snapshot-file=" + temp.resolve("last.db");
+        folder.run("compact", folder.flags(file)).output();
         folder.run(
                         "restore",
-                        folder.flags("--data-dir=" + setup.dataDir(), "--bump-revision=0", "--mark-compacted=false"))
+                        List.of(file, "--data-dir=" + setup.dataDir(), "--bump-revision=0", "--mark-compacted=false"))
                 .output();
-        Directories.delete(folder.store().resolve("binnacle")); // now the member is the one that was backed up
+        Directories.delete(folder.store().resolve("binnacle"));
         start(Needs.etcd37());
         RandomHistory.Moment next = history.steps(1);
         history.steps(1);

@@ -64,7 +64,9 @@ final class Base implements Closeable {
             GradualShrink.delete(new SystemDisk(), path);
             throw e;
         }
-        if (relation instanceof Relation.Begins begins && presumed instanceof Relation.Unproven) {
+        if (relation instanceof Relation.Begins begins
+                && presumed instanceof Relation.Unproven open
+                && !begins.reason().startsWith(open.reason())) {
             context.report(BackupEvent.BaseNeeded.after(begins));
         }
     }

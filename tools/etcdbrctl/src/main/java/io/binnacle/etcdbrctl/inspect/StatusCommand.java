@@ -5,6 +5,7 @@ import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Profile;
@@ -113,15 +114,14 @@ public final class StatusCommand {
                 unless(health, ArchiveHealth.Kind.DAMAGE, "NothingMissing", whole),
                 verified(health, catalog.newestVerdict(current), verificationAgeMax),
                 unless(health, ArchiveHealth.Kind.KEY, "KeyUsable", keys(catalog, archive.keys())),
-                sameCluster(health, catalog));
+                sameCluster(catalog));
     }
 
-    private static Condition sameCluster(ArchiveHealth health, Catalog catalog) {
-        Condition owned = unless(health, ArchiveHealth.Kind.STRANGER, "SameCluster", owner(catalog));
-        String objection = catalog.lineage().objection();
-        return !owned.met || objection == null
-                ? owned
-                : new Condition(owned.name, false, owned.detail + "; " + objection);
+    private static Condition sameCluster(Catalog catalog) {
+        Doubt doubt = catalog.doubt();
+        String objection = doubt != null ? doubt.toString() : catalog.lineage().objection();
+        return new Condition(
+                "SameCluster", objection == null, owner(catalog) + (objection == null ? "" : "; " + objection));
     }
 
     /** A condition that is met, with this detail, unless there is a fault of a kind. */
@@ -198,7 +198,7 @@ public final class StatusCommand {
             text.append("; the consent to cluster %x has lapsed".formatted(consent.cluster()));
         }
         for (Branch other : lineage.open()) {
-            if (!other.equals(catalog.own()))
+            if (!other.equals(catalog.own()) && !lineage.doubtful().contains(other))
                 text.append("; beside it is ")
                         .append(Check.present(other.head()).describe());
         }
