@@ -38,10 +38,15 @@ public interface Loop {
     }
 
     /**
-     * Keeps room for a response that will not be able to wait; a negative amount gives it back. That must follow in a
-     * bounded time, whatever the client does. Call only on the loop.
+     * Announces a response that will not be able to wait; a negative amount takes that back, which must follow in a
+     * bounded time, whatever the client does. Only {@link #hasRoomToExpect} counts it. Call only on the loop.
      */
     default void expects(long moreBytes) {}
+
+    /** As {@link #hasRoomFor}, if all responses that are {@linkplain #expects expected} had come. */
+    default boolean hasRoomToExpect(long messageBytes, long waitedNanos) {
+        return true;
+    }
 
     /** Whether the caller runs on this loop. */
     boolean inLoop();

@@ -21,6 +21,7 @@ public final class RoomWait {
     /** The largest message that has waited. A much smaller one of the same call does not restart its time. */
     private long refusedBytes;
 
+    private boolean expected;
     private boolean waiting;
     private boolean scheduled;
     /** Grows only during a wait, so a message that is never offered again does not use up the next one's time. */
@@ -35,7 +36,17 @@ public final class RoomWait {
      * once the call has ended.
      */
     public boolean admits(long bytes, Runnable then) {
+        return admits(bytes, false, then);
+    }
+
+    /** As {@link #admits(long, Runnable)}, for a response that the caller will then {@linkplain Loop#expects expect}. */
+    public boolean admitsExpected(long bytes, Runnable then) {
+        return admits(bytes, true, then);
+    }
+
+    private boolean admits(long bytes, boolean isExpected, Runnable then) {
         if (bytes < Call.LARGE_BYTES) return true;
+        expected = isExpected;
         wantedBytes = bytes;
         waiting = !isDue();
         if (!waiting) {
@@ -51,6 +62,7 @@ public final class RoomWait {
     /** A message that would only queue behind the call's earlier ones counts as large, and gains nothing by waiting. */
     private boolean isDue() {
         if (call.ended()) return true;
+        if (expected) return call.loop().hasRoomToExpect(wantedBytes, waitedNanos);
         return call.writable()
                 ? call.loop().hasRoomFor(wantedBytes, waitedNanos)
                 : call.loop().hasRoomFor(Math.max(wantedBytes, UNWRITABLE_BYTES), 0);

@@ -66,6 +66,9 @@ public final class BufferBudget {
     /** Includes the connections that are being closed. */
     private final LongAdder heldBytes = new LongAdder();
 
+    /** Estimates of responses to writes. They may be far too high, so they close nobody and delay no read. */
+    private final LongAdder expectedBytes = new LongAdder();
+
     private final Allowance heap;
     private final List<Consumer<Eviction>> listeners = new CopyOnWriteArrayList<>();
 
@@ -148,7 +151,7 @@ public final class BufferBudget {
         private volatile long progressNanos;
 
         private volatile boolean waits;
-        private volatile long expectedBytes;
+        private long ownExpectedBytes;
         private long responseBytes;
 
         private long bytesWhenChosen; // guarded by the budget
@@ -176,11 +179,19 @@ public final class BufferBudget {
          * is held.
          */
         boolean hasRoomFor(long messageBytes, long waitedNanos) {
+            return fits(messageBytes, waitedNanos, heldBytes.sum(), bytes);
+        }
+
+        /** As {@link #hasRoomFor}, if all responses that are {@linkplain #expects expected} had come. */
+        boolean hasRoomToExpect(long messageBytes, long waitedNanos) {
+            return fits(messageBytes, waitedNanos, heldBytes.sum() + expectedBytes.sum(), bytes + ownExpectedBytes);
+        }
+
+        private boolean fits(long messageBytes, long waitedNanos, long held, long own) {
             boolean overdue = waitedNanos > OVERDUE_NANOS;
             int eighths = messageBytes <= SMALL_MESSAGE_BYTES ? 7 : waitedNanos > STARVED_NANOS ? 6 : 5;
             long limit = heap.max() / 8 * eighths; // the last eighth is for those who cannot wait
-            long heldMax = Math.max(heap.max() / 8, limit - bytes - (overdue ? 0 : MESSAGES_LEFT * messageBytes));
-            long held = heldBytes.sum();
+            long heldMax = Math.max(heap.max() / 8, limit - own - (overdue ? 0 : MESSAGES_LEFT * messageBytes));
             if (held <= heldMax) return true;
             // Stalled clients would never make room, so they are closed. One that has paused a stream may read another.
             boolean stalled = bytes >= LARGE_BYTES && isStalled(nanoTime.getAsLong());
@@ -201,8 +212,8 @@ public final class BufferBudget {
 
         /** See {@link io.binnacle.rpc.Loop#expects}. */
         void expects(long more) {
-            expectedBytes += more;
-            add(more);
+            ownExpectedBytes += more;
+            expectedBytes.add(more);
         }
 
         /** Tells that so many more of the counted bytes are responses to unary calls. */
@@ -247,7 +258,7 @@ public final class BufferBudget {
         }
 
         private boolean isStalled(long nowNanos) {
-            return !waits && expectedBytes == 0 && nowNanos - progressNanos >= STALL_NANOS;
+            return !waits && nowNanos - progressNanos >= STALL_NANOS;
         }
 
         /** As much of what it holds as one request and its response can explain. */

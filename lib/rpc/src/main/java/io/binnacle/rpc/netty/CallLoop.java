@@ -67,6 +67,11 @@ record CallLoop(NettyLoop whole, Owner owner, BufferBudget.@Nullable Account acc
     }
 
     @Override
+    public boolean hasRoomToExpect(long messageBytes, long waitedNanos) {
+        return account == null || account.hasRoomToExpect(messageBytes, waitedNanos);
+    }
+
+    @Override
     public boolean hasBacklog() {
         return account != null && account.hasBacklog();
     }

@@ -84,15 +84,27 @@ class WriteGateTest {
     }
 
     @Test
-    void aClientWhoseWritesAreStillBeingCommittedHasNotStalled() {
+    void expectedResponsesDelayOnlyOtherExpectedOnes() {
         BufferBudget.Account writer = budget.new Account(0, false, () -> {});
         BufferBudget.Account other = budget.new Account(0, false, () -> {});
         writer.expects(8_000_000);
         nowNanos += 60_000_000_000L;
-        assertThat(other.hasRoomFor(1_000_000, 0)).isFalse();
+        assertThat(other.hasRoomToExpect(1_000_000, 0)).isFalse();
+        assertThat(other.hasRoomFor(1_000_000, 0)).isTrue();
+        assertThat(writer.hasRoomFor(1_000_000, 0)).isTrue();
 
         writer.expects(-8_000_000);
-        assertThat(other.hasRoomFor(1_000_000, 0)).isTrue();
+        assertThat(other.hasRoomToExpect(1_000_000, 0)).isTrue();
+    }
+
+    @Test
+    void expectedResponsesCloseNobody() {
+        BufferBudget.Account writer = budget.new Account(0, false, () -> {});
+        for (int write = 0; write < 100; write++) writer.expects(1_000_000);
+        writer.add(100_000);
+
+        assertThat(writer.closing()).isFalse();
+        assertThat(budget.heap().used()).isEqualTo(100_000);
     }
 
     private static byte[] random(int length) {
