@@ -111,7 +111,7 @@ public interface HttpExchange {
     /** Whether the response has ended or the client has disconnected. */
     boolean ended();
 
-    /** Closes the connection immediately, discarding unsent data. */
+    /** Closes the connection immediately, discarding unsent data. The callback of {@link #onClosed} follows. */
     void abort();
 
     /**

@@ -290,9 +290,7 @@ final class WebSocketExchange implements HttpExchange {
 
     @Override
     public void abort() {
-        over = true;
-        frames.close();
-        outer.abort();
+        outer.abort(); // which calls left()
     }
 
     @Override

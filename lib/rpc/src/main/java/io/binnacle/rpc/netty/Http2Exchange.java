@@ -378,8 +378,10 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
 
     @Override
     public void abort() {
-        if (!left) connection.reset(stream, Http2Error.CANCEL);
+        if (left) return;
         left = true;
+        connection.reset(stream, Http2Error.CANCEL);
+        if (!ended) loop.execute(this::tellGone); // later, since the handler may be within a write
     }
 
     /** An HTTP/2 stream cannot switch protocols, so the request is rejected as not implemented. */
