@@ -8,10 +8,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Paces the {@linkplain Call#LARGE_BYTES large} requests of some methods. A request needs a <em>turn</em> before the transport reads more than its
- * beginning, and waits in its client until then. Turns are given as long as the requests that are arriving and those
- * that the service {@linkplain #hold holds} leave room. Requests that arrive slowly have a lane of their own, so that
- * they keep no others out. Thread-safe.
+ * Paces the {@linkplain Call#LARGE_BYTES large} requests of some methods. A request needs a <em>turn</em> before the
+ * transport reads more than its beginning, and waits in its client until then. Turns are given as long as the requests
+ * that are arriving and those that the service {@linkplain #hold holds} leave room. What a waiting request holds never
+ * counts against that room, so waiting requests cannot block each other. Requests that arrive slowly have a lane of
+ * their own, so that they keep no others out. Thread-safe.
  */
 public final class Intake {
 
@@ -25,11 +26,14 @@ public final class Intake {
 
     private final Lane quick;
     private final Lane slow;
+    /** For what requests without a turn {@linkplain Turn#tryKeep keep}. Nobody waits for it. */
+    private final Allowance kept;
 
     /** Slow requests get half as much again. In each lane the last turn may exceed the limit, so any request fits. */
     public Intake(long bytesMax) {
         this.quick = new Lane(bytesMax);
         this.slow = new Lane(bytesMax / 2);
+        this.kept = new Allowance(bytesMax);
     }
 
     /** Whether a request that has arrived whole may be handled without a turn. */
@@ -85,9 +89,15 @@ public final class Intake {
         }
 
         synchronized void leave(Turn turn) {
-            if (!waiting.remove(turn)) bytes.give(turn.requestBytes);
+            if (!withdraw(turn)) bytes.give(turn.requestBytes);
+        }
+
+        /** Returns false if the turn does not wait, having been given. */
+        synchronized boolean withdraw(Turn turn) {
+            boolean waited = waiting.remove(turn);
             turn.number = 0;
             anyWaits = !waiting.isEmpty();
+            return waited;
         }
 
         private synchronized void advance() {
@@ -105,95 +115,156 @@ public final class Intake {
     public final class Turn {
         private final Loop loop;
         private final int requestBytes;
+        private final boolean pausable;
         private final Runnable then;
         private final Runnable lapsed;
         private long beganNanos;
+        private long heardNanos;
+        private long gapNanosMax;
         private Lane lane = quick;
         private long dueBytes;
         private long number; // tells the waiting turns of a lane apart, from 1
-        private boolean begun;
+        private long keptBytes;
         private boolean open; // it waits or counts
-        private boolean progressed;
+        private boolean hasLapsed;
+        private boolean hasRetried;
         private Loop.@Nullable Timer look;
 
         /**
          * Create it when the request begins to arrive.
          *
+         * @param pausable whether the transport can stop the request again once its turn has begun
          * @param then runs when a turn that had to wait is given
-         * @param lapsed runs if the turn is taken back, because its client has stopped sending
+         * @param lapsed runs if the turn is taken back, because its client has stopped sending. It may begin again
          */
-        public Turn(Loop loop, int requestBytes, Runnable then, Runnable lapsed) {
+        public Turn(Loop loop, int requestBytes, boolean pausable, Runnable then, Runnable lapsed) {
             this.loop = loop;
             this.requestBytes = requestBytes;
+            this.pausable = pausable;
             this.then = then;
             this.lapsed = lapsed;
             this.beganNanos = loop.nanoTime();
-        }
-
-        /**
-         * Tells how much has come since the request began, or since its turn was given after a wait.
-         *
-         * @return whether that has just shown it to be slow. A turn that had begun has then ended, and may begin again
-         */
-        public boolean provesSlow(int arrivedBytes) {
-            long nanos = loop.nanoTime() - beganNanos;
-            double wholeNanos = (double) nanos * requestBytes / Math.max(1, arrivedBytes);
-            if (lane == slow || nanos <= SAMPLE_NANOS_MIN || wholeNanos <= SLOW_NANOS) return false;
-            end();
-            lane = slow;
-            return true;
-        }
-
-        /** Whether the request may be read now. If not, it waits. */
-        public boolean begin() {
-            begun = true;
-            open = true;
-            if (!lane.enter(this)) return false;
-            look = loop.schedule(this::look, SLOW_NANOS);
-            return true;
-        }
-
-        /** Whether {@link #begin} was ever called. */
-        public boolean hasBegun() {
-            return begun;
-        }
-
-        /** Call when the request is read again, after the server has made it wait. */
-        public void restartClock() {
-            beganNanos = loop.nanoTime();
-        }
-
-        private void given() {
-            if (!open) return;
-            restartClock();
-            look = loop.schedule(this::look, SLOW_NANOS);
-            then.run();
+            this.heardNanos = beganNanos;
         }
 
         /** Call when more of the request has come. */
         public void progressed() {
-            progressed = true;
+            long now = loop.nanoTime();
+            gapNanosMax = Math.max(gapNanosMax, now - heardNanos);
+            heardNanos = now;
         }
 
-        private void look() {
-            if (!progressed) {
-                end();
-                lapsed.run();
-                return;
-            }
-            progressed = false;
-            slow.bytes.take(requestBytes);
-            lane.leave(this);
+        /**
+         * Whether the request should {@link #changeLane}. Its longest pause does not count, since a fast client has
+         * those too.
+         *
+         * @param arrivedBytes what has come since the request began, or since its turn was given after a wait
+         */
+        public boolean provesSlow(int arrivedBytes) {
+            long nanos = loop.nanoTime() - beganNanos - gapNanosMax;
+            double wholeNanos = (double) nanos * requestBytes / Math.max(1, arrivedBytes);
+            return lane == quick && nanos > SAMPLE_NANOS_MIN && wholeNanos > SLOW_NANOS;
+        }
+
+        /** Ends the turn, if it had begun. The next one is in the lane for slow requests. */
+        public void changeLane() {
+            leave();
             lane = slow;
+        }
+
+        /** Whether the request may hold this much without a turn. If so, that counts until it has one. */
+        public boolean tryKeep(long bytes) {
+            if (bytes > keptBytes && !kept.tryTake(bytes - keptBytes)) return false;
+            keptBytes = Math.max(keptBytes, bytes);
+            return true;
+        }
+
+        /** Counts what a waiting request holds already, even beyond the limit. */
+        public void keep(long bytes) {
+            if (bytes > keptBytes) kept.take(bytes - keptBytes);
+            if (bytes < keptBytes) kept.give(keptBytes - bytes);
+            keptBytes = bytes;
+        }
+
+        /** Whether the request may be read now. If not, it waits. */
+        public boolean begin() {
+            open = true;
+            if (lane.enter(this)) {
+                run();
+                return true;
+            }
+            if (lane == slow && pausable && !hasRetried) look = loop.schedule(this::retry, SLOW_NANOS);
+            return false;
+        }
+
+        /** A request that only seemed slow gets one more try in the quick lane, when others can spare the room. */
+        private void retry() {
+            if (quick.bytes.used() > quick.bytes.max() / 4 || kept.used() > kept.max() / 2) {
+                look = loop.schedule(this::retry, SLOW_NANOS);
+            } else if (slow.withdraw(this)) {
+                hasRetried = true;
+                lane = quick;
+                if (quick.enter(this)) given();
+            }
+        }
+
+        /** Counts a request that arrives again after its turn has lapsed, and that cannot be made to wait. */
+        public void resume() {
+            open = true;
+            lane = slow;
+            slow.bytes.take(requestBytes);
+            run();
+        }
+
+        /** Whether the request has its turn or waits for it. */
+        public boolean isOpen() {
+            return open;
+        }
+
+        private void given() {
+            if (!open) return;
+            beganNanos = loop.nanoTime();
+            gapNanosMax = 0;
+            run();
+            then.run();
+        }
+
+        private void run() {
+            keep(0);
+            if (look != null) look.cancel();
+            heardNanos = loop.nanoTime();
             look = loop.schedule(this::look, SLOW_NANOS);
         }
 
-        /** Call when the service has seen the request, or when its call has ended. Further calls do nothing. */
-        public void end() {
+        private void look() {
+            long silentNanos = loop.nanoTime() - heardNanos;
+            if (silentNanos >= SLOW_NANOS) {
+                leave();
+                if (hasLapsed) lane = slow;
+                hasLapsed = true;
+                lapsed.run();
+                return;
+            }
+            // A pausable request that is still here had no room to wait in. Others must then wait for it.
+            if (lane == quick && silentNanos <= SLOW_NANOS / 2 && (!pausable || slow.isOpen())) {
+                slow.bytes.take(requestBytes);
+                quick.leave(this);
+                lane = slow;
+            }
+            look = loop.schedule(this::look, SLOW_NANOS - silentNanos);
+        }
+
+        private void leave() {
             if (!open) return;
             open = false;
             if (look != null) look.cancel();
             lane.leave(this);
+        }
+
+        /** Call when the service has seen the request, or when its call has ended. Further calls do nothing. */
+        public void end() {
+            keep(0);
+            leave();
         }
     }
 }

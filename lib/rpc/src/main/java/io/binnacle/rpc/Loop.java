@@ -30,8 +30,8 @@ public interface Loop {
     }
 
     /**
-     * Whether many responses are queued for this request's connection already. Its response then gains nothing by haste, and
-     * should {@link #giveWay}. Call only on the loop.
+     * Whether many responses are queued for this request's connection already. Its response then gains nothing by
+     * haste, and should {@link #giveWay}. Call only on the loop.
      */
     default boolean hasBacklog() {
         return false;

@@ -39,7 +39,7 @@ public final class RoomWait {
         return admits(bytes, false, then);
     }
 
-    /** As {@link #admits(long, Runnable)}, for a response that the caller will then {@linkplain Loop#expects expect}. */
+    /** As {@link #admits(long, Runnable)}, for a response that the caller will {@linkplain Loop#expects expect}. */
     public boolean admitsExpected(long bytes, Runnable then) {
         return admits(bytes, true, then);
     }

@@ -30,6 +30,9 @@ public final class FakeExchange implements HttpExchange {
     public Metadata answered = Metadata.EMPTY;
     public Bytes body = Bytes.EMPTY;
     public long heldBytes;
+    public boolean paused;
+    /** Unless a test sets this, {@link #abort} fails it. */
+    public boolean mayAbort;
     /** It is writable while the body is shorter. */
     private long readBytes = Long.MAX_VALUE;
 
@@ -135,7 +138,9 @@ public final class FakeExchange implements HttpExchange {
     }
 
     @Override
-    public void pauseBody(boolean paused) {}
+    public void pauseBody(boolean wanted) {
+        paused = wanted;
+    }
 
     @Override
     public void addToAnswer(Metadata fields) {
@@ -213,7 +218,8 @@ public final class FakeExchange implements HttpExchange {
 
     @Override
     public void abort() {
-        throw new AssertionError("aborted");
+        if (!mayAbort) throw new AssertionError("aborted");
+        leave();
     }
 
     @Override

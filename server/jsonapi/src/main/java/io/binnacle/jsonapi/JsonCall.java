@@ -54,7 +54,7 @@ final class JsonCall implements Call, HttpBody {
         this.exchange = exchange;
         this.route = route;
         this.metadata = headers.metadata();
-        this.pacing = new PacedBody(exchange, this, route.method().intake(), messageBytesMax, this::reserve);
+        this.pacing = new PacedBody(exchange, route.method().intake(), messageBytesMax);
         this.slots = slots;
         this.messageBytesMax = messageBytesMax;
         this.values = new JsonValues(JsonApi.jsonBytesMax(messageBytesMax));
@@ -90,18 +90,14 @@ final class JsonCall implements Call, HttpBody {
         // ignore input after the single request or after an error
         if (ended || only != null || halfCloseTold) return;
         values.feed(bytes);
-        if (!hold(Math.max(heldBytes, values.heldBytes()))) {
+        if (!hold(values.heldBytes())) {
             fail(LEFT);
         } else if (route.method().kind().clientStreams()) {
             deliver();
         } else {
             readOnly();
-            if (!ended) pacing.arrived(bytes.length());
+            if (!ended) pacing.arrived(bytes.length(), heldBytes);
         }
-    }
-
-    private void reserve(int bytes) {
-        if (!hold(Math.max(heldBytes, bytes))) fail(LEFT);
     }
 
     /** Returns false if the connection is being closed to free memory. */

@@ -1,91 +1,86 @@
 package io.binnacle.jsonapi;
 
-import io.binnacle.base.Check;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Intake;
-import io.binnacle.rpc.RoomWait;
-import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pauses a large body twice: until the buffers have room for its beginning, and after that until it has its turn of an
- * {@link Intake}. Confined to the exchange's event loop.
+ * Pauses a large body until it has its turn of an {@link Intake}. It waits for nothing else. Its beginning is read
+ * without a turn, and a slow one gives its turn up, as long as the intake lets it keep what it holds. Confined to the
+ * exchange's event loop.
  */
 final class PacedBody {
     private static final Pattern LENGTH = Pattern.compile("[0-9]{1,9}");
-
-    /** A slow body may be paused only after all that its socket held, in a buffer that grows by doubling. */
-    private static final int BEGINNING_BYTES_MAX = 256 << 10;
+    private static final int UNKNOWN = Integer.MAX_VALUE;
 
     private final HttpExchange exchange;
-    private final RoomWait room;
-    private final IntConsumer reserve;
-    private final boolean lengthKnown;
-    private final int beginningBytes;
+    private final int length;
     /** Null if the method has no intake, or the body is declared to be small. */
     private final Intake.@Nullable Turn turn;
 
     private int arrivedBytes;
-    private boolean reserved;
+    /** What had arrived when the last wait ended. */
+    private int earlierBytes;
+
+    private int heldBytes;
     private boolean waiting;
+    private boolean paused;
     private @Nullable Runnable afterBody;
 
-    /** A body of unknown length counts as {@code bytesMax}. {@code reserve} counts bytes against the connection. */
-    PacedBody(HttpExchange exchange, Call call, @Nullable Intake intake, int bytesMax, IntConsumer reserve) {
+    /** A body of unknown length counts as {@code bytesMax}. */
+    PacedBody(HttpExchange exchange, @Nullable Intake intake, int bytesMax) {
         this.exchange = exchange;
-        this.room = new RoomWait(call);
-        this.reserve = reserve;
-        String length = intake == null ? null : exchange.headers().get("content-length");
-        this.lengthKnown = length != null && LENGTH.matcher(length).matches();
-        int bytes = length != null && lengthKnown ? Math.min(Integer.parseInt(length), bytesMax) : bytesMax;
-        this.beginningBytes = Math.min(bytes, BEGINNING_BYTES_MAX);
-        this.turn = intake == null || bytes < Call.LARGE_BYTES
+        String declared = intake == null ? null : exchange.headers().get("content-length");
+        this.length = declared != null && LENGTH.matcher(declared).matches() ? Integer.parseInt(declared) : UNKNOWN;
+        this.turn = intake == null || length < Call.LARGE_BYTES
                 ? null
-                : intake.new Turn(exchange.loop(), bytes, this::given, () -> {});
+                : intake.new Turn(exchange.loop(), Math.min(length, bytesMax), true, this::given, () -> {});
     }
 
-    /** Call for each chunk. */
-    void arrived(int bytes) {
-        if (turn == null || waiting) return;
+    /** Call for each chunk, with the heap that the body now takes. */
+    void arrived(int bytes, int held) {
+        if (turn == null) return;
         arrivedBytes += bytes;
+        heldBytes = held;
+        if (waiting || !isLarge()) return;
         turn.progressed();
-        if (!reserved && (lengthKnown || arrivedBytes >= Call.LARGE_BYTES)) findRoom();
-        if (waiting || (!turn.hasBegun() && arrivedBytes < Intake.SAMPLE_BYTES)) return;
-        if (turn.provesSlow(arrivedBytes) || !turn.hasBegun()) pause(!turn.begin());
-    }
-
-    private void findRoom() {
-        if (exchange.ended()) return;
-        reserved = room.admits(beginningBytes, this::findRoom);
-        if (reserved) reserve.accept(beginningBytes);
-        if (reserved && waiting) {
-            Check.present(turn).restartClock();
-            given();
-        } else {
-            pause(!reserved);
+        boolean slow = arrivedBytes < length && turn.provesSlow(arrivedBytes - earlierBytes);
+        if (turn.isOpen() && !(slow && turn.tryKeep(held))) return;
+        if (slow) {
+            turn.changeLane();
+        } else if (arrivedBytes < Intake.SAMPLE_BYTES && turn.tryKeep(2L * held)) {
+            return; // the transport at most doubles a beginning with its next chunk
         }
+        ask(turn);
+        paused = waiting;
+        if (paused) exchange.pauseBody(true);
     }
 
-    private void pause(boolean wanted) {
-        if (wanted != waiting && afterBody == null) exchange.pauseBody(wanted);
-        waiting = wanted;
+    private boolean isLarge() {
+        return length != UNKNOWN || arrivedBytes >= Call.LARGE_BYTES;
+    }
+
+    private void ask(Intake.Turn own) {
+        waiting = !own.begin();
+        if (waiting) own.keep(heldBytes);
     }
 
     /** Call at the end of the body. {@code then} runs when the request may be handled. */
     void complete(Runnable then) {
         afterBody = then;
-        if (waiting) return;
-        waiting = turn != null && reserved && !turn.hasBegun() && !turn.begin();
+        if (turn != null && !turn.isOpen() && isLarge()) ask(turn);
         if (waiting) return;
         then.run();
         end();
     }
 
     private void given() {
-        pause(false);
-        arrivedBytes = 0;
+        waiting = false;
+        earlierBytes = arrivedBytes;
+        if (paused) exchange.pauseBody(false);
+        paused = false;
         if (afterBody != null) complete(afterBody);
     }
 

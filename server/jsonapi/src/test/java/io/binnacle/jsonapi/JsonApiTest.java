@@ -223,6 +223,19 @@ class JsonApiTest {
     }
 
     @Test
+    void aWebSocketThatIsAbortedTellsItsHandler() {
+        Metadata handshake = Metadata.of("Sec-WebSocket-Version", "13", "Sec-WebSocket-Key", "a2V5");
+        FakeExchange outer = new FakeExchange("GET", "/v3/watch", handshake);
+        outer.mayAbort = true;
+        List<String> told = new ArrayList<>();
+        WebSocketExchange.accept(outer, 1000, inner -> {
+            inner.onClosed(() -> told.add("gone"));
+            inner.abort();
+        });
+        assertThat(told).containsExactly("gone");
+    }
+
+    @Test
     void aClientThatLeavesCancelsItsCall() {
         FakeExchange exchange = post(gateway(0), "/v3/lock/lock", "{}");
         exchange.leave();

@@ -2,14 +2,12 @@ package io.binnacle.rpc.netty;
 
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.RpcObserver;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
-import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,17 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** A server's open connections: builds their pipelines and counts, drains and stops them. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
 final class Connections {
-
-    /**
-     * The read size grows with the traffic: when a whole database is transferred, the cost of each pass through the
-     * pipeline adds up.
-     */
-    private static final int READ_BYTES_MIN = 64;
-
-    private static final int READ_BYTES_FIRST = 2048;
-    private static final int READ_BYTES_MAX = 256 * 1024;
-    private static final RecvByteBufAllocator READING =
-            new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX);
 
     /** Time for a handshake and a first request, before a connection may be closed to make room. */
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -159,11 +146,12 @@ final class Connections {
             observer.connectionClosed(loop.index());
             if (draining && open.isEmpty()) gone.complete(null);
         });
-        channel.config().setRecvByteBufAllocator(READING);
+        ReadSizes sizes = new ReadSizes();
+        channel.config().setRecvByteBufAllocator(sizes);
         ChannelPipeline pipeline = channel.pipeline();
         RpcServer.Encryption tls = encryption;
         if (tls != null) tls.encrypt(pipeline);
-        ReadGate gate = new ReadGate();
+        ReadGate gate = new ReadGate(sizes);
         WriteGate writes = new WriteGate(loops.buffers(), config.receiveBytesMax(), limits.peers());
         pipeline.addLast(writes);
         pipeline.addLast(gate);
@@ -199,7 +187,7 @@ final class Connections {
             return;
         }
         HttpCodec codec = new HttpCodec(
-                new RequestDecoder(config.headerBytesMax(), READ_BYTES_MAX, timer, new PartialInput(writes)));
+                new RequestDecoder(config.headerBytesMax(), ReadSizes.BYTES_MAX, timer, new PartialInput(writes)));
         ctx.pipeline().addLast(codec);
         ctx.pipeline()
                 .addLast(new HttpConnection(

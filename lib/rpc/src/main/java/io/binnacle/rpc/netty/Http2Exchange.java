@@ -2,6 +2,7 @@ package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.rpc.Call;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
@@ -15,6 +16,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -54,6 +56,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private final CallLoop loop;
     private final QueuedOutput queued;
     private final int heapBytes;
+    private final long declaredBytes;
     private final long startedNanos;
     private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
     private int unreadWindow; // window bytes occupied by unread data
@@ -68,10 +71,13 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private @Nullable Runnable resumed;
     private @Nullable Runnable gone;
     private long readBytes;
+    private long grownBytes; // added to a narrow window
     private boolean widened;
+    private Uploads.@Nullable Body upload;
 
     Http2Exchange(GrpcConnection connection, Http2Stream stream, Http2Headers head, int heapBytes) {
         this.heapBytes = heapBytes;
+        this.declaredBytes = head.getLong(HttpHeaderNames.CONTENT_LENGTH, 0);
         this.connection = connection;
         this.stream = stream;
         this.method = String.valueOf(head.method());
@@ -154,14 +160,28 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
             receiver.chunk(chunk);
             readBytes += chunk.length();
         }
-        // Only now, since a handler may pause once it has seen the beginning.
-        if (!widened && readBytes >= Intake.SAMPLE_BYTES && !paused && !bodyEnded && !ended && !left) {
-            widened = true;
-            connection.windows().widen(stream, WINDOW_BYTES);
-        }
+        if (!widened && !paused && !bodyEnded && !ended && !left) widen();
         if (!bodyEnded || bodyEndTold || ended || left) return;
         bodyEndTold = true;
         receiver.end();
+        if (!paused) endUpload();
+    }
+
+    /** A handler may pause at any chunk of the beginning, so until then a narrow window only doubles. */
+    private void widen() {
+        widened = readBytes >= Intake.SAMPLE_BYTES;
+        if (widened) {
+            connection.windows().widen(stream, WINDOW_BYTES);
+        } else if (readBytes > grownBytes && connection.windows().isNarrow()) {
+            connection.windows().widen(stream, (int) (readBytes - grownBytes));
+            grownBytes = readBytes;
+        }
+    }
+
+    private void endUpload() {
+        Uploads.Body ending = upload;
+        upload = null;
+        if (ending != null) ending.end();
     }
 
     private void giveBack() {
@@ -186,6 +206,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     public void streamClosed() {
         if (body instanceof WholeBody whole) whole.drop();
         giveBack();
+        endUpload();
         if (ended || left) return;
         left = true;
         tellGone();
@@ -255,12 +276,17 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     public void read(HttpBody receiver) {
         Check.that(body == null, "the body is already being read");
         body = receiver;
+        if (declaredBytes >= Call.LARGE_BYTES && !ended()) upload = connection.uploads().new Body();
         loop.execute(this::deliver);
     }
 
     @Override
     public void pauseBody(boolean pause) {
         paused = pause;
+        boolean waits = pause && !started && !ended(); // later, only a client that does not read is paused
+        if (waits && upload == null) upload = connection.uploads().new Body();
+        if (upload != null) upload.pause(waits);
+        if (!pause && bodyEndTold) endUpload();
         if (!pause) loop.execute(this::deliver);
     }
 
@@ -306,6 +332,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         if (ended || left) return;
         Http2Headers head = head(status, fields);
         started = true;
+        endUpload();
         connection.writeHeaders(stream, head, false);
         connection.touch();
     }
@@ -363,6 +390,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private void over() {
         ended = true;
         giveBack();
+        endUpload();
         connection.touch();
     }
 

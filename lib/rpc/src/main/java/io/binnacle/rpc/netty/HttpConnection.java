@@ -60,6 +60,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private boolean bodyEnded = true;
     private boolean ignoring; // the response is complete but the request body is not
     private long ignoredBytes;
+    private long bodyBytes; // what has arrived of an unfinished body
     private long aheadBytes; // the heap for that queue, as counted against the connection
     private boolean keepAlive;
     private boolean paused;
@@ -123,6 +124,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             raw(message);
         } else {
             unfinished = !(message instanceof LastHttpContent);
+            bodyBytes = unfinished && message instanceof HttpContent part
+                    ? bodyBytes + part.content().readableBytes()
+                    : 0;
+            gate.limit(bodyBytes); // a handler that pauses a body gets little more of it than it has seen
             ahead.add(message);
             proceed();
         }
@@ -298,6 +303,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         upgraded = true;
         for (Object early = ahead.poll(); early != null; early = ahead.poll()) ReferenceCountUtil.release(early);
         ctx.pipeline().remove(codec); // forwards any undecoded bytes
+        gate.limit(ReadSizes.BYTES_MAX);
         gate.wanted(true);
     }
 

@@ -18,7 +18,8 @@ import java.util.SequencedSet;
  *       unless it is very long.
  * </ul>
  *
- * The socket is always read, since it also carries renewals of leases. Owned by the connection's loop.
+ * The socket is always read, since it also carries renewals of leases. The handlers of plain HTTP requests ask for
+ * turns themselves, but their {@linkplain Body bodies} narrow the windows too. Owned by the connection's loop.
  */
 final class Uploads {
 
@@ -35,6 +36,8 @@ final class Uploads {
     private final SequencedSet<Upload> waiting = new LinkedHashSet<>(0);
     private long arrivingBytes;
     private boolean advancing;
+    private int bodies;
+    private int pausedBodies;
 
     Uploads(ReceiveWindows windows, BufferBudget.Account account) {
         this.windows = windows;
@@ -52,14 +55,44 @@ final class Uploads {
             waiting.getFirst().read();
         }
         advancing = false;
-        account.waits(!waiting.isEmpty());
-        if (waiting.size() >= CROWD || (!waiting.isEmpty() && account.allExceed(2))) narrow();
+        boolean waits = !waiting.isEmpty() || pausedBodies > 0;
+        account.waits(waits);
+        if (waiting.size() + bodies >= CROWD || (waits && account.allExceed(2))) narrow();
     }
 
-    /** Call only while a request waits, whose turn will advance the others. */
     private void narrow() {
         windows.narrow(true);
+        if (sampling.isEmpty()) return;
         List.copyOf(sampling).forEach(Upload::queue); // the rest of their beginnings will not come
+        advance();
+    }
+
+    private void widenIfIdle() {
+        if (waiting.isEmpty() && bodies == 0 && !account.allExceed(2)) windows.narrow(false);
+    }
+
+    /** The large body of a plain HTTP request, until it has been read or its exchange has ended. */
+    final class Body {
+        private boolean paused;
+
+        Body() {
+            bodies++;
+            advance();
+        }
+
+        void pause(boolean wanted) {
+            if (wanted == paused) return;
+            paused = wanted;
+            pausedBodies += wanted ? 1 : -1;
+            advance();
+        }
+
+        /** Call once. */
+        void end() {
+            bodies--;
+            pause(false);
+            widenIfIdle();
+        }
     }
 
     /** One request, from its length prefix until the service has seen it. */
@@ -69,10 +102,11 @@ final class Uploads {
         private final Runnable then;
         private int heldBytes;
         private boolean arriving;
+        private boolean lapsed;
 
         /** {@code then} runs when it is the request's turn. */
         Upload(Intake intake, Loop loop, int bytes, Runnable then) {
-            this.turn = intake.new Turn(loop, bytes, this::given, this::end);
+            this.turn = intake.new Turn(loop, bytes, false, this::given, this::lapse);
             this.bytes = bytes;
             this.then = then;
             sampling.add(this);
@@ -87,7 +121,8 @@ final class Uploads {
         boolean arrived(int held, boolean last) {
             heldBytes = held;
             account.progressed();
-            if (arriving) turn.progressed();
+            turn.progressed();
+            if (lapsed) resume();
             boolean sampled = last || held >= Math.min(bytes, Intake.SAMPLE_BYTES);
             if (sampling.contains(this)
                     && (sampled || sampling.size() > CROWD || windows.isNarrow() || account.allExceed(3))) {
@@ -100,13 +135,13 @@ final class Uploads {
         }
 
         private void queue() {
-            if (heldBytes < bytes) turn.provesSlow(heldBytes);
+            if (heldBytes < bytes && turn.provesSlow(heldBytes)) turn.changeLane();
             sampling.remove(this);
             waiting.add(this);
         }
 
         private boolean ask() {
-            return !turn.hasBegun() && arrivingBytes < ARRIVING_BYTES_MAX && turn.begin();
+            return !turn.isOpen() && arrivingBytes < ARRIVING_BYTES_MAX && turn.begin();
         }
 
         private void given() {
@@ -121,6 +156,19 @@ final class Uploads {
             then.run();
         }
 
+        private void lapse() {
+            end();
+            lapsed = true;
+        }
+
+        /** The client has its window already, so only later requests can wait. */
+        private void resume() {
+            lapsed = false;
+            turn.resume();
+            arriving = true;
+            arrivingBytes += bytes;
+        }
+
         /** Call when the service has seen the request or its call has ended. */
         void end() {
             turn.end();
@@ -129,7 +177,7 @@ final class Uploads {
             sampling.remove(this);
             waiting.remove(this);
             advance();
-            if (waiting.isEmpty() && !account.allExceed(2)) windows.narrow(false);
+            widenIfIdle();
         }
     }
 }

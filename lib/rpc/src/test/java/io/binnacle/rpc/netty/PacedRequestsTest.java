@@ -144,10 +144,12 @@ class PacedRequestsTest {
     void aRequestThatArrivesSlowlyTakesNoRoomOfTheQuickOnes() throws Exception {
         try (RawClient client = RawClient.open(server.port())) {
             beginMebibyte(client, 1, 1);
-            client.send(RawClient.PING, 0, 0, new byte[8]);
-            client.next(RawClient.PING);
-            Thread.sleep(100); // the client's pace, at which the request would take two seconds
-            for (int sent = 0; sent < 2; sent++) client.send(RawClient.DATA, 0, 1, new byte[16_000]);
+            for (int sent = 0; sent < 2; sent++) {
+                client.send(RawClient.PING, 0, 0, new byte[8]);
+                client.next(RawClient.PING);
+                Thread.sleep(100); // the client's pace, at which the request would take several seconds
+                client.send(RawClient.DATA, 0, 1, new byte[16_000]);
+            }
 
             awaitWindow(client, 1);
             assertThat(intake.isOpen()).isTrue();

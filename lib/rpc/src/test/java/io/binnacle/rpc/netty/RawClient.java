@@ -61,7 +61,11 @@ final class RawClient implements AutoCloseable {
     record Answer(Map<String, String> headers, Map<String, String> trailers, byte[] body) {}
 
     RawClient(int port) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        this(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    private RawClient(Socket socket) throws IOException {
+        this.socket = socket;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(10_000);
         out = new DataOutputStream(new java.io.BufferedOutputStream(socket.getOutputStream()));
@@ -70,7 +74,11 @@ final class RawClient implements AutoCloseable {
 
     /** Sends the preface and empty settings, then reads the server's settings and handles both acknowledgements. */
     static RawClient open(int port) throws IOException {
-        RawClient client = new RawClient(port);
+        return open(new Socket(InetAddress.getLoopbackAddress(), port));
+    }
+
+    static RawClient open(Socket socket) throws IOException {
+        RawClient client = new RawClient(socket);
         client.bytes(PREFACE.getBytes(StandardCharsets.US_ASCII));
         client.send(SETTINGS, 0, 0);
         client.next();

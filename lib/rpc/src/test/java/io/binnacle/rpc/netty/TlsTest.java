@@ -128,6 +128,10 @@ class TlsTest {
                         () -> exchange.respond(413, Metadata.EMPTY, Bytes.EMPTY));
             }
         };
+        serve(settings, answer);
+    }
+
+    private void serve(TlsSettings settings, HttpHandler answer) throws Exception {
         server = TestServer.serve(RpcServer.builder(loops)
                 .http(answer)
                 .encryption(new TlsEncryption(
@@ -298,6 +302,47 @@ class TlsTest {
             assertThat(echoed.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(echoed.body()).isEqualTo(body);
             assertThat(tooLong.statusCode()).isEqualTo(413);
+        }
+    }
+
+    private RawClient http2() throws Exception {
+        SSLSocket socket = connect(null);
+        SSLParameters offers = socket.getSSLParameters();
+        offers.setApplicationProtocols(new String[] {"h2"});
+        socket.setSSLParameters(offers);
+        return RawClient.open(socket);
+    }
+
+    private static void beginPost(RawClient client, int stream) throws IOException {
+        byte[] head = RawClient.block(":method", "POST", ":scheme", "https", ":path", "/", "content-length", "100000");
+        client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
+    }
+
+    @Test
+    void aHandlerThatAbortsItsExchangeIsToldThatItIsGone() throws Exception {
+        LinkedBlockingQueue<String> told = new LinkedBlockingQueue<>();
+        serve(settings(false, null, List.of()), exchange -> {
+            exchange.onClosed(() -> told.add(exchange.method()));
+            exchange.abort();
+        });
+        try (RawClient client = http2()) {
+            beginPost(client, 1);
+            client.next(RawClient.RST_STREAM);
+            assertThat(told.poll(10, TimeUnit.SECONDS)).as("over HTTP/2").isEqualTo("POST");
+        }
+        ask((Made) null);
+        assertThat(told.poll(10, TimeUnit.SECONDS)).as("over HTTP/1").isEqualTo("GET");
+    }
+
+    @Test
+    void manyLargeBodiesNarrowTheWindowsOfTheirConnectionUntilTheyHaveEnded() throws Exception {
+        serve(settings(false, null, List.of()));
+        try (RawClient client = http2()) {
+            for (int stream = 1; stream < 40; stream += 2) beginPost(client, stream);
+            assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, 8, 5);
+
+            for (int stream = 1; stream < 40; stream += 2) client.cancel(stream);
+            assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, -1, -1);
         }
     }
 

@@ -121,7 +121,8 @@ final class Writes {
             if (call.ended()) return;
             long bytes = estimateBytes(previous);
             boolean mayWait = call.requestMessage().length() < Call.LARGE_BYTES;
-            if (mayWait && !call.room().admitsExpected(bytes, () -> withRoomForResponse(call, who, write, propose))) return;
+            if (mayWait && !call.room().admitsExpected(bytes, () -> withRoomForResponse(call, who, write, propose)))
+                return;
             call.loop().expects(bytes);
             call.onEnd(succeeded -> call.loop().expects(-bytes));
         }
