@@ -197,6 +197,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         RequestCheck.Refusal refusal = RequestCheck.refusal(request);
         if (refusal == null && !peer.mayAsk().test(request.uri())) refusal = CROWDED;
         if (refusal != null) {
+            bodyEnded = request.decoderResult().isSuccess(); // the rest of a head that is too long is still coming
             refuse(refusal);
             return true;
         }
@@ -251,8 +252,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         answer.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
         answer.headers().set(HttpHeaderNames.CONNECTION, "close");
         codec.headOnly(false);
-        closing = true;
-        context().writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
+        context().write(answer);
+        closeAfterWrite();
     }
 
     // Called by the exchange.
