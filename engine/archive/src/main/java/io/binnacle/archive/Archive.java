@@ -348,6 +348,7 @@ public final class Archive implements Closeable {
     /** Stores the first base of a new timeline, provided that what the opening rests on still holds. */
     public @Nullable Item beginTimeline(Opening opening, BaseFile base, Observation observed) throws IOException {
         long timeline = opening.branch() == 0 ? opening.lastNumber() + 1 : reserve(opening);
+        if (timeline == 0) return null;
         Archive home = at(opening.branch() == Opening.NEW_BRANCH ? timeline : opening.branch());
         if (opening.branch() == Opening.NEW_BRANCH) {
             Profile trunk = at(0).profile();
@@ -374,12 +375,15 @@ public final class Archive implements Closeable {
         return home.putBase(timeline, base, observed, new Commit(home, condition, List.of(began)));
     }
 
-    /** Has the trunk give a number. Two writers of one cluster get the same, so that only one of them begins. */
+    /** Has the trunk give a number. Two writers of one cluster get the same, so that only one of them begins; 0 if
+     * the other has begun in the trunk. */
     private long reserve(Opening opening) throws IOException {
         AtomicLong number = new AtomicLong();
         Archive trunk = at(0);
         trunk.journal().append(ledger -> {
             Profile profile = trunk.profile(ledger);
+            number.set(0);
+            if (ledger.timeline() > opening.lastBegun() && profile.clusterId() == opening.clusterId()) return null;
             long last = Math.max(Math.max(opening.lastNumber(), ledger.timeline()), profile.lastReserved());
             boolean unused = last == profile.lastReserved()
                     && last > opening.lastBegun()

@@ -122,6 +122,11 @@ public final class Lineage {
         return branches.stream().mapToLong(Branch::lastNumber).reduce(0, Math::max);
     }
 
+    /** The highest number whose timeline has begun. */
+    public long lastBegun() {
+        return origins().stream().mapToLong(Fact.Began::timeline).reduce(0, Math::max);
+    }
+
     /** What a consent for a cluster without a timeline refers to now. */
     public Position awaited() {
         Timeline head = main.head();

@@ -45,6 +45,8 @@ public record Placement(Lineage lineage, long cluster, String place) {
     /** The branch whose cluster is known to have ended, and to have been replaced by the restored one. */
     private @Nullable Branch replaced(long parent) {
         Branch trunk = lineage.trunk();
+        // Another writer of this cluster is beginning a branch, and both must choose the same.
+        if (trunk.profile().isReservedFor(cluster) && trunk.profile().lastReserved() > lineage.lastBegun()) return null;
         Branch source = lineage.holderOf(parent);
         boolean ownPast = source != null && (source.equals(trunk) || lineage.hasMoved(source));
         if (isHere(trunk) || (ownPast && hasLeft(trunk))) return ownPast ? trunk : null;
@@ -94,7 +96,7 @@ public record Placement(Lineage lineage, long cluster, String place) {
                 branch == null ? Opening.NEW_BRANCH : branch.number(),
                 tip == null ? 0 : tip.timeline(),
                 lineage.lastNumber(),
-                lineage.origins().stream().mapToLong(Fact.Began::timeline).reduce(0, Math::max),
+                lineage.lastBegun(),
                 cluster,
                 parent,
                 parentRevision,

@@ -5,7 +5,6 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.base.text.LongWork;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.io.GradualOutput;
@@ -128,7 +127,7 @@ final class Base implements Closeable {
         Item item = switch (relation) {
             case Relation.Continues own -> context.archive().at(own.branch()).putBase(own.timeline(), file, seen);
             case Relation.Begins begins -> context.archive().beginTimeline(begins.opening(), file, seen);
-            case Relation.Unproven _ -> throw new Check.BrokenInvariant("the snapshot has settled the relation");
+            case Relation.Unproven _ -> null;
         };
         if (item == null) return null;
         context.settleIn(item.name().branch());

@@ -76,13 +76,17 @@ record ContinuityCheck(Context context, MemberConnection member) {
                 gaps.add(new Relation.Continues(branch.number(), tip.timeline(), tip.end()));
             }
         }
-        if (!gaps.isEmpty()) return gap(live, gaps);
+        if (!gaps.isEmpty()) return gap(lineage, live, gaps);
         context.archive().at(lineage.main().number()).requireKeys();
         boolean restored = source(lineage, live) != 0;
         if (lineage.trunk().tip() == null && !restored) return first(lineage, placement);
         if (!restored && formerEnds(catalog, live).isEmpty()) return stranger(lineage, live, difference);
         return new Relation.Unproven(
-                live, List.of(), difference, restored ? RESTORED : "the cluster may be that of an earlier timeline");
+                live,
+                lineage.lastBegun(),
+                List.of(),
+                difference,
+                restored ? RESTORED : "the cluster may be that of an earlier timeline");
     }
 
     private Placement placement(Lineage lineage, MemberConnection.Head live) {
@@ -126,12 +130,13 @@ record ContinuityCheck(Context context, MemberConnection member) {
         return move == null ? relation : new Relation.Begins(move, false);
     }
 
-    private Relation gap(MemberConnection.Head live, List<Relation.Continues> gaps)
+    private Relation gap(Lineage lineage, MemberConnection.Head live, List<Relation.Continues> gaps)
             throws IOException, InterruptedException {
         Relation.Continues likely = gaps.getFirst();
         context.settleIn(likely.branch());
         return new Relation.Unproven(
                 live,
+                lineage.lastBegun(),
                 List.copyOf(gaps),
                 "its keys from before revision " + likely.revision() + " are not the stored ones",
                 "the cluster was compacted at revision " + member.compactRevision() + " while the backup ended at "
@@ -182,13 +187,18 @@ record ContinuityCheck(Context context, MemberConnection member) {
         return ends;
     }
 
-    /** Settles, by the member's snapshot, what {@link #check} had to leave open. */
+    /** Settles, by the member's snapshot, what {@link #check} had to leave open. It stays open if another writer
+     * has begun a timeline for the cluster meanwhile. */
     Relation confirm(Relation relation, Database snapshot) throws IOException {
         if (!(relation instanceof Relation.Unproven open)) return relation;
         MemberConnection.Head live = open.live();
         Catalog catalog = context.archive().catalog();
         Lineage lineage = catalog.lineage();
         Placement placement = placement(lineage, live);
+        if (lineage.origins().stream()
+                .anyMatch(one -> one.timeline() > open.lastBegun() && one.clusterId() == live.clusterId())) {
+            return open;
+        }
         AncestryCheck ancestry = new AncestryCheck(context, catalog, snapshot);
         long bump = snapshot.lastChange(Long.MAX_VALUE, Bytes::isEmpty); // only a bump writes a record without a key
         Position bumped = null;

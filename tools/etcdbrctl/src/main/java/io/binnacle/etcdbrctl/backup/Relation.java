@@ -23,10 +23,11 @@ sealed interface Relation {
      * Only the cluster's snapshot can tell.
      *
      * @param live the cluster, as it was before the snapshot
+     * @param lastBegun the newest timeline at that moment
      * @param gaps the timelines that it may continue, though it has dropped the revisions after their ends
      * @param difference why it does not continue the main timeline
      */
-    record Unproven(MemberConnection.Head live, List<Continues> gaps, String difference, String reason)
+    record Unproven(MemberConnection.Head live, long lastBegun, List<Continues> gaps, String difference, String reason)
             implements Break {
         @Override
         public boolean unexpected() {

@@ -203,6 +203,23 @@ class DrillTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void twoWritersOfARestoredClusterBeginOneTimeline(boolean inPlace) throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            ModelSite copy = copy(world, site);
+            site.cluster = copy.cluster;
+            ModelSite slow = inPlace ? site : world.elsewhere(copy.cluster);
+            slow.duringSnapshot = () -> world.scheduler.pass(Duration.ofSeconds(10));
+            World.Run first = world.run(slow, world.keys, WriterTest.NO_FLAGS).serve();
+            world.scheduler.pass(Duration.ofSeconds(1));
+            backUp(world, copy);
+            requireGreen(world, first);
+            assertThat(timelines(world)).hasSize(2);
+        });
+    }
+
     @Test
     void aClusterThatLeftAFinalBaseIsReplacedWithoutAConsentEvenInACopyOfTheStore() throws InterruptedException {
         WriterTest.play(temp, (world, site) -> {

@@ -105,10 +105,11 @@ final class Recoveries {
             perform(action, host);
             check();
         }
+        backUp(production); // first, since its move to the trunk ends its original's timeline there
         if (!world.services.isEmpty()) world.scheduler.pass(World.SETTLING);
         for (ModelSite host : hosts) {
             if (host.down) continue;
-            if (service(host) == null) backUp(host);
+            if (service(host) == null && !host.equals(production)) backUp(host);
             Promises.requireOwn(world, host);
         }
         check();
@@ -223,9 +224,9 @@ final class Recoveries {
 
     private void recover(ModelSite host) throws IOException, InterruptedException {
         production.down = true;
-        lost.add(production.cluster);
         if (random.nextBoolean()) pass(Duration.ofMinutes(random.nextInt(15)));
         check();
+        if (meant.equals(production.cluster)) lost.add(meant);
         ModelCluster recovered = restore();
         if (random.nextInt(3) == 0) new Consents(world.archive()).acceptRestored(recovered.id);
         everProduction.add(recovered.id);
