@@ -15,7 +15,7 @@ def br(*words, host=None):
     apart = ['unshare', '-ru', 'sh', '-c', f'hostname {host} && exec "$@"', '-'] if host else []
     return subprocess.run([*apart, BIN + '/etcdbrctl', *words, '--store-folder=store'], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=200)
 def need(done, code=0):
-    if done.returncode != code: end(False, f'{done.args[-3:]} exits with {done.returncode}: {done.stdout[-600:]}')
+    if done.returncode != code: end(False, f'{done.args[-3:]} exits with {done.returncode}: {done.stdout[-600:].strip()}')
     return done.stdout
 def once(port, *more, **how): return need(br('snapshot', '--once', '--endpoints=' + url(port), *more, **how))
 def restore(name, port, *more): return need(br('restore', *named(name, port), *more))

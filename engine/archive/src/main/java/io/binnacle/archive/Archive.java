@@ -2,7 +2,6 @@ package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Consent;
 import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
@@ -38,7 +37,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -347,51 +345,7 @@ public final class Archive implements Closeable {
 
     /** Stores the first base of a new timeline, provided that what the opening rests on still holds. */
     public @Nullable Item beginTimeline(Opening opening, BaseFile base, Observation observed) throws IOException {
-        long timeline = opening.branch() == 0 ? opening.lastNumber() + 1 : reserve(opening);
-        if (timeline == 0) return null;
-        Archive home = at(opening.branch() == Opening.NEW_BRANCH ? timeline : opening.branch());
-        if (opening.branch() == Opening.NEW_BRANCH) {
-            Profile trunk = at(0).profile();
-            home.configure(0, own -> own.keepingLike(trunk, now()).withoutInherited());
-        }
-        Fact.Began began = new Fact.Began(
-                timeline,
-                opening.clusterId(),
-                opening.parent(),
-                opening.parentRevision(),
-                opening.reason(),
-                base.taken());
-        Consent consent = opening.consent();
-        Commit.Condition condition = (ledger, profile) -> {
-            if (ledger.timeline() != opening.after() || profile.lastReserved() >= timeline) return null;
-            if (consent != null && !consent.equals(profile.consent())) return null;
-            boolean vouched = consent != null || opening.parent() != 0;
-            Profile begun = profile.beginning(timeline, ledger.foreign(began, base.revision()), vouched);
-            if (home.branch != 0) return begun.forking(opening.fork());
-            return consent == null
-                    ? begun
-                    : begun.choosing(0, timeline, opening.clusterId(), began.isMove() ? profile.settled() : timeline);
-        };
-        return home.putBase(timeline, base, observed, new Commit(home, condition, List.of(began)));
-    }
-
-    /** Has the trunk give a number. Two writers of one cluster get the same, so that only one of them begins; 0 if
-     * the other has begun in the trunk. */
-    private long reserve(Opening opening) throws IOException {
-        AtomicLong number = new AtomicLong();
-        Archive trunk = at(0);
-        trunk.journal().append(ledger -> {
-            Profile profile = trunk.profile(ledger);
-            number.set(0);
-            if (ledger.timeline() > opening.lastBegun() && profile.clusterId() == opening.clusterId()) return null;
-            long last = Math.max(Math.max(opening.lastNumber(), ledger.timeline()), profile.lastReserved());
-            boolean unused = last == profile.lastReserved()
-                    && last > opening.lastBegun()
-                    && profile.isReservedFor(opening.clusterId());
-            number.set(unused ? last : last + 1);
-            return profile.reserving(number.get(), opening.clusterId()).facts();
-        });
-        return number.get();
+        return new Beginning(at(0), opening).store(base, observed);
     }
 
     /** Stores a base, provided that its timeline is still the newest. */
@@ -399,8 +353,8 @@ public final class Archive implements Closeable {
         return putBase(timeline, base, observed, new Commit(this, ledger -> ledger.timeline() == timeline));
     }
 
-    private @Nullable Item putBase(long timeline, BaseFile base, Observation observed, Commit commit)
-            throws IOException {
+    @Nullable
+    Item putBase(long timeline, BaseFile base, Observation observed, Commit commit) throws IOException {
         // Names order the bases of one revision, so a clock that was set back must not make this one seem older.
         Item newest = journal()
                 .known(ledger -> Optional.ofNullable(ledger.tip()))

@@ -35,18 +35,17 @@ public record Consents(Archive archive) {
         if (named.isEmpty() && (timeline == 0 || timeline == next)) {
             return await(lineage, cluster != 0 ? cluster : soleCandidate(catalog));
         }
-        throw new SettingsConflict("in " + archive.location() + ", accept either "
+        throw new SettingsConflict("in " + archive.location() + ", give --timeline to accept either "
                 + lineage.open().stream()
                         .map(each -> Check.present(each.head()).describe())
                         .collect(Collectors.joining(", "))
                 + ", or a cluster that is to begin timeline " + next);
     }
 
-    /** Accepts a cluster that has just been restored, unless the store is for that cluster already. */
+    /** Accepts a cluster that has just been restored. */
     public void acceptRestored(long cluster) throws IOException {
         archive.adopt();
-        Lineage lineage = archive.catalog().lineage();
-        if (lineage.main().profile().clusterId() != cluster) await(lineage, cluster);
+        await(archive.catalog().lineage(), cluster);
     }
 
     private Consent choose(Catalog catalog, Branch branch, boolean byId) throws IOException {
@@ -85,7 +84,7 @@ public record Consents(Archive archive) {
                 + clusters.stream().map(Long::toHexString).collect(Collectors.joining(", "));
     }
 
-    /** The clusters that are refused, and those that were restored since the trunk's last beginning and have no timeline. */
+    /** The clusters that are refused, and those that were lately restored and have no timeline yet. */
     private static List<Long> candidates(Catalog catalog) {
         Lineage lineage = catalog.lineage();
         Tip trunk = lineage.trunk().tip();

@@ -112,7 +112,8 @@ public final class Copier {
         List<Item> wanted = select(source, basesMax, notBefore);
         if (wanted.isEmpty()) return new Result(0, 0, 0, List.of(), List.of());
         if (to.tip() == null) to.adopt();
-        Catalog target = only(to.catalog().own());
+        Catalog whole = to.catalog();
+        Catalog target = only(whole.own());
         Map<String, Item> there = new HashMap<>();
         for (Item item : target.facts(Item.class)) there.put(item.name().stem(), item);
         List<Item> lacking = lacking(wanted, target);
@@ -121,7 +122,7 @@ public final class Copier {
                 || lacking.stream().anyMatch(item -> !item.name().encrypted())) {
             to.requireKeys();
         }
-        Map<Long, Long> ids = beginTimelines(source, target, there);
+        Map<Long, Long> ids = beginTimelines(source, whole, there);
         there.values().removeIf(target::missing);
         Map<Item, String> damaged = new ConcurrentHashMap<>();
         List<Item> copies = new ArrayList<>();
@@ -186,8 +187,8 @@ public final class Copier {
     }
 
     /** Maps every timeline of the source, wanted or not, so that a later copy of older ones keeps their order. */
-    private Map<Long, Long> beginTimelines(Catalog source, Catalog target, Map<String, Item> there) throws IOException {
-        List<Fact.Began> origins = target.facts(Fact.Began.class);
+    private Map<Long, Long> beginTimelines(Catalog source, Catalog whole, Map<String, Item> there) throws IOException {
+        List<Fact.Began> origins = whole.own().facts(Fact.Began.class);
         long newest = LongStream.concat(
                         origins.stream().mapToLong(Fact.Began::timeline),
                         there.values().stream().mapToLong(Item::timeline))
@@ -210,6 +211,8 @@ public final class Copier {
                     .orElse(null);
             if (id == null) {
                 next = Math.max(next + 1, timeline.id());
+                if (whole.lineage().holderOf(next) != null)
+                    next = whole.lineage().lastNumber() + 1; // another branch's
                 id = next;
                 begun.put(
                         timeline.id(),

@@ -29,12 +29,14 @@ public record Doubt(String what, String remedy, Instant since, boolean certain) 
         return new Doubt(
                 "nothing shows which cluster this store is for: "
                         + heads.stream().map(Timeline::describe).collect(Collectors.joining(", or ")),
-                "choose one with --timeline, or settle it for good with "
-                        + heads.stream()
-                                .map(head -> "`"
-                                        + Consent.command(
-                                                head.id(), head.origin().clusterId()) + "`")
-                                .collect(Collectors.joining(" or ")),
+                branches.stream().allMatch(each -> each.tip() == null)
+                        ? "choose one with --timeline"
+                        : "choose one with --timeline, or settle it for good with "
+                                + heads.stream()
+                                        .map(head -> "`"
+                                                + Consent.command(
+                                                        head.id(), head.origin().clusterId()) + "`")
+                                        .collect(Collectors.joining(" or ")),
                 since,
                 true);
     }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How the branches of an archive stand to each other: which is the main one, and which put that in doubt. Immutable. */
+/** Which branch of an archive is the main one, and which others put that in doubt. Immutable. */
 public final class Lineage {
     /** A cluster that has been backed up for this much longer than another may have replaced it. */
     private static final Duration OUTLIVING = Duration.ofMinutes(10);
@@ -101,15 +101,11 @@ public final class Lineage {
         return sole(open.stream().filter(each -> cluster != 0 && each.profile().clusterId() == cluster));
     }
 
-    /**
-     * The branch whose cluster had a member at this peer URL; null unless there is exactly one.
-     *
-     * @param copies whether to consider the branches that are known not to be the main one
-     */
-    public @Nullable Branch ofMember(String peerUrl, boolean copies) {
+    /** The branch whose cluster had a member at this peer URL and was not passed over; null unless there is one. */
+    public @Nullable Branch ofMember(String peerUrl) {
         return sole(open.stream()
-                .filter(each -> (copies || each.equals(main) || isInDoubt(each))
-                        && each.profile().mayHaveMember(peerUrl)));
+                .filter(each -> each.equals(main) || Check.present(each.head()).id() > settings.settled())
+                .filter(each -> each.profile().mayHaveMember(peerUrl)));
     }
 
     private static @Nullable Branch sole(Stream<Branch> matches) {

@@ -42,18 +42,15 @@ public record Placement(Lineage lineage, long cluster, String place) {
         return opening(replaced(parent), parent, parentRevision, reason, lineage.mainPosition(), null);
     }
 
-    /** The branch whose cluster is known to have ended, and to have been replaced by the restored one. */
+    /** The branch whose cluster is known to have been replaced by this restore of its own past. */
     private @Nullable Branch replaced(long parent) {
         Branch trunk = lineage.trunk();
         // Another writer of this cluster is beginning a branch, and both must choose the same.
         if (trunk.profile().isReservedFor(cluster) && trunk.profile().lastReserved() > lineage.lastBegun()) return null;
         Branch source = lineage.holderOf(parent);
-        boolean ownPast = source != null && (source.equals(trunk) || lineage.hasMoved(source));
-        if (isHere(trunk) || (ownPast && hasLeft(trunk))) return ownPast ? trunk : null;
-        return lineage.open().reversed().stream()
-                .filter(this::isHere)
-                .findFirst()
-                .orElse(null);
+        if (source == null) return null;
+        if (source.equals(trunk) || lineage.hasMoved(source)) return isHere(trunk) || hasLeft(trunk) ? trunk : null;
+        return isHere(source) ? source : null;
     }
 
     private boolean isHere(Branch branch) {
@@ -67,7 +64,7 @@ public record Placement(Lineage lineage, long cluster, String place) {
                         || Position.endOf(head).equals(trunk.profile().finalPosition()));
     }
 
-    /** For the cluster of a timeline that another has followed. In that other's place, it is in doubt despite a consent. */
+    /** For the cluster of a timeline that another has followed. In that one's place, no consent settles it. */
     public Opening returned(long timeline, long revision) {
         String reason = "the cluster of timeline " + timeline + " is back";
         if (lineage.awaits(cluster)) return opening(lineage.trunk(), timeline, revision, reason, null, consent());

@@ -90,7 +90,7 @@ final class Audit implements Routine.Step {
         return new Survey(catalog, health);
     }
 
-    /** Returns how many other clusters are refused or in doubt. That is no fault: a drill must not make a writer unready. */
+    /** Counts the clusters that are refused or in doubt. They are no fault: a drill must not make a writer unready. */
     private int noteRivals(Archive archive, Catalog catalog) throws IOException {
         Lineage lineage = catalog.lineage();
         Timeline current = catalog.current();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Finds what a cluster has to do with the store. The id alone does not tell, since a recreated cluster gets its old id.
  *
  * <ol>
- *   <li>It continues a timeline if it has that id, has reached the last stored revision, and has the same changes there.
+ *   <li>It continues a timeline if it has that id, and the same changes at the last stored revision.
  *   <li>If that revision is compacted, {@link #confirm} compares a snapshot with the store.
  *   <li>A cluster that was restored from the store, or whose timeline another has followed, begins a new timeline.
  *       {@link Placement} says where.
@@ -93,7 +93,7 @@ record ContinuityCheck(Context context, MemberConnection member) {
         return new Placement(lineage, live.clusterId(), context.source().place());
     }
 
-    /** The branches that the cluster's id fits. A copy has the past of its original too, so the furthest comes first. */
+    /** The branches that the cluster's id fits. A copy has its original's past too, so the furthest comes first. */
     private static List<Branch> candidates(Lineage lineage, MemberConnection.Head live) {
         boolean restored = source(lineage, live) != 0;
         return lineage.branches().stream()
@@ -166,7 +166,7 @@ record ContinuityCheck(Context context, MemberConnection member) {
         return trunk == null ? null : trunk.restoreOf(live.clusterId(), live.revision());
     }
 
-    /** Where the timelines ended that fit the cluster's id and revision, and that others have followed; newest first. */
+    /** The ends of the closed timelines that fit the cluster's id and revision, newest first. */
     private static List<Position> formerEnds(Catalog catalog, MemberConnection.Head live) {
         Lineage lineage = catalog.lineage();
         List<Position> ends = new ArrayList<>();

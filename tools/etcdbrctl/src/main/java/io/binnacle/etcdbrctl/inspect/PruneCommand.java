@@ -54,6 +54,7 @@ public final class PruneCommand {
         Pruner pruner = new Pruner(archive, RetentionFlags.read(call.flags(), caller));
         long dropped = call.flags().number(DROP);
         Pruner.Result result = dropped != 0 ? pruner.drop(dropped, dryRun) : dryRun ? pruner.preview() : pruner.prune();
+        if (dropped != 0 && !dryRun) dropCopy(call, dropped);
         result.notes().forEach(Log.of(call)::warn);
         print(call.out(), format, result, dryRun);
         result.failures().forEach(Log.of(call)::error);
@@ -66,6 +67,17 @@ public final class PruneCommand {
         ArchiveHealth health = archive.health();
         if (!health.restorable()) {
             throw CommandFailure.of(1, health.faults().getFirst().toString());
+        }
+    }
+
+    /** Nothing else prunes a branch in the secondary store once its writer is gone. */
+    private static void dropCopy(Invocation call, long timeline) throws IOException, CommandFailure {
+        try (Archive second = ArchiveFlags.openSecondary(call)) {
+            if (second == null || second.catalog().timeline(timeline) == null) return;
+            new Pruner(second, RetentionRequest.none(RetentionRequest.Caller.ONE_OFF))
+                    .drop(timeline, false)
+                    .failures()
+                    .forEach(Log.of(call)::error);
         }
     }
 

@@ -95,7 +95,13 @@ final class AccidentSearch {
             log.warn("the cluster does not tell its changes after the newest backup (" + Log.printable(later.fault())
                     + "), so no value that was written after " + newest() + " can come back");
         }
-        if (lost == null) return archived(scope, summary);
+        if (lost == null) {
+            // A key may have been written anew and deleted again, which would make the last known value an old one.
+            List<Burst> known = later.areKnown() ? List.of() : search(scope).candidates();
+            if (known.isEmpty()) return archived(scope, summary);
+            throw new IOException(
+                    "a later deletion cannot be ruled out; to undo one that the backups have, give " + offers(known));
+        }
         String what = unseen.count() + (unseen.count() == 1 ? " key" : " keys") + " deleted after the newest backup, "
                 + newest();
         String offer = "--to-revision " + end.revision() + " --only-missing for " + what;

@@ -88,13 +88,17 @@ public final class CompactCommand {
     }
 
     private void toStore() throws IOException, CommandFailure, InterruptedException {
-        if (!moment.equals(RestorePoint.LATEST) || settings.leases().drop()) {
-            throw Options.invalid("an earlier moment, --timeline and --leases=drop need --" + FILE);
+        if (!moment.isLatest() || settings.leases().drop()) {
+            throw Options.invalid("an earlier moment and --leases=drop need --" + FILE);
         }
         Optional<SnapshotLeases> leases = SnapshotLeases.open(call);
         log.info("Finding latest set of snapshot to recover from...");
         archive.adopt(_ -> true);
         Plan plan = moment.planTarget(archive);
+        if (archive.catalog().lineage().open().stream()
+                .noneMatch(each -> Check.present(each.head()).id() == plan.timeline())) {
+            throw Options.invalid("a --timeline that has ended needs --" + FILE);
+        }
         Item base = plan.deltas().isEmpty() ? plan.base() : store(plan);
         log.info(
                 plan.deltas().isEmpty()

@@ -22,15 +22,18 @@ public final class OwnBranch {
     /**
      * The archive as that member sees it. Do not close it.
      *
-     * @param copies whether its peer URL may lead to a copy. An operator who installs anew where a drill ran does not mean that
+     * @param unattended whether a peer URL alone may lead away from the main branch. An operator can be asked instead,
+     *     and may be recovering where a drill once ran
      */
-    public static Archive of(Archive archive, RestoreSettings settings, boolean copies) throws IOException {
+    public static Archive of(Archive archive, RestoreSettings settings, boolean unattended) throws IOException {
         long cluster = clusterId(
                 Objects.requireNonNullElse(settings.walDir(), settings.dataDir().resolve(DataLayout.WAL)));
         String peerUrl = settings.peerUrls().split(",", 2)[0];
         return archive.seenBy(lineage -> {
             Branch byId = lineage.ofCluster(cluster);
-            return byId != null ? byId : lineage.ofMember(peerUrl, copies);
+            if (byId != null) return byId;
+            Branch byUrl = lineage.ofMember(peerUrl);
+            return unattended || lineage.main().equals(byUrl) ? byUrl : null;
         });
     }
 

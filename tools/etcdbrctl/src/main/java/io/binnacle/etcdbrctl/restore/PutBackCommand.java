@@ -205,7 +205,7 @@ public final class PutBackCommand {
         if (!writes.replacementDanger().isEmpty()) log.warn(writes.replacementDanger());
     }
 
-    /** Returns false for a stranger. A cluster that was restored from this archive has another id, but is none. */
+    /** Returns whether the timeline is the cluster's own. One that was restored from this archive is no stranger. */
     private boolean checkCluster(Catalog catalog, long timeline, long liveId, LiveCluster cluster)
             throws CommandFailure {
         long storedId = catalog.facts(Fact.Began.class).stream()
@@ -218,7 +218,17 @@ public final class PutBackCommand {
                 || catalog.timelines().stream()
                         .map(Timeline::origin)
                         .anyMatch(began -> began.clusterId() == liveId && began.parent() != 0);
-        if (storedId == 0 || storedId == liveId || descends) return true;
+        if (storedId == liveId || (storedId == 0 && !descends)) return true;
+        if (descends) {
+            boolean searches =
+                    flags.bool(BEFORE_DELETION) || !moment.beforeChangeOf().isEmpty();
+            if (!searches || moment.timeline() != 0 || catalog.lineage().ofCluster(liveId) != null) return false;
+            throw CommandFailure.of(
+                    1,
+                    ("cluster %x was restored and has no backup yet, so its own changes cannot be searched:"
+                                    + " back it up first, or add --timeline %d for a change before the restore")
+                            .formatted(liveId, timeline));
+        }
         String danger =
                 "the backup is of cluster %x, but %s is cluster %x".formatted(storedId, cluster.endpoints(), liveId);
         if (!flags.bool(ALLOW_OTHER) && !flags.bool("dry-run")) {

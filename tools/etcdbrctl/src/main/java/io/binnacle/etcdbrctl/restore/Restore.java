@@ -8,6 +8,7 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.journal.Fact;
+import io.binnacle.base.Check;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.RawText;
@@ -110,6 +111,14 @@ public final class Restore {
     Result to(RestorePoint moment) throws IOException {
         Plan target = moment.planTarget(archive);
         Catalog catalog = archive.catalog(); // now, since the last steps must not need the store
+        Timeline main = catalog.lineage().main().head();
+        if (moment.timeline() == 0
+                && main != null
+                && !catalog.own().equals(catalog.lineage().main())) {
+            warnings.accept("restoring this member's own "
+                    + Check.present(catalog.current()).describe() + ", and not " + main.describe()
+                    + "; for that one, run etcdbrctl restore --timeline " + main.id());
+        }
         InitialCluster cluster = cluster();
         List<Closeable> claims = new ArrayList<>();
         try {

@@ -64,6 +64,7 @@ public final class RestoreCommand {
 
     /** A pod that restores its own member, and a rehearsal against a live cluster, know their timeline. */
     private Archive own(Archive store) throws IOException, CommandFailure {
+        if (settings.claim() == RestoreSettings.Claim.REPLACES) return store; // a recovery, whatever ran here before
         if (settings.once().isNamed()) return OwnBranch.of(store, settings, false);
         if (!call.flags().bool("dry-run")
                 || !call.flags().given("endpoints")

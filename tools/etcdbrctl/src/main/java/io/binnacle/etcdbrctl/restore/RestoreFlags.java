@@ -12,6 +12,7 @@ import io.binnacle.restore.Once;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.PlanReplayer;
+import io.binnacle.toolkit.store.ArchiveFlags;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -118,10 +119,13 @@ public final class RestoreFlags {
 
     private static RestoreSettings.Claim claim(FlagValues flags) throws CommandFailure {
         boolean accepted = flags.has(ACCEPT.name()) && flags.bool(ACCEPT.name());
-        if (!flags.has(PlainSnapshot.FLAG.name()) || !flags.given(PlainSnapshot.FLAG.name())) {
+        boolean fromFile = flags.has(PlainSnapshot.FLAG.name()) && flags.given(PlainSnapshot.FLAG.name());
+        if (!fromFile && !flags.bool(ArchiveFlags.IGNORE_JOURNAL.name())) {
             return accepted ? RestoreSettings.Claim.REPLACES : RestoreSettings.Claim.DESCENDS;
         }
-        if (accepted) throw Options.invalid("--accept needs a store, so it does not go with --snapshot-file");
+        if (accepted)
+            throw Options.invalid(
+                    "--accept is recorded in the store, so it does not go with --snapshot-file or --ignore-journal");
         return RestoreSettings.Claim.NONE;
     }
 

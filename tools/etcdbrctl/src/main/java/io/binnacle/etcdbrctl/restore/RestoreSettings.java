@@ -39,7 +39,7 @@ public record RestoreSettings(
 
     /** How the restored cluster stands to the store. */
     public enum Claim {
-        /** It comes from a file, and keeps the id that its flags imply. */
+        /** No journal knows where it comes from, so it keeps the id that its flags imply. */
         NONE,
         /** Its id shows where it comes from. */
         DESCENDS,

@@ -27,7 +27,7 @@ final class Place {
 
     private Place() {}
 
-    /** A pod that knows its Kubernetes cluster keeps its place when it is made anew. {@code root} has the system's files. */
+    /** A pod with a service account keeps its place when it is made anew. {@code root} has the system's files. */
     static String of(List<String> endpoints, Path root) {
         List<String> files = new ArrayList<>(List.of(ACCOUNT + "ca.crt", ACCOUNT + "namespace"));
         if (files.stream().anyMatch(file -> read(root.resolve(file)).isEmpty())) {

@@ -299,17 +299,50 @@ class DrillTest {
     }
 
     @Test
-    void aMemberFindsItsOwnBranchByItsPeerUrlButAFreshInstallNoSettledDrill() throws InterruptedException {
+    void aMemberFindsItsOwnBranchByItsPeerUrlUnlessThatWasPassedOver() throws InterruptedException {
         WriterTest.play(temp, (world, site) -> {
             backUp(world, site);
             ModelSite drill = copy(world, site);
             backUp(world, drill);
-            String url = "peer-" + drill + 0;
-            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember("peer-" + site + 0, false)), site);
-            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember(url, false)), drill);
+            Archive atTheDrill = world.archive().seenBy(lineage -> lineage.ofMember("peer-" + drill + 0));
+            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember("peer-" + site + 0)), site);
+            requirePlain(world, atTheDrill, drill);
+            accept(world, site);
+            requirePlain(world, atTheDrill, site);
+        });
+    }
+
+    @Test
+    void aRecoveryWhereADrillRanDoesNotInheritTheDrillsPast() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            ModelSite standby = copy(world, site);
+            backUp(world, standby);
             writeAndBackUp(world, site);
-            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember(url, true)), drill);
-            requirePlain(world, world.archive().seenBy(lineage -> lineage.ofMember(url, false)), site);
+            Instant beforeTheLoss = world.now();
+            standby.cluster = copy(world, site).cluster;
+            backUp(world, standby);
+            accept(world, standby);
+            backUp(world, standby);
+            assertThat(world.archive()
+                            .plan(new Target.Time(beforeTheLoss), 0, Set.of())
+                            .timeline())
+                    .isOne();
+        });
+    }
+
+    @Test
+    void aCopyFromAnotherStoreTakesNoBranchsNumber() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            backUp(world, copy(world, site));
+            Archive second = new Archive(new MemoryStore(world::now), Archive.Settings.plain());
+            new Copier(world.archive(), second, 1).copy(-1, Instant.MIN);
+            ModelSite recovered = copy(world, site);
+            for (StoredObject object : world.store.list("", "")) world.store.delete(object.name());
+            backUp(world, recovered);
+            new Copier(world.archive(), second, 1).copy(-1, Instant.MIN);
+            assertThat(second.catalog().timelines()).extracting(Timeline::id).containsExactly(1L, 2L, 3L);
         });
     }
 

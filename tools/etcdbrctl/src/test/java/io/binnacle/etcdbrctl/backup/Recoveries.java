@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays drills, recoveries and their mishaps on one to three hosts of a {@link World}. Every run of a living cluster must
- * store a backup, and a plain restore must return the cluster that the operator means, or refuse.
+ * Plays drills, recoveries and their mishaps on one to three hosts of a {@link World}. Every run of a living cluster
+ * must store a backup, and a plain restore must return the cluster that the operator means, or refuse.
  */
 final class Recoveries {
     private static final long BUMP = 1_000_000_000;
@@ -183,7 +183,7 @@ final class Recoveries {
         }
     }
 
-    /** Restores the newest backup of production, as an operator who names its timeline. Some cannot write to the store. */
+    /** Restores production's newest backup by the number of its timeline, at times with read access only. */
     private ModelCluster restore() throws IOException {
         Archive archive = world.archive();
         Timeline own = archive.catalog().timelines().reversed().stream()

@@ -2,7 +2,6 @@ package io.binnacle.etcdbrctl.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.Check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +21,10 @@ class PlaceTest {
 
     private String place(List<String> endpoints, String host, String boot, String authority, String namespace)
             throws IOException {
-        Path kernel =
-                Files.createDirectories(root.resolve("proc/sys/kernel/random")).getParent();
+        Path kernel = root.resolve("proc/sys/kernel");
+        Files.createDirectories(kernel.resolve("random"));
         Path account = Files.createDirectories(root.resolve("var/run/secrets/kubernetes.io/serviceaccount"));
-        Files.writeString(Check.present(kernel).resolve("hostname"), host);
+        Files.writeString(kernel.resolve("hostname"), host);
         Files.writeString(kernel.resolve("random/boot_id"), boot);
         Files.writeString(account.resolve("ca.crt"), authority);
         Files.writeString(account.resolve("namespace"), namespace);

@@ -34,7 +34,8 @@ public record LaterChanges(List<Change> changes, String fault) {
     public static LaterChanges read(LiveCluster cluster, KeySelection keys, long after)
             throws LiveCluster.Failed, InterruptedException {
         long now = cluster.header(keys.range().from()).getRevision();
-        if (now <= after) return new LaterChanges(List.of(), "");
+        if (now < after) return unknown("it is behind that backup");
+        if (now == after) return new LaterChanges(List.of(), "");
         long nanos = cluster.cluster().callNanos();
         try (var watch = cluster.client().stream(Rpc.watch(), false, nanos, nanos)) {
             // A compaction at the first revision of a watch may have taken that revision's deletions.

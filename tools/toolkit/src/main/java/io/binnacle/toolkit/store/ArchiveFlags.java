@@ -56,7 +56,7 @@ public final class ArchiveFlags {
         public void close() {}
     }
 
-    private static final Flag IGNORE_JOURNAL =
+    public static final Flag IGNORE_JOURNAL =
             Flag.bool("ignore-journal", "read by object names alone and write nothing; a last resort");
 
     private static final String COMPRESS = "compress-snapshots";
