@@ -45,8 +45,10 @@ record Beginning(Archive trunk, Opening opening) {
         return home.putBase(timeline, base, observed, new Commit(home, condition, List.of(began)));
     }
 
-    /** Has the trunk give a number. Two writers of one cluster get the same, so that only one of them begins; 0 if
-     * the other has begun in the trunk. */
+    /**
+     * Has the trunk give a number. Two writers of one cluster get the same, so that only one of them begins. Returns 0
+     * if the other has begun in the trunk.
+     */
     private long reserve() throws IOException {
         AtomicLong number = new AtomicLong();
         trunk.journal().append(ledger -> {

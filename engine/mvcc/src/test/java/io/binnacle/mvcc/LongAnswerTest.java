@@ -46,6 +46,16 @@ class LongAnswerTest {
         publish();
     }
 
+    @Test
+    void theIndexTellsHowMuchARequestWillReturn() {
+        assertThat(ReturnedValues.readBy(all(0)).estimateBytes(view)).isBetween(1_000_000L, 1_010_000L);
+        Put asking = new Put(key(1), Bytes.EMPTY, 0, true, false, false);
+        assertThat(ReturnedValues.previousOf(asking).estimateBytes(view)).isBetween(10_000L, 10_100L);
+        assertThat(ReturnedValues.previousOf(new Put(key(1), Bytes.EMPTY, 0, false, false, false))
+                        .ranges())
+                .isEmpty();
+    }
+
     private void publish() {
         MvccView before = view;
         view = store.view();

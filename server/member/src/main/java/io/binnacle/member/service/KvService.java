@@ -25,6 +25,7 @@ import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.Outcome;
 import io.binnacle.mvcc.RequestCheck;
+import io.binnacle.mvcc.ReturnedValues;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -51,6 +52,8 @@ public final class KvService {
 
     /** A read of more keys is a list, and gives way to other requests. */
     private static final int PROMPT_KEYS_MAX = 16;
+
+    private static final int PROMPT_BYTES_MAX = 16 << 10;
 
     private final Services services;
     private final LongReads longReads;
@@ -96,16 +99,24 @@ public final class KvService {
     }
 
     private void readInTurn(UnaryCall call, Range request) {
-        if (isPrompt(call, KvExecutor.keysToVisit(services.member().published().kv(), request))) {
+        if (isPrompt(
+                call,
+                request,
+                KvExecutor.keysToVisit(services.member().published().kv(), request))) {
             readRange(call, request, false);
         } else {
             call.loop().giveWay(() -> readRange(call, request, false));
         }
     }
 
-    /** A burst of gets of large values is as long as a list. */
-    private static boolean isPrompt(Call call, long keys) {
-        return keys <= PROMPT_KEYS_MAX && !call.loop().hasBacklog();
+    /** A burst of gets of large values is as long as a list. A small one passes it, as a proxy's clients need. */
+    private boolean isPrompt(Call call, Op read, long keys) {
+        return keys <= PROMPT_KEYS_MAX
+                && (!call.loop().hasBacklog()
+                        || ReturnedValues.readBy(read)
+                                        .estimateBytes(
+                                                services.member().published().kv())
+                                <= PROMPT_BYTES_MAX);
     }
 
     /** {@code loaded} says that the read has already waited for the disk once. */
@@ -188,7 +199,10 @@ public final class KvService {
     }
 
     private void readInTurn(UnaryCall call, Txn request) {
-        if (isPrompt(call, KvExecutor.keysToVisit(services.member().published().kv(), request))) {
+        if (isPrompt(
+                call,
+                request,
+                KvExecutor.keysToVisit(services.member().published().kv(), request))) {
             readTxn(call, request, false);
         } else {
             call.loop().giveWay(() -> readTxn(call, request, false));

@@ -14,7 +14,7 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.MvccView;
-import io.binnacle.mvcc.PreviousValues;
+import io.binnacle.mvcc.ReturnedValues;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Metadata;
@@ -116,10 +116,10 @@ final class Writes {
 
     /** Once a write is applied, its response cannot wait. A large write does not wait here, as it holds the intake. */
     private void withRoomForResponse(UnaryCall call, Identity who, Op write, Runnable propose) {
-        PreviousValues previous = PreviousValues.of(write);
+        ReturnedValues previous = ReturnedValues.previousOf(write);
         if (!previous.ranges().isEmpty() && isPermitted(who, write)) {
             if (call.ended()) return;
-            long bytes = estimateBytes(previous);
+            long bytes = Math.min(previous.estimateBytes(member.published().kv()), HeapShares.PROCESS.responseBytes());
             boolean mayWait = call.requestMessage().length() < Call.LARGE_BYTES;
             if (mayWait && !call.room().admitsExpected(bytes, () -> withRoomForResponse(call, who, write, propose)))
                 return;
@@ -127,15 +127,6 @@ final class Writes {
             call.onEnd(succeeded -> call.loop().expects(-bytes));
         }
         propose.run();
-    }
-
-    private long estimateBytes(PreviousValues previous) {
-        MvccView view = member.database().hold().kv();
-        try {
-            return Math.min(previous.estimateBytes(view), HeapShares.PROCESS.responseBytes());
-        } finally {
-            view.release();
-        }
     }
 
     private boolean loadsFirst(UnaryCall call, Op write, int bytes, Runnable then) {

@@ -187,8 +187,10 @@ record ContinuityCheck(Context context, MemberConnection member) {
         return ends;
     }
 
-    /** Settles, by the member's snapshot, what {@link #check} had to leave open. It stays open if another writer
-     * has begun a timeline for the cluster meanwhile. */
+    /**
+     * Settles, by the member's snapshot, what {@link #check} had to leave open. It stays open if another writer has
+     * begun a timeline for the cluster meanwhile.
+     */
     Relation confirm(Relation relation, Database snapshot) throws IOException {
         if (!(relation instanceof Relation.Unproven open)) return relation;
         MemberConnection.Head live = open.live();
