@@ -4,6 +4,8 @@
 # shellcheck source=proof/cases/backup/.members
 . "$(dirname "$0")/.members"
 [ "$(id -u)" = 0 ] || { echo "skipped: needs root"; exit 77; }
+setpriv --reuid 65534 --regid 65534 --clear-groups test -x "$BIN/etcdbrctl" ||
+  { echo "skipped: another user may not run $BIN/etcdbrctl"; exit 77; }
 start a $p; up $p; ctl $p put k 1 >/dev/null
 chmod 755 "$d"; install -d -m 700 -o 65534 -g 65534 "$d/store" "$d/cache"
 service() { setpriv --reuid 65534 --regid 65534 --clear-groups "$BIN/etcdbrctl" snapshot --once \

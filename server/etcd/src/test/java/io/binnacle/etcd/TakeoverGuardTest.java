@@ -79,7 +79,7 @@ final class TakeoverGuardTest {
                 .replaceFirst("(?s).*\nguard=(\\S+).*", "$1")
                 .replace("@SERVICE@", "etcd.service");
 
-        assertThatThrownBy(() -> configure(ON, dataDir)).hasMessageContaining("rm " + guard + ";");
+        assertThatThrownBy(() -> configure(ON, dataDir)).hasMessageContaining("set that in " + guard + ",");
     }
 
     @Test

@@ -87,7 +87,8 @@ record HostTakeoverProof(Podman podman, Path debian, Built release, Path etcd) {
         Claim.equal("the store under the old unit", host.sh(STATE), state.strip());
 
         host.sh("systemctl stop etcd && mv /var/lib/etcd/default /srv && ! systemctl start etcd");
-        host.sh("journalctl --unit etcd --all | sed -n 's/.*run: \\(rm .*daemon-reload\\).*/\\1/p' | tail -n 1 | sh");
+        host.sh("rm $(journalctl --unit etcd --all | sed -n 's/.*set that in \\([^,]*\\),.*/\\1/p' | tail -n 1)"
+                + " && systemctl daemon-reload");
         Claim.equal("the founded store", host.sh("systemctl start etcd && etcdctl get --prefix ''"), "");
         host.sh("systemctl stop etcd && rm -r /var/lib/etcd/default && mv /srv/default /var/lib/etcd");
         host.sh("systemctl start etcd");

@@ -20,7 +20,7 @@ import java.util.Map;
 public final class TakeoverGuard {
 
     private static final String VARIABLE = "BINNACLE_TAKEOVER";
-    /** Where the Debian and RPM packages set the variable. The advice has no ampersand, which the log would escape. */
+    /** Where the Debian and RPM packages set the variable. */
     private static final String DROP_IN = "/etc/systemd/system/etcd.service.d/takeover.conf";
 
     private TakeoverGuard() {}
@@ -46,7 +46,9 @@ public final class TakeoverGuard {
                 + ". Give it the data-dir and wal-dir that etcd had, and check that they are mounted."
                 + " To join a cluster after 'etcdctl member add', set initial-cluster-state to existing."
                 + " To found an empty store on purpose, start it without " + VARIABLE
-                + (searched.isEmpty() ? ". After our package, run: rm " + DROP_IN + "; systemctl daemon-reload" : ""));
+                + (searched.isEmpty()
+                        ? ". Our packages set that in " + DROP_IN + ", which systemctl daemon-reload reads"
+                        : ""));
     }
 
     /** A rejoin or a recovery puts the log aside. The start finishes the one, and says how to finish the other. */
