@@ -73,6 +73,15 @@ final class Bases implements Routine.Step {
                 .time();
     }
 
+    /** Another writer was first, so the cluster's timeline has to be found again. */
+    private static final class Overtaken extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Overtaken() {
+            super("a new timeline began while the snapshot was being taken");
+        }
+    }
+
     @FunctionalInterface
     private interface Work<T> {
         T with(MemberConnection member) throws IOException, InterruptedException;
@@ -86,6 +95,8 @@ final class Bases implements Routine.Step {
                     new ContinuityCheck(context, member).adopt();
                 }
                 return work.with(member);
+            } catch (Overtaken e) {
+                if (!first) throw e;
             } catch (IOException e) {
                 members.failed();
                 if (!(first && e instanceof HashCrossCheck.Outvoted && members.hasChoice())) throw e;
@@ -176,7 +187,7 @@ final class Bases implements Routine.Step {
         try (Base base = new Base(context, member, relation, isFinal)) {
             base.askHash();
             Item item = base.store();
-            if (item == null) throw new IOException("a new timeline began while the snapshot was being taken");
+            if (item == null) throw new Overtaken();
             tookAny = true;
             wakeups.verifier().wake();
             if (!context.settings().takesDeltas()) {

@@ -221,6 +221,25 @@ class DrillTest {
     }
 
     @Test
+    void aRunWhoseTimelineEndsDuringItsSnapshotGoesOnInABranch() throws InterruptedException {
+        WriterTest.play(temp, (world, site) -> {
+            backUp(world, site);
+            ModelSite recovered = copy(world, site);
+            accept(world, recovered);
+            World.Run recovery = world.run(recovered, world.keys, WriterTest.NO_FLAGS);
+            site.duringSnapshot = () -> {
+                site.duringSnapshot = () -> {};
+                recovery.serve();
+                world.scheduler.pass(Duration.ofSeconds(5));
+            };
+            assertThat(world.run(site, world.keys, WriterTest.NO_FLAGS).once(true))
+                    .isTrue();
+            Promises.requireOwn(world, site);
+            requirePlain(world, world.archive(), recovered);
+        });
+    }
+
+    @Test
     void aClusterThatLeftAFinalBaseIsReplacedWithoutAConsentEvenInACopyOfTheStore() throws InterruptedException {
         WriterTest.play(temp, (world, site) -> {
             try (World.Run service = serve(world, site)) {
