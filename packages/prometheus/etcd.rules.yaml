@@ -187,6 +187,26 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the standby {{ $labels.instance }} cannot be scraped"
+      - alert: EtcdStandbyHoldsVoter
+        # etcd keeps a read open while it sends. Binnacle, which has a disk metric, gives up a transfer that harms it.
+        expr: >-
+          etcd_network_snapshot_send_inflights_total{job="etcd"} > 0
+          and on (To) standby:peer
+          unless on (instance) binnacle_disk_stalled
+        for: 15s
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.instance }} is sending its database to a standby; do not defragment it, and if this lasts, run
+            binnacle member remove-standby {{ $labels.To }}
+      - alert: EtcdStandbyQuotaLow
+        expr: >-
+          etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd-standby"}
+          / (etcd_server_quota_backend_bytes{job="etcd-standby"} > 0) > 0.9
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "the standby {{ $labels.instance }} is near its quota, and would refuse writes after a take-over"
       - alert: EtcdStandbyLags
         expr: binnacle_standby_lag_seconds{job="etcd-standby"} > 60
         for: 1m

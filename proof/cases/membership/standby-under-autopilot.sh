@@ -18,6 +18,7 @@ for _ in range(2): call(1, 'kv/compaction', revision=put(1)['header']['revision'
 expect(until(lambda: own(2)['hashesAgreed'], 30), own(2))
 until(lambda: call(1, 'cluster/member/promote', ID=listed(2)['ID']), 30) or broken('the promotion by hand fails')
 serving(2)
+expect(until(lambda: listed(2).get('clientURLs') == [client(2)], 30), 'the new voter is hidden from clients')
 expect('far2 was a standby, and votes now' in binnacle(1, 'doctor')[1], 'the doctor does not mention the promotion')
 says(binnacle(1, 'member', 'remove-standby', 'far2'), 1, 'no single standby')
 stop(2, 3); launch(2, **settings); serving(2)

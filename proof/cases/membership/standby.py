@@ -1,5 +1,5 @@
 """What the cases of standbys and audit logs share, on top of case.py."""
-import shlex
+import contextlib, shlex, threading
 from case import *
 def real(release):
     built = os.path.dirname(__file__) + f'/../../interop/target/etcd{release}'
@@ -27,6 +27,28 @@ def add(n, *flags):
         return 'unhealthy cluster' not in results[-1][1]
     results = []; until(tried, 30)
     return variables(says(results[-1], 0))
+def add_behind(n, line): return add(n, '--peer-urls=' + line.url)
+class Line:
+    """The way to a member's peer port. It passes `rate` bytes a second on each connection; 0 is no limit."""
+    def __init__(self, n):
+        self.url, self.target, self.rate = f'http://127.0.0.1:{P + 8}', ('127.0.0.1', P + 2 * n - 1), 0
+        threading.Thread(target=self.accept, args=[socket.create_server(('127.0.0.1', P + 8))], daemon=True).start()
+    def accept(self, server):
+        while True:
+            near = server.accept()[0]
+            try: far = socket.create_connection(self.target)
+            except OSError: near.close(); continue
+            for ends in ((near, far), (far, near)): threading.Thread(target=self.copy, args=ends, daemon=True).start()
+    def copy(self, source, sink):
+        with contextlib.suppress(OSError):
+            while data := source.recv(32768): sink.sendall(data); self.rate and time.sleep(len(data) / self.rate)
+        for each in (source, sink):
+            with contextlib.suppress(OSError): each.shutdown(socket.SHUT_RDWR)
+SHORT_LOG = '--snapshot-count=20', '--snapshot-catchup-entries=5'
+def fill(n, keys, size=150_000):
+    for key in range(keys): expect(call(n, 'kv/put', key=b64(f'key{key}'), value=b64('x' * size)), f'm{n} refuses a write: ' + said(n))
+def transfers(n): return open(f'log{n}').read().count('"receiving database snapshot"')
+def receives(n): until(lambda: transfers(n), 90) or broken('the standby needs no database')
 def own(n): return json.loads(text) if (text := page(n, '/standby')).startswith('{') else {}
 def follows(n):
     since = time.time()

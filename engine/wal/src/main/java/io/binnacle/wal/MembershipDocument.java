@@ -1,6 +1,7 @@
 package io.binnacle.wal;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.StandbyNames;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
@@ -127,10 +128,10 @@ public final class MembershipDocument {
         JsonObject raft = new JsonObject().list("peerURLs", member.peerUrls());
         if (member.learner()) raft.put("isLearner", true);
         node.children.put("raftAttributes", new Node(index, raft.toString()));
-        if (member.clientUrls().isEmpty()) return;
+        if (member.clientUrls().isEmpty() && !StandbyNames.isMarked(member.name())) return;
         JsonObject attributes = new JsonObject();
         if (!member.name().isEmpty()) attributes.put("name", member.name());
-        attributes.list("clientURLs", member.clientUrls());
+        if (!member.clientUrls().isEmpty()) attributes.list("clientURLs", member.clientUrls());
         node.children.put("attributes", new Node(++index, attributes.toString()));
     }
 

@@ -410,7 +410,12 @@ public final class RaftNode {
                 core.transferee(),
                 core.tracker.configuration(),
                 List.copyOf(members),
-                core.leader() != NodeId.NONE && core.timer.leaseTicksLeft() > 0);
+                hearsLeader());
+    }
+
+    /** Whether it leads, or has heard from its leader within an election timeout. */
+    public boolean hearsLeader() {
+        return core.leader() != NodeId.NONE && core.timer.leaseTicksLeft() > 0;
     }
 
     /** For tests in this package: overrides the randomized election timeout. */

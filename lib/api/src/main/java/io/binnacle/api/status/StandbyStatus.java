@@ -16,11 +16,19 @@ import org.jspecify.annotations.Nullable;
  * added, but never changed.
  *
  * @param lag it has every write that was acknowledged this long ago; null if it knows of no such time
+ * @param transferFailure why it could not store the last database that the leader sent; empty if it could
+ * @param lowLimits its flags that would refuse a request which the voters have taken
  * @param walDir empty if it is the default
  * @param members as it last knew them
  */
 public record StandbyStatus(
-        @Nullable Duration lag, Hashes hashes, String dataDir, String walDir, List<Member> members) {
+        @Nullable Duration lag,
+        Hashes hashes,
+        String transferFailure,
+        List<String> lowLimits,
+        String dataDir,
+        String walDir,
+        List<Member> members) {
     /** Where a standby serves it. */
     public static final String PATH = "/standby";
 
@@ -38,6 +46,7 @@ public record StandbyStatus(
     }
 
     public StandbyStatus {
+        lowLimits = List.copyOf(lowLimits);
         members = List.copyOf(members);
     }
 
@@ -52,6 +61,8 @@ public record StandbyStatus(
         return json.put("hashesAgreed", hashes.agreed())
                 .put("agreedSinceSeconds", hashes.since().getEpochSecond())
                 .put("differingRevision", hashes.differingRevision())
+                .put("transferFailure", transferFailure)
+                .list("lowLimits", lowLimits)
                 .put("dataDir", dataDir)
                 .put("walDir", walDir)
                 .list("members", members.stream().map(StandbyStatus::json).toList());
@@ -82,6 +93,8 @@ public record StandbyStatus(
                             json.wholeOrZero("hashesAgreed"),
                             Instant.ofEpochSecond(json.wholeOrZero("agreedSinceSeconds")),
                             json.wholeOrZero("differingRevision")),
+                    json.get("transferFailure").text(),
+                    json.get("lowLimits").texts(),
                     json.get("dataDir").text(),
                     json.get("walDir").text(),
                     json.get("members").elements().stream()

@@ -88,6 +88,14 @@ public record ClusterStatus(
                 .orElse(0L);
     }
 
+    /** The largest quota that a voter reports; 0 if none does. */
+    public long quotaBytes() {
+        return samples(members.stream().filter(each -> !each.learner()).toList()).stream()
+                .mapToLong(MemberReport::quotaBytes)
+                .max()
+                .orElse(0);
+    }
+
     /** How many committed entries a member has yet to apply; empty if it did not answer. */
     public OptionalLong lag(MemberStatus member) {
         MemberReport own = member.sample();

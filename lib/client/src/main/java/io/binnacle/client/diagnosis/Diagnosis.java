@@ -20,7 +20,7 @@ final class Diagnosis {
     static final long QUOTA_PERCENT_FULL = 90;
 
     /** As in the alert {@code EtcdMemoryLow}. */
-    private static final int INDEX_PERCENT_FULL = 80;
+    static final int INDEX_PERCENT_FULL = 80;
 
     /** A volume is nearly full if less than a tenth is free, and less than this, which is the default quota. */
     private static final long VOLUME_BYTES_LOW = 2L << 30;
@@ -47,7 +47,7 @@ final class Diagnosis {
         status.withoutStandbys().forEach(diagnosis::volume);
         diagnosis.joins();
         diagnosis.refusedPrefixes();
-        diagnosis.findings.addAll(new StandbyRules(status).notes());
+        diagnosis.findings.addAll(new StandbyRules(status).findings());
         status.certificates().forEach(diagnosis::certificate);
         return diagnosis.findings.stream().sorted(HealthFinding.WORST_FIRST).toList();
     }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param descriptorsPercent how many of its file descriptors are in use
  * @param indexPercent how much of the memory for its keys and leases is in use; 0 for etcd, which has no limit
  * @param connectedPeers the ids of the members that it is connected to
+ * @param receivers the ids of the members that it is sending its database to
  * @param staleAuthorities the CA files that it cannot read any more
  * @param volume that of its data directory; null if it does not say, as etcd
  * @param joinsNeedRoot whether it is a pod that would refuse another pod's request to join
@@ -31,6 +32,7 @@ public record MemberMetrics(
         long descriptorsPercent,
         long indexPercent,
         Set<Long> connectedPeers,
+        Set<Long> receivers,
         List<String> staleAuthorities,
         @Nullable Volume volume,
         boolean joinsNeedRoot,
@@ -49,6 +51,7 @@ public record MemberMetrics(
 
     public MemberMetrics {
         connectedPeers = Set.copyOf(connectedPeers);
+        receivers = Set.copyOf(receivers);
         staleAuthorities = List.copyOf(staleAuthorities);
     }
 }

@@ -87,7 +87,9 @@ final class Prognosis {
             add(
                     NOTE,
                     "standby",
-                    member.label() + " was a standby, and votes now. Remove BINNACLE_ROLE from its settings");
+                    member.label()
+                            + " was a standby, and votes now. Once no older etcd has to join, remove BINNACLE_ROLE"
+                            + " from its settings, which lets the cluster's version rise");
         }
         if (!member.learner() || member.state() != State.HEALTHY || !status.isCaughtUp(member)) return;
         add(

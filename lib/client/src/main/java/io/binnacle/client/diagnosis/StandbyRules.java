@@ -4,9 +4,11 @@ import static io.binnacle.base.text.ReportText.forShell;
 
 import io.binnacle.api.status.StandbyStatus;
 import io.binnacle.base.Check;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.ReportText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -14,14 +16,78 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What is said about standbys. Nothing that befalls one changes the cluster's verdict. */
+/** What is said about standbys. One changes the cluster's verdict only while it holds up an etcd member. */
 record StandbyRules(ClusterStatus status) {
-    /** One note for each. */
-    List<HealthFinding> notes() {
-        return status.members().stream()
-                .filter(member -> member.role() == MemberStatus.Role.STANDBY)
-                .map(this::note)
-                .toList();
+    /** A new log starts with two files of 64 MB. */
+    private static final long NEW_LOG_BYTES = 128_000_000;
+
+    /** A note for each, and further findings where it does harm or could not take over. */
+    List<HealthFinding> findings() {
+        List<HealthFinding> all = new ArrayList<>();
+        for (MemberStatus member : status.members()) {
+            if (member.role() != MemberStatus.Role.STANDBY) continue;
+            all.add(note(member));
+            status.members().stream()
+                    .filter(sender -> isHeld(sender, member))
+                    .forEach(sender -> all.add(transfer(sender, member)));
+            for (String obstacle : obstacles(member)) {
+                all.add(new HealthFinding(
+                        ClusterHealth.HEALTHY,
+                        "standby",
+                        "standby " + member.label() + " is not ready for a take-over: " + obstacle));
+            }
+        }
+        return all;
+    }
+
+    /** etcd keeps a read open for as long as it sends. Binnacle gives up a transfer that harms it. */
+    private static boolean isHeld(MemberStatus sender, MemberStatus standby) {
+        return sender.vitals() != null
+                && sender.vitals().receivers().contains(standby.id())
+                && (sender.sample() == null || sender.sample().server() != MemberReport.Server.BINNACLE);
+    }
+
+    private static HealthFinding transfer(MemberStatus sender, MemberStatus standby) {
+        String removal = "binnacle member remove-standby " + forShell(standby.label());
+        return new HealthFinding(
+                ClusterHealth.DEGRADED,
+                "transfer",
+                sender.label() + " is sending its database to the standby " + standby.label()
+                        + (standby.sample() == null ? ", which does not answer" : "")
+                        + ". Until that ends, its file grows with each write, and a defragmentation would stop it. If"
+                        + " this lasts, end it with " + removal,
+                removal);
+    }
+
+    /** What would make its take-over fail, or refuse writes that the voters take. */
+    private List<String> obstacles(MemberStatus standby) {
+        MemberReport own = standby.sample();
+        if (own == null) return List.of();
+        List<String> all = new ArrayList<>();
+        long quota = status.quotaBytes();
+        if (own.quotaBytes() != 0 && own.quotaBytes() < quota) {
+            all.add("its quota of " + HumanBytes.format(own.quotaBytes()) + " is below the voters', and "
+                    + own.quotaPercent() + "% of it is in use. Restart it with --quota-backend-bytes=" + quota);
+        } else if (own.quotaPercent() >= Diagnosis.QUOTA_PERCENT_FULL) {
+            all.add("it has used " + own.quotaPercent() + "% of its quota. Raise its --quota-backend-bytes");
+        }
+        if (own.memoryFull()
+                || (standby.vitals() != null && standby.vitals().indexPercent() >= Diagnosis.INDEX_PERCENT_FULL)) {
+            all.add("its memory for keys and leases is nearly full. Raise its memory limit");
+        }
+        // binnacle recover copies the file, and then writes a new one with the pages in use
+        long neededBytes = own.fileBytes() + own.inUseBytes() + NEW_LOG_BYTES;
+        MemberMetrics.Volume volume = standby.volume();
+        if (volume != null && volume.freeBytes() < neededBytes) {
+            all.add("binnacle recover needs about " + HumanBytes.format(neededBytes) + " on its volume, which has "
+                    + HumanBytes.format(volume.freeBytes()) + " left. Enlarge the volume");
+        }
+        for (String flag : standby.standby() == null
+                ? List.<String>of()
+                : standby.standby().lowLimits()) {
+            all.add("the voters have taken a request that its " + flag + " would refuse. Give it their value");
+        }
+        return all;
     }
 
     private HealthFinding note(MemberStatus member) {
@@ -33,7 +99,7 @@ record StandbyRules(ClusterStatus status) {
         } else if (own == null) {
             text = "is " + status.lag(member).orElseThrow() + " entries behind";
         } else {
-            text = lag(own) + ". " + hashes(member, own.hashes()) + members(own);
+            text = lag(own) + ". " + transferFailure(own) + hashes(member, own.hashes()) + members(own);
         }
         return new HealthFinding(ClusterHealth.HEALTHY, "standby", "standby " + member.label() + " " + text);
     }
@@ -44,6 +110,13 @@ record StandbyRules(ClusterStatus status) {
         return own.follows()
                 ? String.format(Locale.ROOT, "is at most %.1f s behind", Math.ceilDiv(lag.toMillis() + 1, 100) / 10.0)
                 : "was last current " + ReportText.of(lag) + " ago";
+    }
+
+    private static String transferFailure(StandbyStatus own) {
+        return own.transferFailure().isEmpty()
+                ? ""
+                : "It could not store the leader's database (" + own.transferFailure()
+                        + "), and tries again within ten minutes. ";
     }
 
     private static String hashes(MemberStatus member, StandbyStatus.Hashes hashes) {
@@ -90,7 +163,11 @@ record StandbyRules(ClusterStatus status) {
                         + " standby "
                         + heir.label()
                         + ", run binnacle recover on its host, and start it again. " + cost
-                        + ". Voters that still run serve their clients until they are stopped or reach it",
+                        + obstacles(heir).stream()
+                                .map(each -> ". First mend this: " + each)
+                                .collect(Collectors.joining())
+                        + ". A voter that still runs goes on serving its clients, and exits for good once it reaches"
+                        + " the standby",
                 "binnacle recover --data-dir=" + forShell(own.dataDir())
                         + (own.walDir().isEmpty() ? "" : " --wal-dir=" + forShell(own.walDir())) + " --lost="
                         + forShell(lost));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -103,14 +104,20 @@ public final class Scrape {
                 gauge("binnacle_hash_mismatch") == 1,
                 descriptors <= 0 ? 0 : gauge("process_open_fds") * 100 / descriptors,
                 indexPercent(),
-                raised("etcd_network_active_peers", "Remote")
-                        .filter(ID.asMatchPredicate())
-                        .map(id -> Long.parseUnsignedLong(id, 16))
-                        .collect(Collectors.toSet()),
+                ids("etcd_network_active_peers", "Remote"),
+                ids("etcd_network_snapshot_send_inflights_total", "To"),
                 raised("binnacle_ca_file_stale", "file").toList(),
                 volume(),
                 gauge("binnacle_joins_need_root") == 1,
                 gauge("binnacle_audit_dropped_total"));
+    }
+
+    /** The members that a label names in the series above 0. */
+    private Set<Long> ids(String name, String label) {
+        return raised(name, label)
+                .filter(ID.asMatchPredicate())
+                .map(id -> Long.parseUnsignedLong(id, 16))
+                .collect(Collectors.toSet());
     }
 
     private MemberMetrics.@Nullable Volume volume() {

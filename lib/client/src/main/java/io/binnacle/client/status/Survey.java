@@ -137,8 +137,12 @@ public final class Survey implements AutoCloseable {
     private List<String> urlsOfSilentMembers() {
         return listed().stream()
                 .filter(member -> answerOf(member.getID()).isEmpty())
-                .flatMap(member -> member.getClientURLsList().stream())
+                .flatMap(member -> clientUrls(member).stream())
                 .toList();
+    }
+
+    private static List<String> clientUrls(Member member) {
+        return StandbyNames.clientUrls(member.getName(), member.getClientURLsList());
     }
 
     /** The cluster id of the first endpoint that reported one, or 0. */
@@ -223,7 +227,7 @@ public final class Survey implements AutoCloseable {
     private MemberStatus member(Member listed) {
         Optional<Probe> answer = answerOf(listed.getID());
         if (answer.isPresent()) return answer.orElseThrow().member(listed.getName(), listed.getPeerURLsList());
-        String url = listed.getClientURLsCount() == 0 ? "" : listed.getClientURLs(0);
+        String url = clientUrls(listed).stream().findFirst().orElse("");
         Probe probe = probes.get(address(url));
         String error = probe == null ? "" : probe.memberId() == 0 ? probe.error() : stranger(probe);
         State state = listed.getName().isEmpty() ? State.UNSTARTED : State.UNREACHABLE;

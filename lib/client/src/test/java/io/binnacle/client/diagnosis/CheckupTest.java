@@ -72,6 +72,7 @@ class CheckupTest {
                     1,
                     indexPercent,
                     peers,
+                    Set.of(),
                     List.of(),
                     volume,
                     joinsNeedRoot,

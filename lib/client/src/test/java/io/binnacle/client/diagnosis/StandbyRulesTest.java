@@ -3,20 +3,48 @@ package io.binnacle.client.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.status.StandbyStatus;
+import io.binnacle.client.diagnosis.MemberReport.Server;
 import io.binnacle.client.diagnosis.MemberStatus.Role;
 import io.binnacle.client.diagnosis.MemberStatus.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class StandbyRulesTest {
-    private static MemberStatus member(long id, Role role, State state, long applied, @Nullable StandbyStatus own) {
-        MemberReport report =
-                new MemberReport(MemberReport.Server.ETCD, "3.7." + id, true, 1, applied, applied, id * id, 1, 4);
+    private static final long QUOTA_BYTES = 1_000_000_000;
+    private static final Instant NOW = Instant.parse("2030-01-01T00:01:00Z");
+
+    private Server voterServer = Server.ETCD;
+    private Set<Long> receivers = Set.of();
+    private long standbyQuotaBytes = QUOTA_BYTES;
+    private long standbyBytes = 1000;
+    private long freeBytes = 100 * QUOTA_BYTES;
+    private long indexPercent;
+    private List<String> lowLimits = List.of();
+
+    private MemberStatus member(long id, State state, MemberReport report, @Nullable StandbyStatus own) {
+        var metrics = new MemberMetrics(
+                NOW,
+                0,
+                new MemberMetrics.Timing(0, 0),
+                false,
+                false,
+                false,
+                0,
+                own == null ? 0 : indexPercent,
+                Set.of(),
+                own == null ? receivers : Set.of(),
+                List.of(),
+                own == null ? null : new MemberMetrics.Volume(freeBytes, 100 * QUOTA_BYTES),
+                false,
+                0);
+        boolean answers = state != State.UNREACHABLE;
+        Role role = own == null ? Role.VOTER : Role.STANDBY;
         return new MemberStatus(
                 id,
                 "m" + id,
@@ -25,20 +53,58 @@ class StandbyRulesTest {
                 "h:" + id,
                 state,
                 "",
-                state == State.UNREACHABLE ? null : report,
-                null,
+                answers ? report : null,
+                answers ? metrics : null,
                 own);
     }
 
-    /** One voter, and a standby that is far behind, has filled its quota and runs another version. */
-    private static Checkup checkup(State voter, State standby, long lagSeconds) {
+    /** One voter, and a standby that is far behind and runs another version. */
+    private Checkup checkup(State voter, State standby, long lagSeconds) {
         var own = new StandbyStatus(
-                Duration.ofSeconds(lagSeconds), StandbyStatus.Hashes.NONE, "/my data", "/wal", List.of());
-        List<MemberStatus> members =
-                List.of(member(1, Role.VOTER, voter, 99_000, null), member(2, Role.STANDBY, standby, 9, own));
-        Instant now = Instant.parse("2030-01-01T00:01:00Z");
+                Duration.ofSeconds(lagSeconds),
+                StandbyStatus.Hashes.NONE,
+                "",
+                lowLimits,
+                "/my data",
+                "/wal",
+                List.of());
+        var ofVoter = new MemberReport(voterServer, "3.7.1", true, 1, 99_000, 99_000, 1000, 1000, QUOTA_BYTES);
+        var ofStandby = new MemberReport(
+                Server.BINNACLE, "3.7.2", true, 1, 9, 9, standbyBytes, standbyBytes, standbyQuotaBytes);
+        List<MemberStatus> members = List.of(member(1, voter, ofVoter, null), member(2, standby, ofStandby, own));
         return new Checkup(
-                new ClusterStatus(now, 7, true, members, List.of(), List.of(), List.of()), null, List.of(), null);
+                new ClusterStatus(NOW, 7, true, members, List.of(), List.of(), List.of()), null, List.of(), null);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTransferDegradesEtcdButNotBinnacle(State state) {
+        receivers = Set.of(2L);
+        HealthFinding first = checkup(State.HEALTHY, state, 60).findings().getFirst();
+        assertThat(first.verdict()).isEqualTo(ClusterHealth.DEGRADED);
+        assertThat(first.cure()).containsExactly("binnacle member remove-standby m2");
+
+        voterServer = Server.BINNACLE;
+        assertThat(checkup(State.HEALTHY, state, 60).verdict()).isEqualTo(ClusterHealth.HEALTHY);
+    }
+
+    @Test
+    void whatWouldSpoilATakeOverIsSaidBeforeItAndAtIt() {
+        standbyQuotaBytes = QUOTA_BYTES / 2;
+        standbyBytes = QUOTA_BYTES / 2;
+        freeBytes = QUOTA_BYTES;
+        indexPercent = 85;
+        lowLimits = List.of("--max-txn-ops");
+        String[] advice = {"--quota-backend-bytes", "memory limit", "needs about 1.1 GB", "--max-txn-ops"};
+
+        Checkup before = checkup(State.HEALTHY, State.HEALTHY, 1);
+        assertThat(before.verdict()).isEqualTo(ClusterHealth.HEALTHY);
+        assertThat(before.findings().toString()).contains(advice).contains("--quota-backend-bytes=1000000000");
+        assertThat(checkup(State.UNREACHABLE, State.STALLED, 60)
+                        .findings()
+                        .getFirst()
+                        .text())
+                .contains(advice);
     }
 
     @ParameterizedTest

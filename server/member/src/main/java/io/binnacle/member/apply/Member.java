@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * @param peerUrls the URLs other members use to reach it
  * @param learner whether it is a non-voting member
  * @param name the name it published; empty until its first start
- * @param clientUrls the client URLs it published; empty until its first start
+ * @param clientUrls the client URLs it published; empty until its first start, and for a standby
  */
 public record Member(long id, List<String> peerUrls, boolean learner, String name, List<String> clientUrls) {
 
@@ -65,7 +65,7 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
 
     /** Whether a process has published itself under this id. */
     public boolean hasRun() {
-        return !clientUrls.isEmpty();
+        return !clientUrls.isEmpty() || StandbyNames.isMarked(name);
     }
 
     /** Encodes the promotion of a learner, as a membership change carries it. */

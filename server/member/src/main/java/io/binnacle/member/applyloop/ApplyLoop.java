@@ -1,5 +1,6 @@
 package io.binnacle.member.applyloop;
 
+import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.base.Check;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
 import org.slf4j.Logger;
@@ -152,6 +154,11 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     /** Sets who sees the entries. Call before the agent runs. */
     public void observe(EntryObserver observer) {
         machine.observe(observer);
+    }
+
+    /** Sets who sees each request that was carried out. Call before the agent runs. */
+    public void inspect(Consumer<RaftRequest> inspector) {
+        machine.inspect(inspector);
     }
 
     public boolean hasRoom() {

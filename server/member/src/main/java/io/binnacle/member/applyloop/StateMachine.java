@@ -10,6 +10,7 @@ import io.binnacle.member.apply.Applier;
 import io.binnacle.member.apply.ApplyEvents;
 import io.binnacle.member.apply.ConfChanges;
 import io.binnacle.member.apply.EntryObserver;
+import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.UnreadableEntry;
 import io.binnacle.member.snapshots.AppliedPosition;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The replica and its position in the log. Applies each entry exactly once, in order. Part of the apply agent. */
 public final class StateMachine {
@@ -49,6 +51,7 @@ public final class StateMachine {
     private long appliedBefore;
 
     private EntryObserver observer = EntryObserver.NONE;
+    private Consumer<RaftRequest> inspector = request -> {};
     private Replica replica;
     private MvccStore store;
     private Applier applier;
@@ -112,6 +115,10 @@ public final class StateMachine {
     void observe(EntryObserver next) {
         observer = next;
         load(replica, appliedIndex, appliedTerm);
+    }
+
+    void inspect(Consumer<RaftRequest> next) {
+        inspector = next;
     }
 
     EntryObserver observer() {
@@ -208,6 +215,7 @@ public final class StateMachine {
         Applier.Applied applied = applier.apply(entry.index(), request, waiting != null, began);
         replies.applied(request, waiting, applied, clock.nanoTime() - began);
         observer.applied(request, applied.outcome(), waiting == null ? null : waiting.completion());
+        if (!(applied.outcome() instanceof Outcome.Refused)) inspector.accept(request);
     }
 
     private static RaftRequest decode(long index, Bytes data) {

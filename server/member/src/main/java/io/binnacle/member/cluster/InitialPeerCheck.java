@@ -23,7 +23,7 @@ public final class InitialPeerCheck {
     private static final SemVer OLDEST = new SemVer(3, 5, 5);
 
     /** The state and settings of this member that older releases treat differently. */
-    record Local(boolean users, boolean alarm, int learnersMax, boolean v2) {}
+    record Local(boolean users, boolean alarm, int learnersMax, boolean v2, boolean standby) {}
 
     private InitialPeerCheck() {}
 
@@ -39,7 +39,8 @@ public final class InitialPeerCheck {
                 member.published().auth().enabled(),
                 !member.published().alarms().raised().isEmpty(),
                 member.setup().cluster().learnersMax(),
-                v2);
+                v2,
+                member.isStandby());
         SemVer cluster = member.membership().clusterVersion();
         boolean founding = member.published().appliedIndex() == 0
                 && !member.setup().cluster().joinsExisting();
@@ -55,18 +56,10 @@ public final class InitialPeerCheck {
 
     /** Why this member must not run next to a peer of the given version; null if it may. */
     static @Nullable String danger(SemVer peer, Local local) {
-        SemVer needed = VersionRules.patchNeeded(peer);
-        String upgrade = "; upgrade it to " + needed + " or later";
+        // A standby that diverges harms only itself, and says so. It gets the warning of VersionSurvey instead.
+        String fault = local.standby() && !peer.isBelow(OLDEST) ? null : fault(peer, local);
+        if (fault != null) return fault;
         boolean is35 = peer.isSameMinor(OLDEST);
-        if (peer.isBelow(OLDEST) || (is35 && peer.patch() < OLDEST.patch())) {
-            return "this member could not install all of its snapshots" + upgrade;
-        }
-        if (needed != null && local.users()) {
-            return "with authentication enabled it applies writes that this member rejects" + upgrade;
-        }
-        if (needed != null && local.alarm()) {
-            return "during an alarm it applies writes that this member rejects" + upgrade + ", or disarm the alarm";
-        }
         if (is35 && local.learnersMax() != 1) {
             return "it admits exactly one learner, so the member lists could diverge; remove --max-learners";
         }
@@ -74,6 +67,20 @@ public final class InitialPeerCheck {
             return "a snapshot from this member would erase its v2 keys; move them to v3 and remove --enable-v2";
         }
         return null;
+    }
+
+    /** The known fault of that release which would affect this member; null if there is none. */
+    private static @Nullable String fault(SemVer peer, Local local) {
+        SemVer needed = VersionRules.patchNeeded(peer);
+        if (needed == null) return null;
+        String upgrade = "; upgrade it to " + needed + " or later";
+        if (peer.isBelow(OLDEST) || (peer.isSameMinor(OLDEST) && peer.patch() < OLDEST.patch())) {
+            return "this member could not install all of its snapshots" + upgrade;
+        }
+        if (local.users()) return "with authentication enabled it applies writes that this member rejects" + upgrade;
+        return local.alarm()
+                ? "during an alarm it applies writes that this member rejects" + upgrade + ", or disarm the alarm"
+                : null;
     }
 
     private static Map<Long, SemVer> versions(LocalMember member, OtherMembers others) throws InterruptedException {

@@ -2,6 +2,7 @@ package io.binnacle.member.cluster;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.transport.StandbyGate;
 import io.binnacle.rpc.Metadata;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,4 +20,15 @@ public interface PeerCalls {
             Bytes body,
             long timeoutNanos,
             Consumer<PeerAnswer> then);
+
+    /** These calls, but failing at once while the gate is closed. */
+    default PeerCalls behind(StandbyGate gate) {
+        return (urls, method, path, headers, body, timeoutNanos, then) -> {
+            if (gate.isOpen()) {
+                call(urls, method, path, headers, body, timeoutNanos, then);
+            } else {
+                then.accept(new PeerAnswer.Failed("this standby hears no leader"));
+            }
+        };
+    }
 }

@@ -71,12 +71,17 @@ public abstract class VersionMonitor extends Duty {
             surveyed = true;
         }
 
+        /** A standby that has taken over keeps the way back open, since older etcd cannot join a newer cluster. */
+        private boolean isHeld(@Nullable SemVer current, SemVer wanted) {
+            return member.setup().attributes().standby() && current != null && current.isBelow(wanted);
+        }
+
         private void decide(Map<Long, @Nullable SemVer> servers) {
             if (!leads()) return;
             Membership.State state = member.membership();
             SemVer current = state.clusterVersion();
             SemVer wanted = VersionRules.clusterVersion(current, state.downgrade(), VersionSurvey.lowest(servers));
-            if (wanted == null) return;
+            if (wanted == null || isHeld(current, wanted)) return;
             if (current == null) {
                 LOG.atInfo()
                         .addKeyValue("cluster-version", wanted.majorMinor())

@@ -1,10 +1,12 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.EntryObserver;
 import io.binnacle.member.applyloop.AppliedWait;
 import io.binnacle.member.applyloop.ApplyLoop;
 import io.binnacle.member.logging.SlowRequests;
+import java.util.function.Consumer;
 
 /** Lets other threads wait for the apply loop or run tasks on it. Thread-safe unless noted otherwise. */
 public final class ApplyAccess {
@@ -70,5 +72,10 @@ public final class ApplyAccess {
     /** Sets who sees the entries. Call before the agents run. */
     public void observe(EntryObserver observer) {
         apply.observe(observer);
+    }
+
+    /** Sets who sees each request that was carried out, on the apply agent. Call before the agents run. */
+    public void inspect(Consumer<RaftRequest> inspector) {
+        apply.inspect(inspector);
     }
 }

@@ -137,8 +137,9 @@ final class Consensus implements Agent {
         this.transport = transport;
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
         this.fetches = new LogFetches(raft, log, handoff.writer(), kept);
-        this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept, health);
-        this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
+        this.transfers =
+                new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept, health);
+        this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats, fromPeers.gate());
         this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
         this.leader = new LeaderView(raft.id(), clock, setup.timing().electionNanos());
         this.departure = new Departure(raft, transport, peers, fromPeers, reads, clock, setup.timing());
@@ -277,6 +278,7 @@ final class Consensus implements Agent {
         if (!held.isEmpty() && appends.isEmpty()) dispatch(held);
         // Tick first, so that messages received in the meantime reset the timeouts that the ticks advance.
         if (!waitsForLog()) work += tick() + takeMessages() + takeInbox();
+        fromPeers.gate().hears(raft.hearsLeader() ? raft.leader() : NodeId.NONE);
         work += transfers.doWork();
         while (!toApply.isEmpty() && applyHasRoom()) hand(toApply.poll());
         if (waitsForLog()) return work;

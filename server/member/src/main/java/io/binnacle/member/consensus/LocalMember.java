@@ -11,6 +11,7 @@ import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.health.Health;
 import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.transport.StandbyGate;
 import java.io.IOException;
 
 /** Who a member is, and the ports to its parts. Built by {@link MemberAssembly}. Thread-safe. */
@@ -130,6 +131,11 @@ public final class LocalMember {
         if (!setup.attributes().standby()) return false;
         Member self = membership().member(id);
         return self == null || self.learner();
+    }
+
+    /** What the member may send. */
+    public StandbyGate gate() {
+        return parts.gate();
     }
 
     public MemberCounts counts() {

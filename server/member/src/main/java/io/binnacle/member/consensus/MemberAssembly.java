@@ -36,6 +36,7 @@ import io.binnacle.member.snapshots.Replica;
 import io.binnacle.member.snapshots.SnapshotInstall;
 import io.binnacle.member.snapshots.Snapshots;
 import io.binnacle.member.snapshots.StartState;
+import io.binnacle.member.transport.StandbyGate;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.MemoryStorage;
@@ -157,7 +158,8 @@ public final class MemberAssembly {
                 id -> apply.published().membership().removed().contains(id),
                 world.coreWaker(),
                 selfRemoval::refused,
-                install);
+                install,
+                new StandbyGate(clock, member::isStandby));
         Transport transport = world.transports().open(log.memberId(), log.clusterId(), fromPeers);
         Consensus consensus = consensus(raft, memory, handoff, apply, fromPeers, transport, ends, health);
         // a bootstrapping member must first apply its own addition
@@ -176,6 +178,7 @@ public final class MemberAssembly {
                 handoff,
                 consensus,
                 transport,
+                fromPeers.gate(),
                 selfRemoval,
                 compactor,
                 logFiles(apply),

@@ -14,6 +14,7 @@ import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.member.snapshots.DatabaseOrigin;
 import io.binnacle.member.snapshots.SnapshotInstall;
 import io.binnacle.member.snapshots.Snapshots;
+import io.binnacle.member.transport.StandbyGate;
 import io.binnacle.member.transport.Transport;
 
 /** The components that {@link MemberAssembly} builds for {@link LocalMember}. */
@@ -31,6 +32,7 @@ record MemberParts(
         Consensus consensus,
 
         Transport transport,
+        StandbyGate gate,
         SelfRemoval selfRemoval,
         Agent compactor,
         Agent logFiles,

@@ -1,5 +1,6 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.member.transport.StandbyGate;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
@@ -14,12 +15,14 @@ public final class Outbound {
     private final Transport transport;
     private final SnapshotTransfers transfers;
     private final HeartbeatWatch heartbeats;
+    private final StandbyGate gate;
 
-    Outbound(long self, Transport transport, SnapshotTransfers transfers, HeartbeatWatch heartbeats) {
+    Outbound(long self, Transport transport, SnapshotTransfers transfers, HeartbeatWatch heartbeats, StandbyGate gate) {
         this.self = self;
         this.transport = transport;
         this.transfers = transfers;
         this.heartbeats = heartbeats;
+        this.gate = gate;
     }
 
     /** Sends the messages addressed to other members; the rest are routed separately. */
@@ -27,7 +30,7 @@ public final class Outbound {
         List<Message> toOthers = null;
         for (Message message : messages) {
             long to = message.to();
-            if (to == self || NodeId.isLocalAgent(to) || to == NodeId.NONE) continue;
+            if (to == self || NodeId.isLocalAgent(to) || to == NodeId.NONE || !gate.passes(message)) continue;
             if (message.type() == MessageType.SNAP) {
                 transfers.begin(message);
                 continue;

@@ -5,6 +5,7 @@ import io.binnacle.io.Waker;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.snapshots.SnapshotInstall;
 import io.binnacle.member.transport.DiallingPeer;
+import io.binnacle.member.transport.StandbyGate;
 import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
@@ -50,6 +51,7 @@ final class PeerInbox implements TransportInbox {
     private final Waker waker;
     private final LongConsumer selfRemoved;
     private final SnapshotInstall install;
+    private final StandbyGate gate;
     private final Queue<Message> messages = new MpscVarHandleArrayQueue<>(MESSAGES_MAX);
     private final Queue<Message> proposals = new MpscVarHandleArrayQueue<>(PROPOSALS_MAX);
     private final Queue<DiallingPeer> callers = new MpscVarHandleArrayQueue<>(CALLERS_MAX);
@@ -74,7 +76,8 @@ final class PeerInbox implements TransportInbox {
             LongPredicate removed,
             Waker waker,
             LongConsumer selfRemoved,
-            SnapshotInstall install) {
+            SnapshotInstall install,
+            StandbyGate gate) {
         this.self = self;
         this.appendBytes = new Budget(limits.inboxBytes(), new AtomicLong());
         this.proposalBytes = new Budget(limits.forwardedBytes(), new AtomicLong());
@@ -82,6 +85,7 @@ final class PeerInbox implements TransportInbox {
         this.waker = waker;
         this.selfRemoved = selfRemoved;
         this.install = install;
+        this.gate = gate;
     }
 
     @Override
@@ -124,6 +128,11 @@ final class PeerInbox implements TransportInbox {
     public void snapshotSent(long id, boolean delivered) {
         snapshots.add(new SnapshotReport(id, delivered));
         waker.wake();
+    }
+
+    @Override
+    public StandbyGate gate() {
+        return gate;
     }
 
     @Override

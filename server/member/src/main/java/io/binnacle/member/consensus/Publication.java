@@ -38,6 +38,8 @@ final class Publication implements Agent {
     private long givenTerm = -1;
     /** When a proposal that was handed to a leader counts as lost. Raft's ticks wake this agent often enough. */
     private long overdueNanos;
+    /** Whether the last proposal was that of a standby. */
+    private boolean marked;
     /** Whether a proposal is due. */
     private volatile boolean due;
 
@@ -49,10 +51,12 @@ final class Publication implements Agent {
 
     private Attributes attributes() {
         String name = member.setup().attributes().name();
-        return Attributes.newBuilder()
-                .setName(member.isStandby() ? StandbyNames.marked(name) : name)
-                .addAllClientUrls(member.setup().attributes().advertiseClientUrls())
-                .build();
+        List<String> urls = member.setup().attributes().advertiseClientUrls();
+        return member.isStandby()
+                ? Attributes.newBuilder()
+                        .setName(StandbyNames.marked(name, urls))
+                        .build()
+                : Attributes.newBuilder().setName(name).addAllClientUrls(urls).build();
     }
 
     /** Starts publishing. May be called from any thread, which must then wake the agent. */
@@ -71,10 +75,12 @@ final class Publication implements Agent {
         MvccStore before = asked;
         if (before != null && member.database().store() != before) takenOver();
         if (!due && !member.health().isReady()) followLeader();
+        if (!due && marked && !member.isStandby()) begin(); // it was promoted, and clients may now use it
         if (!isDue() || member.clock().nanoTime() - notBeforeNanos < 0) return 0;
         due = false;
         asked = member.database().store();
         givenTerm = 0;
+        marked = member.isStandby();
         Bytes request = Bytes.of(ClusterMemberAttrSetRequest.newBuilder()
                 .setMemberID(member.id())
                 .setMemberAttributes(attributes())
@@ -128,12 +134,14 @@ final class Publication implements Agent {
      */
     private void takenOver() {
         asked = null;
+        if (isListed()) succeeded();
+    }
+
+    private boolean isListed() {
         Member known = member.membership().member(member.id());
-        if (known != null
+        return known != null
                 && known.name().equals(attributes().getName())
-                && known.clientUrls().equals(attributes().getClientUrlsList())) {
-            succeeded();
-        }
+                && known.clientUrls().equals(attributes().getClientUrlsList());
     }
 
     private void succeeded() {
@@ -160,7 +168,7 @@ final class Publication implements Agent {
      * immediately.
      */
     private void again(Refusal why) {
-        if (member.health().isReady() || why == Refusal.STOPPED) return;
+        if ((member.health().isReady() && isListed()) || why == Refusal.STOPPED) return;
         LOG.atWarn()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("error", why.toString())

@@ -155,6 +155,7 @@ final class PeerLink {
         if (message.type() == MessageType.APP_RESP && message.index() == 0 && pipeline.proposals() > 0) return;
         StreamWriter writer = message.type() == MessageType.APP ? writer(StreamKind.APPEND) : null;
         if (writer == null && message.type() != MessageType.SNAP) writer = writer(StreamKind.MESSAGE);
+        if (writer == null && inbox().gate().applies()) return; // a standby posts nothing
         if (writer == null ? pipeline.offer(message) : writer.offer(message)) return;
         if (mayLog()) {
             LOG.atWarn()
@@ -175,7 +176,8 @@ final class PeerLink {
      */
     boolean takesProposals() {
         StreamWriter stream = messageWriter.get();
-        return stream == null ? pipeline.proposals() < PeerLimits.PIPELINE_POSTS_MAX - 1 : stream.isNearlyEmpty();
+        if (stream != null) return stream.isNearlyEmpty();
+        return !inbox().gate().applies() && pipeline.proposals() < PeerLimits.PIPELINE_POSTS_MAX - 1;
     }
 
     /** The writer for the stream that the peer has dialled, or null if there is none. Thread-safe. */

@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class SnapshotReceipt {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceipt.class);
+    /** The failure of a transfer that was cancelled. */
+    static final String ABANDONED = "abandoned";
+
     /** More unwritten pieces than this trigger backpressure, which lasts until less than one is left. */
     private static final long WAITING_PIECES_MAX = 4;
     /** A database of up to this many pieces is synced only at its end, and read meanwhile. */
@@ -134,7 +137,7 @@ final class SnapshotReceipt {
             }
             try {
                 if (drop) {
-                    end("abandoned");
+                    end(ABANDONED);
                 } else if (piece != null) {
                     append(piece.bytes());
                 } else if (!written) {

@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.LongWork;
+import io.binnacle.member.transport.StandbyGate;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.HttpBody;
@@ -25,6 +26,9 @@ final class SnapshotRoute implements HttpHandler {
     private static final String UNKNOWN_SENDER = "UNKNOWN_SNAPSHOT_SENDER";
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1) / 2;
 
+    /** A standby's disk has stalled if it has not stored a few megabytes in this many stream timeouts: 10 s. */
+    private static final int STALL_SILENCES = 2;
+
     private final PeerRoutes routes;
     private final Surroundings around;
     private final SnapshotFolder folder;
@@ -45,6 +49,10 @@ final class SnapshotRoute implements HttpHandler {
         exchange.onClosed(transfer::left);
         exchange.read(transfer);
         transfer.lookLater();
+    }
+
+    private StandbyGate gate() {
+        return around.incoming().inbox().gate();
     }
 
     /** One incoming snapshot. Confined to the exchange's event loop. */
@@ -113,6 +121,10 @@ final class SnapshotRoute implements HttpHandler {
             }
             if (around.incoming().refuses(message)) { // etcd checks this only after receiving the whole database
                 refuse(500, "failed to process raft message (" + Incoming.Verdict.REFUSED + ")");
+                return null;
+            }
+            if (gate().isResting()) {
+                refuse(500, "failed to save KV snapshot (" + gate().failure() + ")");
                 return null;
             }
             receipt = folder.begin(index(), around.limits().snapshotPieceBytes(), this);
@@ -191,7 +203,13 @@ final class SnapshotRoute implements HttpHandler {
 
         private void look() {
             if (over || bodyEnded) return;
-            if (!paused && exchange.loop().nanoTime() - heardNanos > patienceNanos()) {
+            long idleNanos = exchange.loop().nanoTime() - heardNanos;
+            // The leader keeps a read open for as long as it sends, and a standby is not worth that wait.
+            boolean stalled = paused
+                    && gate().applies()
+                    && idleNanos > STALL_SILENCES * around.limits().silenceNanos();
+            if (stalled) gate().databaseFailed("its disk has stalled");
+            if (stalled || (!paused && idleNanos > patienceNanos())) {
                 left();
                 exchange.abort();
             } else {
@@ -213,6 +231,11 @@ final class SnapshotRoute implements HttpHandler {
 
         @Override
         public void ended(long bytes, @Nullable String failure) {
+            if (failure == null) {
+                gate().databaseStored();
+            } else if (!failure.equals(SnapshotReceipt.ABANDONED)) {
+                gate().databaseFailed(failure);
+            }
             exchange.loop().execute(() -> {
                 if (failure == null) {
                     saved(bytes);

@@ -24,6 +24,9 @@ public final class RefusalStatus {
     static final Status VERIFY_ONLY_KEY = unknown("auth: token signing attempted with verify-only key");
     static final Status WATCH_STREAM_BROKEN = new Status(Code.UNAVAILABLE, "the member cannot continue this stream");
 
+    /** A learner's refusal, with the code on which clients such as Patroni try their next endpoint. */
+    static final Status STANDBY = new Status(Code.UNAVAILABLE, Refusal.NOT_SUPPORTED_FOR_LEARNER.text());
+
     private static final Map<Refusal, Status> BY_REFUSAL = new EnumMap<>(Refusal.class);
 
     static {

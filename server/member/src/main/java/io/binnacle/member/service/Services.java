@@ -216,8 +216,13 @@ public final class Services {
      */
     boolean admits(Call call, boolean served, boolean stream) {
         MemberState state = member.health().state();
-        if (!state.mayServe() || !served) {
-            refuse(call, state.mayServe() ? Refusal.NOT_SUPPORTED_FOR_LEARNER : refusal(state));
+        if (!state.mayServe()) {
+            refuse(call, refusal(state));
+            return false;
+        }
+        if (!served) {
+            call.finish(
+                    member.isStandby() ? RefusalStatus.STANDBY : RefusalStatus.of(Refusal.NOT_SUPPORTED_FOR_LEARNER));
             return false;
         }
         Bytes version = call.headers().raw("client-api-version");

@@ -39,6 +39,7 @@ public final class StandbyWatch extends Duty implements HttpHandler {
     private static final int FILE_BYTES_MAX = 4096;
 
     private final Freshness freshness;
+    private final RequestLimits limits;
     private final HashPoll poll;
     private final MemberWorld world;
     private final Path file;
@@ -46,10 +47,12 @@ public final class StandbyWatch extends Duty implements HttpHandler {
     private boolean warned;
     private volatile StandbyStatus.Hashes hashes = StandbyStatus.Hashes.NONE;
 
-    public StandbyWatch(LocalMember member, MemberWorld world, Freshness freshness, PeerCalls calls)
+    public StandbyWatch(
+            LocalMember member, MemberWorld world, Freshness freshness, RequestLimits limits, PeerCalls calls)
             throws IOException {
         super("standby", member, PERIOD_NANOS);
         this.freshness = freshness;
+        this.limits = limits;
         this.poll = HashPoll.plain(member, calls);
         this.world = world;
         this.file = member.setup().storage().dataDir().resolve(DataLayout.STANDBY);
@@ -132,6 +135,8 @@ public final class StandbyWatch extends Duty implements HttpHandler {
         StandbyStatus status = new StandbyStatus(
                 freshness.isConfirmed() ? Duration.ofNanos(freshness.lagNanos()) : null,
                 hashes,
+                member.gate().failure(),
+                limits.exceeded(),
                 data.toString(),
                 wal.equals(data.resolve(DataLayout.WAL)) ? "" : wal.toString(),
                 ClusterService.messages(member.membership().members()));

@@ -32,6 +32,9 @@ public interface TransportInbox {
     /** Reports whether a snapshot was delivered to the given member. */
     void snapshotSent(long id, boolean delivered);
 
+    /** What this member may send. */
+    StandbyGate gate();
+
     /** Whether this id was removed from the cluster, so that its messages are refused. */
     boolean removed(long id);
 

@@ -32,6 +32,7 @@ import io.binnacle.member.cluster.LeaseHandover;
 import io.binnacle.member.cluster.MaintenanceLog;
 import io.binnacle.member.cluster.MembershipLog;
 import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.cluster.Reconfiguration;
@@ -64,6 +65,7 @@ import io.binnacle.member.setup.MemberThread;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.setup.Pod;
 import io.binnacle.member.standby.Freshness;
+import io.binnacle.member.standby.RequestLimits;
 import io.binnacle.member.standby.StandbyWatch;
 import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.RejoinFile;
@@ -157,7 +159,7 @@ public final class WiredMember {
             this.guard = new AmnesiaGuard(member, world, guardFile, host.peerCalls(), host.listening());
             boolean checksAlarm =
                     settings.duties().keysCheckNanos() > 0 || settings.duties().compactionsCheckNanos() > 0;
-            this.repair = new SelfRepair(member, world, host.peerCalls(), guardFile, checksAlarm);
+            this.repair = new SelfRepair(member, world, gatedCalls(), guardFile, checksAlarm);
             this.peerGuard = new PeerGuard(member, settings.auth().certificatesNeeded());
             Pod pod = settings.setup().cluster().pod();
             this.podGuard = pod == null ? null : new PodGuard(member, pod, world.disk(), host.peerCalls(), guard);
@@ -165,9 +167,7 @@ public final class WiredMember {
             this.membership = new MembershipDuty(member, scale);
             this.leaseHandover = new LeaseHandover(member, host.peerCalls());
             this.freshness = new Freshness(member);
-            this.standby = settings.setup().attributes().standby()
-                    ? new StandbyWatch(member, world, freshness, host.peerCalls())
-                    : null;
+            this.standby = startStandby();
             this.audit = startAudit();
             this.methods = listMethods();
             this.duties = listDuties();
@@ -175,6 +175,19 @@ public final class WiredMember {
         } finally {
             if (!done) closeUnstarted();
         }
+    }
+
+    /** Only the checks of a start go around the gate. They read member lists, versions and progress. */
+    private PeerCalls gatedCalls() {
+        return host.peerCalls().behind(member.gate());
+    }
+
+    private @Nullable StandbyWatch startStandby() throws IOException {
+        if (!settings.setup().attributes().standby()) return null;
+        var limits = new RequestLimits(
+                settings.calls().requestBytesMax(), settings.calls().txnOpsMax());
+        member.applying().inspect(limits::judge);
+        return new StandbyWatch(member, host.world(), freshness, limits, gatedCalls());
     }
 
     private @Nullable ChangeAudit startAudit() {
@@ -229,7 +242,7 @@ public final class WiredMember {
         if (rejoin.exists()) all.add(new RejoinEnd(member, rejoin));
         if (podGuard != null) all.add(new OldDataPurge(member, host.world()));
         if (changesMembers()) all.add(membership);
-        if (member.autopilot().allows(Action.UPDATE_ADDRESS)) all.add(new AddressUpdate(member, host.peerCalls()));
+        if (member.autopilot().allows(Action.UPDATE_ADDRESS)) all.add(new AddressUpdate(member, gatedCalls()));
         return all;
     }
 

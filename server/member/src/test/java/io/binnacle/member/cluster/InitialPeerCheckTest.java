@@ -24,8 +24,16 @@ class InitialPeerCheckTest {
         """)
     void aPeerIsRefusedOnlyWhereStateCouldDiverge(
             String peer, boolean users, boolean alarm, int learners, boolean v2, String expected) {
-        var local = new InitialPeerCheck.Local(users, alarm, learners, v2);
+        var local = new InitialPeerCheck.Local(users, alarm, learners, v2, false);
         String danger = InitialPeerCheck.danger(Objects.requireNonNull(SemVer.parse(peer)), local);
         assertThat(danger == null ? "safe" : danger).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.4.37, 1, true", "3.5.0, 1, false", "3.5.21, 1, false", "3.5.21, 2, true", "3.6.5, 2, false"})
+    void aStandbyJoinsEveryPatchOf35AndLater(String peer, int learners, boolean refused) {
+        var local = new InitialPeerCheck.Local(true, true, learners, false, true);
+        String danger = InitialPeerCheck.danger(Objects.requireNonNull(SemVer.parse(peer)), local);
+        assertThat(danger != null).isEqualTo(refused);
     }
 }

@@ -1,6 +1,8 @@
 package io.binnacle.member.peer;
 
+import io.binnacle.io.SystemClock;
 import io.binnacle.member.transport.DiallingPeer;
+import io.binnacle.member.transport.StandbyGate;
 import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Message;
 import java.nio.file.Path;
@@ -17,6 +19,14 @@ class QueueInbox implements TransportInbox {
     final BlockingQueue<Boolean> snapshots = new LinkedBlockingQueue<>();
     final BlockingQueue<Boolean> refusals = new LinkedBlockingQueue<>();
     final Set<Long> removed = ConcurrentHashMap.newKeySet();
+
+    volatile boolean standby;
+    private final StandbyGate gate = new StandbyGate(new SystemClock(), () -> standby);
+
+    @Override
+    public StandbyGate gate() {
+        return gate;
+    }
 
     @Override
     public void called(DiallingPeer caller) {

@@ -239,6 +239,24 @@ class RaftTransportTest {
         }
     }
 
+    @Test
+    void aStandbyWritesOnlyToAPeerThatHasDialledIt() throws Exception {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
+            a.standby = true;
+            a.transport.addPeer(2, b.urls()); // b does not list a, as after a restore
+            assertThat(a.transport.takesProposals(2)).isFalse();
+            a.transport.send(List.of(proposal(2)));
+
+            b.transport.addPeer(1, a.urls());
+            TestMember.until("the streams", () -> a.streamsTo(b));
+            assertThat(a.transport.takesProposals(2)).isTrue();
+            Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 1);
+            a.transport.send(List.of(answer));
+            assertThat(b.received.poll(10, TimeUnit.SECONDS)).isEqualTo(answer);
+        }
+    }
+
     private static Message proposal(long to) {
         return Message.carrying(MessageType.PROP, to, 1, EntrySlice.of(Entry.proposed(Bytes.utf8("p"))));
     }

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -102,26 +103,51 @@ class SnapshotTransferTest {
         }
     }
 
+    /** Member 2, whose disk stores nothing until the latch opens. */
+    private TestMember stalledUntil(CountDownLatch disk, Queue<Throwable> failures) throws IOException {
+        VirtualThreadOffload threads = new VirtualThreadOffload("disk", failures::add);
+        LocalPeer self = new LocalPeer(2, TestMember.CLUSTER, List.of("http://127.0.0.1:1"), SemVer.SERVER);
+        return new TestMember(
+                self,
+                folder,
+                work -> threads.run(() -> {
+                    try {
+                        disk.await();
+                    } catch (InterruptedException stopped) {
+                        throw new AssertionError(stopped);
+                    }
+                    work.run();
+                }));
+    }
+
+    @Test
+    void aStandbyWhoseDiskStallsEndsTheTransferAndRefusesTheNext() throws Exception {
+        CountDownLatch disk = new CountDownLatch(1);
+        ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = stalledUntil(disk, failures)) {
+            b.standby = true;
+            TestMember.acquaint(a, b);
+            a.transport.sendSnapshot(snapshot(2, 1, 7), new MadeUp(Long.MAX_VALUE / 2, Long.MAX_VALUE));
+            assertThat(a.snapshots.poll(30, TimeUnit.SECONDS)).isFalse();
+            assertThat(b.gate().failure()).isEqualTo("its disk has stalled");
+
+            disk.countDown();
+            a.transport.sendSnapshot(snapshot(2, 1, 8), new MadeUp(10, Long.MAX_VALUE));
+            assertThat(a.snapshots.poll(10, TimeUnit.SECONDS)).isFalse();
+            TestMember.until("nothing is left", () -> names().isEmpty());
+        }
+        assertThat(failures).isEmpty();
+    }
+
     @LongTest
     @Test
     void aLongDatabaseArrivesWholeAndNeverLiesInMemory() throws Exception {
         long length = 64 << 20;
         CountDownLatch disk = new CountDownLatch(1); // the receiver's disk is initially stalled
         ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
-        VirtualThreadOffload threads = new VirtualThreadOffload("disk", failures::add);
-        LocalPeer self = new LocalPeer(2, TestMember.CLUSTER, List.of("http://127.0.0.1:1"), SemVer.SERVER);
         try (TestMember a = TestMember.start(1, folder);
-                TestMember b = new TestMember(
-                        self,
-                        folder,
-                        work -> threads.run(() -> {
-                            try {
-                                disk.await();
-                            } catch (InterruptedException stopped) {
-                                throw new AssertionError(stopped);
-                            }
-                            work.run();
-                        }))) {
+                TestMember b = stalledUntil(disk, failures)) {
             TestMember.acquaint(a, b);
             MadeUp database = new MadeUp(length, Long.MAX_VALUE);
             a.transport.sendSnapshot(snapshot(2, 1, 0x1f), database);

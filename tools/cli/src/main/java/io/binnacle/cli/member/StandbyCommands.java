@@ -4,8 +4,10 @@ import static io.binnacle.base.text.ReportText.forShell;
 import static io.binnacle.base.text.ReportText.printable;
 import static io.binnacle.cli.member.MemberReplacement.failure;
 
+import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.cli.status.ClusterCommands;
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.MemberStatus;
@@ -57,9 +59,11 @@ public final class StandbyCommands {
         ClusterStatus status = status(surveyor);
         String obstacle = plan.obstacle(status);
         if (obstacle != null) throw failure(obstacle);
+        plan.warnings(status).forEach(warning -> call.err().line(printable(warning)));
         if (!plan.isAdded(status)) {
             try (Client client = ReplaceCommand.voter(surveyor, status)) {
                 surveyor.login(client);
+                refusePromoters(client, surveyor.nanos());
                 client.unary(
                         Rpc.memberAdd(),
                         MemberAddRequest.newBuilder()
@@ -75,6 +79,22 @@ public final class StandbyCommands {
             }
         }
         for (String line : plan.settings(status)) call.out().line(printable(line));
+    }
+
+    /** k3s and RKE2 promote every learner that has caught up. Each is known by the keys that it keeps for itself. */
+    private static void refusePromoters(Client client, long nanos) throws RpcFailure, CommandFailure {
+        for (String program : List.of("k3s", "rke2")) {
+            for (String key : List.of(program + "/apiaddresses", program + "/etcd/learnerProgress")) {
+                RangeRequest count = RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setCountOnly(true)
+                        .build();
+                if (client.unary(Rpc.range(), count, nanos).getCount() == 0) continue;
+                throw failure("the key " + key + " shows that " + program + " runs this cluster. It promotes every"
+                        + " learner, so the standby would vote. Take continuous backups instead. If " + program
+                        + " is gone, delete that key");
+            }
+        }
     }
 
     private static void remove(Invocation call) throws CommandFailure, InterruptedException {

@@ -3,6 +3,7 @@ package io.binnacle.cli.member;
 import static io.binnacle.base.text.ReportText.forShell;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.PatchReleases;
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.etcdctl.CheckTakeover;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param learnersMax the voters' limit, as the operator says; etcd does not report it
  */
 record StandbyPlan(String name, List<String> peerUrls, long learnersMax) {
+    private static final Pattern VERSION = Pattern.compile("3\\.(\\d{1,9})\\.\\d{1,9}(?:[+-].*)?");
+
     /** Whether an earlier run has added the learner. */
     boolean isAdded(ClusterStatus status) {
         return status.members().stream().anyMatch(this::isOwn);
@@ -52,8 +57,8 @@ record StandbyPlan(String name, List<String> peerUrls, long learnersMax) {
                                 : "");
             }
             if (each.sample() == null) continue;
-            String problem = CheckTakeover.version(each.sample().version());
-            if (!problem.isEmpty()) return each.label() + " " + problem;
+            if (!isKnown(each.sample().version()))
+                return each.label() + " " + CheckTakeover.version(each.sample().version());
             if (learnersMax > 1 && each.sample().version().startsWith("3.5."))
                 return each.label() + " runs etcd 3.5, which allows only one learner";
         }
@@ -61,6 +66,24 @@ record StandbyPlan(String name, List<String> peerUrls, long learnersMax) {
                 ? null
                 : "no place for a learner is free. Restart all members with a higher --max-learners, and give it here"
                         + " too";
+    }
+
+    private static boolean isKnown(String version) {
+        Matcher parts = VERSION.matcher(version);
+        return parts.matches() && PatchReleases.firstAlike(Long.parseLong(parts.group(1))) >= 0;
+    }
+
+    /** One for each release with a known fault, if there is no {@link #obstacle}. */
+    List<String> warnings(ClusterStatus status) {
+        return others(status).stream()
+                .filter(each -> each.sample() != null)
+                .map(each -> Check.present(each.sample()).version())
+                .distinct()
+                .filter(version -> !CheckTakeover.version(version).isEmpty())
+                .map(version -> "warning: etcd " + version + " applies some writes that later releases reject, with"
+                        + " authentication on or during an alarm. The standby's keys may then differ, which binnacle"
+                        + " status reports. Upgrade etcd to its newest patch release")
+                .toList();
     }
 
     /** The lines of an environment file. */
@@ -79,12 +102,9 @@ record StandbyPlan(String name, List<String> peerUrls, long learnersMax) {
                 "ETCD_INITIAL_CLUSTER=" + forShell(cluster),
                 "ETCD_INITIAL_CLUSTER_STATE=existing",
                 "ETCD_MAX_LEARNERS=" + learnersMax));
-        status.members().stream()
-                .filter(MemberStatus::commits)
-                .mapToLong(each -> Check.present(each.sample()).quotaBytes())
-                .filter(bytes -> bytes > 0)
-                .max()
-                .ifPresent(bytes -> lines.add("ETCD_QUOTA_BACKEND_BYTES=" + bytes));
+        if (status.quotaBytes() > 0) lines.add("ETCD_QUOTA_BACKEND_BYTES=" + status.quotaBytes());
+        lines.add("# For a take-over, also copy the voters' --max-request-bytes, --max-txn-ops, --auth-token and"
+                + " --auto-compaction flags.");
         if (freePlaces(status) == 1) {
             lines.add("# It takes the last place for a learner. kubeadm join, scaling up and replacing a member each"
                     + " need one:");

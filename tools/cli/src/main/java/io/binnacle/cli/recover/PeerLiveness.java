@@ -1,5 +1,6 @@
 package io.binnacle.cli.recover;
 
+import io.binnacle.base.StandbyNames;
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.status.Surveyor;
@@ -32,7 +33,7 @@ record PeerLiveness(boolean quorum, Set<Long> running, Set<Long> listening) {
         Set<Long> listening = new HashSet<>();
         for (Member member : survivor.others()) {
             ids.add(member.id());
-            all.addAll(member.clientUrls());
+            all.addAll(StandbyNames.clientUrls(member.name(), member.clientUrls()));
             if (peerPorts && member.peerUrls().stream().anyMatch(url -> Surveyor.isOpen(url, surveyor.reachNanos()))) {
                 listening.add(member.id());
             }

@@ -61,6 +61,7 @@ class MemberReplacementTest {
                     0,
                     0,
                     connected,
+                    Set.of(),
                     List.of(),
                     null,
                     false,

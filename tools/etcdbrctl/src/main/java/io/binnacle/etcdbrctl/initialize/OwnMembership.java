@@ -117,7 +117,9 @@ public final class OwnMembership {
         for (int attempt = 1; ; attempt++) {
             Optional<Member> self = self(calls.members(), config);
             try {
-                if (self.isPresent() && self.get().getClientURLsCount() == 0) {
+                if (self.isPresent()
+                        && self.get().getClientURLsCount() == 0
+                        && !StandbyNames.isMarked(self.get().getName())) {
                     joining = self.get().getName().isEmpty();
                     return;
                 }
