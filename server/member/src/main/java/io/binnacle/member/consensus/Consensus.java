@@ -104,6 +104,7 @@ final class Consensus implements Agent {
             PeerInbox fromPeers,
             Peers peers,
             Transport transport,
+            SlowReceivers receivers,
             Clock clock,
             Waker waker,
             MemberSetup setup,
@@ -138,7 +139,7 @@ final class Consensus implements Agent {
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
         this.fetches = new LogFetches(raft, log, handoff.writer(), kept);
         this.transfers =
-                new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept, health);
+                new SnapshotTransfers(raft, apply, transport, receivers, clock, waker, ends.counts(), kept, health);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats, fromPeers.gate());
         this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
         this.leader = new LeaderView(raft.id(), clock, setup.timing().electionNanos());

@@ -68,6 +68,7 @@ public final class MemberAssembly {
     private final Supplier<Admission.Policy> policy;
     private final PendingCalls pending = new PendingCalls();
     private final Quota quota;
+    private final SlowReceivers receivers;
     private final Autopilot autopilot;
     private final SnapFiles snapFiles;
 
@@ -94,6 +95,7 @@ public final class MemberAssembly {
         this.log = log;
         this.clock = world.clock();
         this.quota = new Quota(backend, setup.storage().quotaBytes());
+        this.receivers = new SlowReceivers(backend, setup.storage().quotaBytes(), clock);
         this.autopilot = new Autopilot(setup.autopilot(), clock);
         this.snapFiles = new SnapFiles(world.disk(), setup.storage().dataDir().resolve(DataLayout.SNAP));
         this.origin = new DatabaseOrigin(world.disk(), setup);
@@ -179,6 +181,7 @@ public final class MemberAssembly {
                 consensus,
                 transport,
                 fromPeers.gate(),
+                receivers,
                 selfRemoval,
                 compactor,
                 logFiles(apply),
@@ -256,6 +259,7 @@ public final class MemberAssembly {
                 fromPeers,
                 peers,
                 transport,
+                receivers,
                 clock,
                 world.coreWaker(),
                 setup,

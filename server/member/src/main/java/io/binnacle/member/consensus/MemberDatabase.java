@@ -16,6 +16,7 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.snapshots.DatabaseOrigin;
 import io.binnacle.member.snapshots.IndexRoom;
+import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.MvccStore;
@@ -181,6 +182,14 @@ public final class MemberDatabase {
         });
         if (!taken) clientCheckpoints.release();
         return taken;
+    }
+
+    /**
+     * Hands a checkpoint that is ready to a receiver who reads it at their own pace. Reads fail once it has done harm
+     * by holding the pages. Closing the result closes the checkpoint.
+     */
+    public SnapshotSource lend(ClientCheckpoint checkpoint, String receiver) {
+        return parts.receivers().lend(checkpoint.database(), checkpoint::close, receiver, false);
     }
 
     /** Whether the member has raised NOSPACE, or started under one. If not, an alarm in its name was raised by hand. */

@@ -33,6 +33,7 @@ record MemberParts(
 
         Transport transport,
         StandbyGate gate,
+        SlowReceivers receivers,
         SelfRemoval selfRemoval,
         Agent compactor,
         Agent logFiles,

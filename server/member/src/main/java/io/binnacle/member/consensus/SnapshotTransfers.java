@@ -45,6 +45,7 @@ final class SnapshotTransfers {
     private final RaftNode raft;
     private final ApplyLoop apply;
     private final Transport transport;
+    private final SlowReceivers receivers;
     private final Clock clock;
     private final Waker waker;
     private final MemberCounts counts;
@@ -60,6 +61,7 @@ final class SnapshotTransfers {
             RaftNode raft,
             ApplyLoop apply,
             Transport transport,
+            SlowReceivers receivers,
             Clock clock,
             Waker waker,
             MemberCounts counts,
@@ -70,6 +72,7 @@ final class SnapshotTransfers {
         this.raft = raft;
         this.apply = apply;
         this.transport = transport;
+        this.receivers = receivers;
         this.clock = clock;
         this.waker = waker;
         this.kept = kept;
@@ -77,7 +80,7 @@ final class SnapshotTransfers {
 
     /** Handles the core's request to send a member a snapshot. */
     void begin(Message wanted) {
-        if (open.get() == OPEN_MAX) {
+        if (open.get() == OPEN_MAX || (receivers.learnersWait() && isLearner(wanted.to()))) {
             raft.reportSnapshot(wanted.to(), false); // the core will probe the member and retry
             return;
         }
@@ -86,6 +89,10 @@ final class SnapshotTransfers {
         if (apply.execute(() -> pin(wanted))) return;
         open.decrementAndGet();
         ended(wanted.to(), false);
+    }
+
+    private boolean isLearner(long id) {
+        return raft.confState().learners().contains(id);
     }
 
     /** Runs on the apply agent, between entries. */
@@ -117,6 +124,7 @@ final class SnapshotTransfers {
 
     int doWork() {
         if (open.get() > 0) term = raft.term();
+        receivers.look();
         int work = 0;
         for (Prepared next = prepared.poll(); next != null; next = prepared.poll()) {
             send(next);
@@ -140,8 +148,9 @@ final class SnapshotTransfers {
                 .addKeyValue("bytes", checkpoint.lengthBytes())
                 .log("sending database snapshot");
         KeptLog.Latecomer receiver = kept.sending(to, checkpoint.lengthBytes());
+        SnapshotSource database = receivers.lend(checkpoint, checkpoint::close, Member.hex(to), isLearner(to));
         transport.sendSnapshot(
-                next.message(), new Pinned(checkpoint, receiver, next.message().term()));
+                next.message(), new Pinned(database, receiver, next.message().term()));
     }
 
     /** Called when the transport finishes a transfer. */
@@ -168,23 +177,23 @@ final class SnapshotTransfers {
         return open.get();
     }
 
-    /** A snapshot source backed by a checkpoint. */
+    /** A database on its way to a peer, which ends once it is of no use to that peer. */
     private final class Pinned implements SnapshotSource {
-        private final Checkpoint checkpoint;
+        private final SnapshotSource database;
         private final KeptLog.Latecomer receiver;
         private final long sentTerm;
         private final long beganNanos = clock.nanoTime();
         private final AtomicBoolean over = new AtomicBoolean();
 
-        Pinned(Checkpoint checkpoint, KeptLog.Latecomer receiver, long sentTerm) {
-            this.checkpoint = checkpoint;
+        Pinned(SnapshotSource database, KeptLog.Latecomer receiver, long sentTerm) {
+            this.database = database;
             this.receiver = receiver;
             this.sentTerm = sentTerm;
         }
 
         @Override
         public long length() {
-            return checkpoint.lengthBytes();
+            return database.length();
         }
 
         @Override
@@ -193,13 +202,13 @@ final class SnapshotTransfers {
             if (receiver.outgrown()) {
                 throw new IOException("writes during the transfer exceeded the size of a new snapshot");
             }
-            checkpoint.copyTo(offset, target);
+            database.read(offset, target);
         }
 
         @Override
         public void close() {
             if (!over.compareAndSet(false, true)) return;
-            checkpoint.close();
+            database.close();
             open.decrementAndGet();
             counts.snapshots.observeNanos(clock.nanoTime() - beganNanos);
         }

@@ -118,6 +118,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         if (piece == null) {
             bodyEnded = true;
             to.endBody();
+            link.offload().run(database::close); // the receiver may take minutes to answer
             return;
         }
         if (now - earliestNanos < 0) {
@@ -224,7 +225,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
 
     private void over() {
         over = true;
-        if (!reading) link.offload().run(database::close);
+        if (!reading && !bodyEnded) link.offload().run(database::close);
         link.snapshotOver(this);
     }
 }

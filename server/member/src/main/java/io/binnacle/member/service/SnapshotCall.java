@@ -7,12 +7,12 @@ import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.ClientCheckpoint;
+import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Status;
@@ -30,7 +30,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 /**
  * One Maintenance.Snapshot call: streams the database as of one entry in 32 KiB messages, followed by its SHA-256.
  * Chunks are read off the event loop, a few at a time and only while the client keeps reading. The pages stay pinned
- * until the call ends.
+ * until the call ends, or they would fill the quota.
  */
 final class SnapshotCall implements CallReceiver {
 
@@ -47,7 +47,7 @@ final class SnapshotCall implements CallReceiver {
     private final MessageDigest digest = sha256();
 
     private String version = "";
-    private @Nullable ClientCheckpoint checkpoint;
+    private @Nullable SnapshotSource database;
     private long heldNanos;
     private long offset;
     private boolean reading;
@@ -80,9 +80,11 @@ final class SnapshotCall implements CallReceiver {
             taken.close();
             Services.refuse(call, Refusal.STOPPED);
         } else {
-            checkpoint = taken;
+            database = services.member().database().lend(taken, "a client");
             heldNanos = call.loop().nanoTime();
-            logLine(taken).addKeyValue("storage-version", version).log("sending database snapshot to client");
+            logLine(database.length())
+                    .addKeyValue("storage-version", version)
+                    .log("sending database snapshot to client");
             readOn();
         }
     }
@@ -93,19 +95,18 @@ final class SnapshotCall implements CallReceiver {
     }
 
     private void readOn() {
-        ClientCheckpoint held = checkpoint;
-        if (held == null || reading || over || call.ended() || !call.writable()) return;
+        SnapshotSource from = database;
+        if (from == null || reading || over || call.ended() || !call.writable()) return;
         reading = true;
-        Checkpoint from = held.database();
         long at = offset;
         offload.run(call.loop().elsewhere(() -> {
             try {
                 byte[] bytes = new byte[PIECE_BYTES * PIECES_PER_TURN];
                 ByteBuffer pieces = ByteBuffer.wrap(bytes);
-                while (pieces.hasRemaining() && from.copyTo(at + pieces.position(), pieces) > 0) {}
+                from.read(at, pieces);
                 int read = pieces.position();
-                List<Bytes> messages = messages(bytes, read, from.lengthBytes() - at);
-                call.loop().execute(() -> send(messages, at + read, from.lengthBytes()));
+                List<Bytes> messages = messages(bytes, read, from.length() - at);
+                call.loop().execute(() -> send(messages, at + read, from.length()));
             } catch (IOException failed) {
                 call.loop().execute(() -> fail(failed));
             }
@@ -146,12 +147,11 @@ final class SnapshotCall implements CallReceiver {
             readOn();
             return;
         }
-        ClientCheckpoint held = Check.present(checkpoint);
         LOG.atInfo()
                 .addKeyValue("total-bytes", total)
                 .addKeyValue("checksum-size", digest.getDigestLength())
                 .log("sending database sha256 checksum to client");
-        logLine(held)
+        logLine(total)
                 .addKeyValue("took", GoDuration.format(call.loop().nanoTime() - heldNanos))
                 .addKeyValue("storage-version", version)
                 .log("successfully sent database snapshot to client");
@@ -159,8 +159,7 @@ final class SnapshotCall implements CallReceiver {
         call.finish(Status.OK);
     }
 
-    private static LoggingEventBuilder logLine(ClientCheckpoint sent) {
-        long bytes = sent.database().lengthBytes();
+    private static LoggingEventBuilder logLine(long bytes) {
         return LOG.atInfo().addKeyValue("total-bytes", bytes).addKeyValue("size", HumanBytes.format(bytes));
     }
 
@@ -173,18 +172,14 @@ final class SnapshotCall implements CallReceiver {
 
     @Override
     public void cancelled(Status why) {
-        if (reading) {
-            over = true; // the pages are released when the current read finishes
-        } else {
-            end();
-        }
+        end();
     }
 
     private void end() {
         over = true;
-        if (checkpoint == null) return;
-        checkpoint.close();
-        checkpoint = null;
+        if (database == null) return;
+        database.close();
+        database = null;
         services.member().counts().snapshots.observeNanos(call.loop().nanoTime() - heldNanos);
     }
 

@@ -12,6 +12,7 @@ import io.binnacle.member.consensus.ClientCheckpoint;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.hashes.HashHttp;
 import io.binnacle.member.hashes.HashPoll;
+import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
@@ -40,37 +41,29 @@ final class DatabaseDonor implements Agent {
 
     private static final int PART_BYTES = 1 << 20;
 
-    /** A pinned database. Its monitor keeps the pages from being released under a reader. */
+    /** A pinned database. */
     private final class Transfer {
         final long id = ids.incrementAndGet();
         final long asker;
-        final long lengthBytes;
-        private final ClientCheckpoint checkpoint;
+        final SnapshotSource database;
         volatile long usedNanos = member.clock().nanoTime();
 
         Transfer(long asker, ClientCheckpoint checkpoint) {
             this.asker = asker;
-            this.checkpoint = checkpoint;
-            this.lengthBytes = checkpoint.database().lengthBytes();
+            this.database = member.database().lend(checkpoint, Member.hex(asker));
         }
 
-        synchronized Bytes read(long offset) throws IOException {
-            if (checkpoint.database().state() != Checkpoint.State.READY)
-                throw new IOException("the transfer has ended");
+        Bytes read(long offset) throws IOException {
             usedNanos = member.clock().nanoTime();
-            byte[] part = new byte[(int) Math.min(PART_BYTES, lengthBytes - offset)];
-            checkpoint.database().copyTo(offset, ByteBuffer.wrap(part));
+            byte[] part = new byte[(int) Math.min(PART_BYTES, database.length() - offset)];
+            database.read(offset, ByteBuffer.wrap(part));
             return Bytes.of(part);
-        }
-
-        synchronized void close() {
-            checkpoint.close();
         }
 
         /** The asker polls the others between the offer and the first part. */
         long expiryNanos() {
             return usedNanos
-                    + HashPoll.timeoutNanos(member, lengthBytes)
+                    + HashPoll.timeoutNanos(member, database.length())
                     + member.setup().timing().electionNanos();
         }
     }
@@ -136,17 +129,18 @@ final class DatabaseDonor implements Agent {
         Transfer next =
                 free && pinned.database().state() == Checkpoint.State.READY ? new Transfer(asker, pinned) : null;
         if (next == null || !open.compareAndSet(before, next)) {
+            if (next != null) next.database.close();
             pinned.close();
             refuse(exchange, "the database is busy");
             return;
         }
-        if (before != null) offload.run(before::close);
+        if (before != null) before.database.close();
         if (closed) release(next);
         DatabaseOffer offer = new DatabaseOffer(
                 next.id,
                 pinned.database().index(),
                 pinned.revision(),
-                next.lengthBytes,
+                next.database.length(),
                 member.membership().members());
         exchange.loop()
                 .execute(() -> exchange.respond(200, Metadata.of("Content-Type", "application/json"), offer.toJson()));
@@ -161,7 +155,7 @@ final class DatabaseDonor implements Agent {
         Transfer transfer = named(exchange);
         if (transfer == null || !isSound(exchange)) return;
         String text = String.valueOf(exchange.headers().get(OFFSET));
-        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) >= transfer.lengthBytes) {
+        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) >= transfer.database.length()) {
             PeerHttp.error(exchange, 400, "the offset is not within the database");
             return;
         }
@@ -192,7 +186,7 @@ final class DatabaseDonor implements Agent {
     }
 
     private void release(Transfer transfer) {
-        if (open.compareAndSet(transfer, null)) offload.run(transfer::close);
+        if (open.compareAndSet(transfer, null)) transfer.database.close();
     }
 
     @Override
@@ -218,6 +212,6 @@ final class DatabaseDonor implements Agent {
     public void onClose() {
         closed = true;
         Transfer now = open.getAndSet(null);
-        if (now != null) now.close();
+        if (now != null) now.database.close();
     }
 }
