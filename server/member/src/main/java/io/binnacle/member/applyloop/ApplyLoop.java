@@ -156,7 +156,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         machine.observe(observer);
     }
 
-    /** Sets who sees each request that was carried out. Call before the agent runs. */
+    /** Sets who sees each request that is applied. Call before the agent runs. */
     public void inspect(Consumer<RaftRequest> inspector) {
         machine.inspect(inspector);
     }

@@ -10,7 +10,6 @@ import io.binnacle.member.apply.Applier;
 import io.binnacle.member.apply.ApplyEvents;
 import io.binnacle.member.apply.ConfChanges;
 import io.binnacle.member.apply.EntryObserver;
-import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.UnreadableEntry;
 import io.binnacle.member.snapshots.AppliedPosition;
@@ -215,7 +214,7 @@ public final class StateMachine {
         Applier.Applied applied = applier.apply(entry.index(), request, waiting != null, began);
         replies.applied(request, waiting, applied, clock.nanoTime() - began);
         observer.applied(request, applied.outcome(), waiting == null ? null : waiting.completion());
-        if (!(applied.outcome() instanceof Outcome.Refused)) inspector.accept(request);
+        inspector.accept(request);
     }
 
     private static RaftRequest decode(long index, Bytes data) {

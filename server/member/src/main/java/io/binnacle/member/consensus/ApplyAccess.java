@@ -74,7 +74,7 @@ public final class ApplyAccess {
         apply.observe(observer);
     }
 
-    /** Sets who sees each request that was carried out, on the apply agent. Call before the agents run. */
+    /** Sets who sees each request that is applied, on the apply agent. Call before the agents run. */
     public void inspect(Consumer<RaftRequest> inspector) {
         apply.inspect(inspector);
     }
