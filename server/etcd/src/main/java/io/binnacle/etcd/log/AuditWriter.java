@@ -76,7 +76,7 @@ public final class AuditWriter implements AutoCloseable {
         if (output == null) {
             output = toStdout
                     ? new StandardStream(FileDescriptor.out, () -> System.out)
-                    : RotatingFile.open(Path.of(target), rotation);
+                    : new AuditFile(Path.of(target), rotation, log::heading, log::countReopening);
         }
         output.write(lines);
     }

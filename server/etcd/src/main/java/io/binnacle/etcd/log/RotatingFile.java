@@ -63,11 +63,11 @@ final class RotatingFile implements LineOutput {
         Path absolute = file.toAbsolutePath();
         Path folder = absolute.getParent();
         if (folder == null) throw new FileSystemException(file.toString(), null, "is a directory");
-        Files.createDirectories(folder);
-        return new RotatingFile(absolute, folder, rotation, LineFile.open(() -> openNewOrOld(absolute)));
+        return new RotatingFile(absolute, folder, rotation, LineFile.open(() -> openNewOrOld(folder, absolute)));
     }
 
-    private static FileChannel openNewOrOld(Path file) throws IOException {
+    private static FileChannel openNewOrOld(Path folder, Path file) throws IOException {
+        Files.createDirectories(folder);
         return FileChannel.open(
                 file,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND),
@@ -76,9 +76,19 @@ final class RotatingFile implements LineOutput {
 
     @Override
     public void write(byte[] line) throws IOException {
-        long bytes = lines.bytes();
-        if (bytes > 0 && bytes + line.length > rotation.bytesMax()) setAside();
+        if (isFullFor(line.length)) setAside();
         lines.write(line);
+    }
+
+    /** Whether a line of this length would begin a new file. */
+    boolean isFullFor(int lineBytes) throws IOException {
+        long bytes = lines.bytes();
+        return bytes > 0 && bytes + lineBytes > rotation.bytesMax();
+    }
+
+    /** Switches to the file that is at the path now, or makes one. */
+    void reopen() throws IOException {
+        lines.reopen();
     }
 
     @Override

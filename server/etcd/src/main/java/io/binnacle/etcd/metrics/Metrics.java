@@ -134,6 +134,10 @@ public final class Metrics {
                 "binnacle_audit_dropped_total",
                 "Audit records that a full queue or a failed write has lost.",
                 log::dropped);
+        series.counter(
+                "binnacle_audit_reopened_total",
+                "Times that another program has moved, deleted or truncated the audit log.",
+                log::reopenings);
     }
 
     /** Metrics that the etcd server exposes but never updates. Dashboards and etcd's tests expect the names. */

@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records of one run of a member, on their way to an output. Any thread adds and never waits; one thread drains.
@@ -48,10 +49,13 @@ public final class AuditLog {
     private final Queue<Line> lines = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
+    private final AtomicLong reopenings = new AtomicLong();
+    private volatile @Nullable AuditRecord heading;
 
     // Of the draining thread.
     private final StringBuilder text = new StringBuilder();
     private long writtenIndex = NO_INDEX;
+    private boolean firstBatch;
     private long timeMillis = -1;
     private String time = "";
 
@@ -65,6 +69,16 @@ public final class AuditLog {
 
     Scope scope() {
         return scope;
+    }
+
+    /** Sets the record that says whose log this is. Call before the first record is added. */
+    void headFilesWith(AuditRecord record) {
+        heading = record;
+    }
+
+    /** A time as the lines have it. */
+    static String time(long wallMillis) {
+        return TIME.format(Instant.ofEpochMilli(wallMillis));
     }
 
     /** Adds a record that accounts for entries. */
@@ -91,6 +105,27 @@ public final class AuditLog {
         return dropped.get();
     }
 
+    /** How often another program has taken the output's file or its content away. */
+    public long reopenings() {
+        return reopenings.get();
+    }
+
+    public void countReopening() {
+        reopenings.incrementAndGet();
+    }
+
+    /**
+     * The line that an output puts before the lines that it is writing, if they begin a file. It names the index that
+     * earlier files have reached. Empty for the first lines, which begin with the start.
+     */
+    public byte[] heading() {
+        AuditRecord record = heading;
+        if (firstBatch || record == null) return new byte[0];
+        text.setLength(0);
+        format(new Line(clock.wallMillis(), writtenIndex, writtenIndex, 0, record));
+        return text.toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
     /**
      * Makes one write, which ends with the line that reaches {@code batchBytes}. Returns false if nothing was waiting.
      *
@@ -98,10 +133,12 @@ public final class AuditLog {
      */
     public boolean drain(Output output, int batchBytes) throws IOException {
         text.setLength(0);
+        firstBatch = writtenIndex == NO_INDEX;
         long reached = writtenIndex;
         int count = 0;
         for (Line line; text.length() < batchBytes && (line = lines.poll()) != null; count++) {
             bytes.addAndGet(-line.fields().heapBytes());
+            if (writtenIndex == NO_INDEX) writtenIndex = line.after(); // so that a lost start leaves a gap too
             if (reached != NO_INDEX && line.after() > reached) {
                 AuditRecord gap =
                         new AuditRecord("gap").with("first", reached + 1).with("last", line.after());
@@ -124,7 +161,7 @@ public final class AuditLog {
     private void format(Line line) {
         if (line.wallMillis() != timeMillis) {
             timeMillis = line.wallMillis();
-            time = TIME.format(Instant.ofEpochMilli(timeMillis));
+            time = time(timeMillis);
         }
         JsonWriter json = new JsonWriter(text).withoutHtmlEscapes().open('{').field("time", time);
         if (line.index() != NO_INDEX) {

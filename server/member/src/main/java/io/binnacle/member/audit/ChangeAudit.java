@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Records what each entry has changed. As a duty, it accounts for the entries that needed no record. */
+/** Records what each entry has changed. As a duty, it marks how far the log has come, also while nothing changes. */
 public final class ChangeAudit extends Duty implements EntryObserver {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int PERIODS_PER_MARK = 10;
@@ -57,8 +57,6 @@ public final class ChangeAudit extends Duty implements EntryObserver {
     private @Nullable EventBatch batch;
 
     private long periods;
-    private long markedIndex;
-    private long markedDrops;
 
     /** Records the start. {@code restore} tells the member's data from that before a restore. */
     public ChangeAudit(LocalMember member, AuditLog log, Freshness freshness, long restore) {
@@ -70,6 +68,7 @@ public final class ChangeAudit extends Duty implements EntryObserver {
         this.index = member.published().appliedIndex();
         this.after = index;
         this.resumed = index > 0;
+        log.headFilesWith(identity("reopen"));
         mark("start");
     }
 
@@ -236,7 +235,7 @@ public final class ChangeAudit extends Duty implements EntryObserver {
     protected void round() {
         denials.endPeriod();
         skipTo(member.published().appliedIndex());
-        if (++periods % PERIODS_PER_MARK == 0 && (index != markedIndex || log.dropped() != markedDrops)) mark("mark");
+        if (++periods % PERIODS_PER_MARK == 0) mark("mark");
     }
 
     @Override
@@ -247,11 +246,23 @@ public final class ChangeAudit extends Duty implements EntryObserver {
         mark("stop");
     }
 
-    /** Each mark says whose log this is, since rotation deletes the first one. */
     private void mark(String op) {
-        markedIndex = index;
-        markedDrops = log.dropped();
-        AuditRecord record = new AuditRecord(op)
+        log.add(after, index, 0, identity(op).with("dropped", log.dropped()).with("known", known()));
+        after = index;
+    }
+
+    /**
+     * When the log last had every acknowledged change; empty unless that was just now. A mark's own time does not tell,
+     * since a member that is cut off is idle too.
+     */
+    private String known() {
+        if (!freshness.isCurrent() || index < member.published().appliedIndex()) return "";
+        return AuditLog.time(member.clock().wallMillis() - TimeUnit.NANOSECONDS.toMillis(freshness.lagNanos()));
+    }
+
+    /** Each mark and each file says whose log this is, since rotation deletes the start. */
+    private AuditRecord identity(String op) {
+        return new AuditRecord(op)
                 .with("name", member.setup().attributes().name())
                 .withId("member", member.id())
                 .withId("cluster", member.clusterId())
@@ -263,9 +274,6 @@ public final class ChangeAudit extends Duty implements EntryObserver {
                                 .sorted()
                                 .map(Bytes::utf8)
                                 .map(AuditText::of)
-                                .toList())
-                .with("dropped", markedDrops);
-        log.add(after, index, 0, record);
-        after = index;
+                                .toList());
     }
 }
