@@ -28,7 +28,7 @@ static void default_for(char **arguments, const char *flag, const char *name, co
 
 /* As in bin/binnacle. */
 static int needs_console(const char *word) {
-    static const char *const commands[] = {"console", "get", "put-back", "export", "import", NULL};
+    static const char *const commands[] = {"audit", "console", "get", "put-back", "export", "import", NULL};
     const char *const *command = commands;
     while (*command && strcmp(*command, word) != 0) command++;
     return *command != NULL;

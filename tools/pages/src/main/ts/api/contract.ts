@@ -30,6 +30,7 @@ export type Action = {
 export type Authors = {
   searched: boolean;
   records: string[];
+  unreadable: string[];
 };
 export type Bucket = {
   first: number;

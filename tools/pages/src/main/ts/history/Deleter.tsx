@@ -29,11 +29,14 @@ function Author({ name, revision, audit }: { name: History["key"]; revision: num
   const { data, error, loading } = useApi("GET /api/authors", { key: name, revision });
   if (error) return <> {error.message}</>;
   if (!data || loading) return null;
-  const { searched, records } = data;
+  const { searched, records, unreadable } = data;
   return (
     <>
       {!searched && " The store does not record who asked for it."}
-      {searched && records.length === 0 && " The members' audit logs have no record of it."}
+      {searched &&
+        records.length === 0 &&
+        " The members' audit logs lack it: they skip its user, have a gap, or do not cover that time. binnacle audit tells which."}
+      {unreadable.map((sentence) => ` ${sentence}`)}
       {records.map((record) => (
         <span key={record}>
           {" "}

@@ -39,10 +39,12 @@ public final class Binnacle {
     public static int run(List<String> arguments, Console console) {
         // This build lacks these commands. Drop their flags, so that the error says that instead of "unknown flag".
         boolean absent = !arguments.isEmpty()
-                && List.of("console", "get", "export", "import", "put-back").contains(arguments.getFirst());
+                && List.of("audit", "console", "get", "export", "import", "put-back")
+                        .contains(arguments.getFirst());
         return run(
                 absent ? arguments.subList(0, 1) : arguments,
                 console,
+                audit(),
                 console(),
                 get(),
                 export(),
@@ -53,6 +55,11 @@ public final class Binnacle {
     /** Runs a command line in the console's build, which passes working commands for the placeholders. */
     public static int run(List<String> arguments, Console console, Command... ofConsole) {
         return new Program(root(ofConsole), STYLE, "").run(arguments, console);
+    }
+
+    /** A placeholder for the command {@code audit}, which needs the console's decompressors. */
+    public static Command audit() {
+        return absent("audit KEY FILE...", "Says who changed a key, from audit logs");
     }
 
     /** A placeholder for the command {@code console}, which says where to get the real one. */
@@ -96,7 +103,7 @@ public final class Binnacle {
                 .knowingHelp()
                 .persistentFlags(
                         ConnectionFlags.all().stream().map(Binnacle::adapted).toArray(Flag[]::new))
-                .children(StatusCommand.command(), DoctorCommand.command(), AuditCommand.command())
+                .children(StatusCommand.command(), DoctorCommand.command())
                 .children(ofConsole)
                 .children(
                         new Command("member", "Changes the membership safely")

@@ -35,6 +35,7 @@ public final class Main {
         return Binnacle.run(
                 arguments,
                 console,
+                AuditCommand.command(),
                 ConsoleCommand.command(),
                 GetCommand.command(),
                 ExportCommand.command(),

@@ -321,6 +321,13 @@ class SnapshotTest {
                             .json()
                             .get("records"))
                     .isEmpty();
+
+            Files.writeString(logs.resolve("m2.log.age"), "age-encryption.org/v1");
+            assertThat(audited.get("/api/authors", "key", "/a", "revision", 8)
+                            .json()
+                            .at("/unreadable/0")
+                            .asText())
+                    .contains("m2.log.age: it is encrypted");
         }
     }
 }

@@ -146,6 +146,7 @@ final class SnapshotTreeTest {
                 "zip -q -Z bzip2 x.zip *.db; mv x.zip b/x",
                 "gzip old.db; zstd -q new.db; zip -q in.zip *.zst; tar c *.gz in.zip | zstd --long >b/x",
                 "tar c *.db | xz -9 >b/x",
+                "tar cjf b/x *.db",
                 "tar c *.db | pzstd -q >b/x",
                 "tar c *.db | split -b 9000 --filter=gzip >b/x",
                 "s=member/snap; mkdir -p $s; head -c -32 new.db >$s/db; head -c 9000 new.db >$s/db.damaged;"
@@ -165,7 +166,7 @@ final class SnapshotTreeTest {
     @CsvSource(delimiter = '!', textBlock = """
         xz <new.db >b/n; truncate -s -99 b/n                  ! n is left out: it is cut short
         xz --lzma2=dict=128MiB,mf=hc3 <new.db >b/n            ! n is left out: it cannot be unpacked
-        tar cjf b/n new.db                                    ! n is left out: it is packed with bzip2
+        printf '\\4\\42M\\30' >b/n                           ! n is left out: it is packed with lz4
         openssl enc -aes256 -pbkdf2 -k a <new.db >b/n         ! n is left out: it is encrypted with OpenSSL
         echo age-encryption.org/v1 >b/n                       ! n is left out: it is encrypted with age
         zip -qP a b/n.zip new.db                              ! n.zip/new.db is left out: its zip has a password
@@ -188,9 +189,9 @@ final class SnapshotTreeTest {
     @Test
     @LongTest
     void unpackingAsAdvisedEndsTheRefusal() throws Exception {
-        shell("mv old.db b; tar cjf b/n.tar.bz2 new.db");
-        assertThat(putBack().refusal()).contains("bzip2 -dk");
-        shell("bzip2 -dk b/n.tar.bz2");
+        shell("mv old.db b; xz --lzma2=dict=128MiB,mf=hc3 <new.db >b/n.db.xz");
+        assertThat(putBack().refusal()).contains("xz -dk");
+        shell("xz -dk b/n.db.xz");
         assertPutsBack("tuesday");
     }
 

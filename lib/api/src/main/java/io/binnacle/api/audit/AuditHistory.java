@@ -10,13 +10,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** What the audit logs know of one Raft log: the changes of a key, and the entries that they account for. */
 public final class AuditHistory {
-    /** The entries above {@code after} up to {@code last}, and the times of the lines at both ends. */
+    /** The entries above {@code after} up to {@code last}, and the times of the first lines at both ends. */
     public record Span(long after, Instant began, long last, Instant ended) {}
 
     private record Entry(long index, String request) {}
+
+    private static final Comparator<Span> LOWER_FIRST =
+            Comparator.comparingLong(Span::after).thenComparing(Span::began);
+    private static final Comparator<Span> UPPER_FIRST =
+            Comparator.comparingLong(Span::last).reversed().thenComparing(Span::ended);
 
     private final Map<Entry, KeyChange> changes = new HashMap<>();
 
@@ -24,6 +30,7 @@ public final class AuditHistory {
     private final TreeMap<Long, Span> spans = new TreeMap<>();
 
     private final Set<String> skipped = new TreeSet<>();
+    private @Nullable Instant knownUpTo;
 
     AuditHistory() {}
 
@@ -38,8 +45,8 @@ public final class AuditHistory {
                 next = spans.floorEntry(span.last())) {
             Span other = next.getValue();
             spans.remove(other.after());
-            Span lower = other.after() <= joined.after() ? other : joined;
-            Span upper = other.last() > joined.last() ? other : joined;
+            Span lower = LOWER_FIRST.compare(other, joined) < 0 ? other : joined;
+            Span upper = UPPER_FIRST.compare(other, joined) < 0 ? other : joined;
             joined = new Span(lower.after(), lower.began(), upper.last(), upper.ended());
         }
         spans.put(joined.after(), joined);
@@ -51,6 +58,11 @@ public final class AuditHistory {
         other.changes.values().forEach(this::add);
         other.spans.values().forEach(this::add);
         skip(other.skipped);
+        knowUpTo(other.knownUpTo);
+    }
+
+    void knowUpTo(@Nullable Instant time) {
+        if (time != null && (knownUpTo == null || time.isAfter(knownUpTo))) knownUpTo = time;
     }
 
     void skip(Collection<String> users) {
@@ -69,6 +81,11 @@ public final class AuditHistory {
         Span first = spans.firstEntry().getValue();
         Span last = spans.lastEntry().getValue();
         return new Span(first.after(), first.began(), last.last(), last.ended());
+    }
+
+    /** No change that was acknowledged before this time lies above the extent. Null if no line vouches for a time. */
+    public @Nullable Instant knownUpTo() {
+        return knownUpTo;
     }
 
     /** The entries within the extent that no line accounts for. */

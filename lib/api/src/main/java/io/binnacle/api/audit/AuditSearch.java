@@ -3,11 +3,6 @@ package io.binnacle.api.audit;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -15,9 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +24,6 @@ public final class AuditSearch {
 
     /** Runs are compared at one index in so many, at each start of a member, and at each change of the key. */
     private static final int SAMPLE = 256;
-
-    /** More than a transaction's 1,024 steps take, each with two keys that are escaped in full. */
-    private static final int LINE_BYTES_MAX = 2 << 20;
-
-    private static final int CHUNK_BYTES = 64 << 10;
 
     /** The lines of one process. */
     private static final class Run {
@@ -70,55 +57,34 @@ public final class AuditSearch {
         this.key = key;
     }
 
-    /** Passes on the lines of a file, which may be compressed, or of all files in a directory. */
-    public static void read(Path path, Consumer<String> lines) throws IOException {
-        try (Stream<Path> files =
-                Files.isDirectory(path) ? Files.list(path).filter(Files::isRegularFile) : Stream.of(path)) {
-            for (Path file : files.sorted().toList()) {
-                try (InputStream stored = Files.newInputStream(file);
-                        InputStream in = file.toString().endsWith(".gz") ? new GZIPInputStream(stored) : stored) {
-                    split(in, lines);
-                }
-            }
-        }
-    }
-
-    /** Of an overlong line only the end is kept, since a record may follow the zeros that a crash has left. */
-    private static void split(InputStream in, Consumer<String> lines) throws IOException {
-        StringBuilder rest = new StringBuilder();
-        for (byte[] chunk = in.readNBytes(CHUNK_BYTES); chunk.length > 0; chunk = in.readNBytes(CHUNK_BYTES)) {
-            String text = new String(chunk, StandardCharsets.US_ASCII);
-            int start = 0;
-            for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
-                lines.accept(rest.append(text, start, end).toString());
-                rest.setLength(0);
-                start = end + 1;
-            }
-            rest.append(text, start, text.length());
-            if (rest.length() > 2 * LINE_BYTES_MAX) rest.delete(0, LINE_BYTES_MAX);
-        }
-        if (!rest.isEmpty()) lines.accept(rest.toString());
-    }
-
-    /** Takes a line. One that cannot be read accounts for nothing, and so becomes a gap. */
-    public void add(String text) {
+    /**
+     * Takes a line, and returns whether it has a record. One that cannot be read accounts for nothing, and so becomes a
+     * gap.
+     */
+    public boolean add(String text) {
         int start = text.lastIndexOf(START);
-        if (start < 0) return;
+        if (start < 0 && text.contains("\"run\"")) start = text.indexOf('{'); // a collector has written it anew
+        if (start < 0) return false;
         try {
             Json line = Json.parse(Bytes.utf8(text.substring(start)));
+            if (line.get("run").text().isEmpty()) return false;
             Long index = line.get("index").whole();
-            if (index != null && !line.get("run").text().isEmpty()) add(line, index);
+            if (index != null) add(line, index);
+            return true;
         } catch (BadJson | DateTimeException | IllegalArgumentException damaged) {
-            return;
+            return false;
         }
     }
 
     private void add(Json line, long index) {
         Instant time = Instant.parse(line.get("time").text());
         KeyChange change = KeyChange.of(line, time, key);
+        String known = line.get("known").text();
+        Instant knownUpTo = known.isEmpty() ? null : Instant.parse(known);
         Run run = runs.computeIfAbsent(line.get("run").text(), unused -> new Run());
         Long after = line.get("after").whole();
         run.history.add(new AuditHistory.Span(after == null ? index - 1 : after, time, index, time));
+        run.history.knowUpTo(knownUpTo);
         if (change != null) run.history.add(change);
         if (!line.get("cluster").text().isEmpty()) {
             run.owner =

@@ -1,6 +1,6 @@
 /**
- * The audit log's format. A member writes {@code AuditRecord}s, and {@code AuditSearch} joins the lines of several
- * members.
+ * The audit log's format. A member writes {@code AuditRecord}s, {@code AuditLines} reads them back, and
+ * {@code AuditSearch} joins the lines of several members.
  *
  * <p>The package owns no thread, and knows neither a member nor a cluster.
  */

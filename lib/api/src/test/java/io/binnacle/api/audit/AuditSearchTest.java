@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonWriter;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class AuditSearchTest {
     private final List<String> lines = new ArrayList<>();
@@ -54,10 +50,35 @@ final class AuditSearchTest {
     }
 
     @Test
-    void aFileWithoutLineBreaksTakesBoundedMemory(@TempDir Path temp) throws IOException {
-        AuditSearch.read(Files.writeString(temp.resolve("log"), "a\n" + "\0".repeat(9 << 20) + "b\nc"), lines::add);
-        assertThat(lines).map(String::trim).containsExactly("a", "b", "c");
-        assertThat(lines.get(1).length()).isLessThan(5 << 20);
+    void onlyWhatAMarkVouchesForExtendsTheTimeThatIsKnown() {
+        line("a", 0, 1, change("put", "k", 1));
+        assertThat(search("k").getFirst().knownUpTo()).isNull();
+
+        line("a", 1, 1, new AuditRecord("mark").with("known", "1970-01-01T00:00:00.500Z"));
+        line("a", 1, 1, new AuditRecord("mark").with("known", "1970-01-01T00:00:01.500Z"));
+        line("a", 1, 1, new AuditRecord("mark"));
+
+        assertThat(search("k").getFirst().knownUpTo()).isEqualTo(Instant.ofEpochMilli(1500));
+    }
+
+    @Test
+    void theMarksOfAMemberThatIsCutOffDoNotShortenItsGap() {
+        line("a", 0, 1, change("put", "k", 1));
+        line("a", 1, 1, new AuditRecord("mark"));
+        line("a", 5, 5, new AuditRecord("mark"));
+        line("a", 5, 5, new AuditRecord("mark"));
+
+        assertThat(search("k").getFirst().gaps())
+                .containsExactly(new AuditHistory.Span(1, Instant.EPOCH, 5, Instant.ofEpochSecond(2)));
+    }
+
+    @Test
+    void aCollectorMaySortAndSpaceTheFields() {
+        lines.add("""
+            m1 {"index": 1, "key": "k", "op": "put", "revision": 2, "run": "a", "time": "2030-01-01T00:00:00Z"}\
+            """);
+
+        assertThat(sentences("k")).containsExactly("written without a user");
     }
 
     @Test

@@ -328,8 +328,9 @@ public interface Contract {
      *
      * @param searched whether the console has audit logs
      * @param records what they say; several if a restore has used the revision again
+     * @param unreadable a sentence for each file that may hold more
      */
-    record Authors(boolean searched, List<String> records) {}
+    record Authors(boolean searched, List<String> records, List<String> unreadable) {}
 
     /** A change in a few words, and the program that made it. That name comes from the object, and is unverified. */
     record Revision(@JsonUnwrapped Change change, @Nullable String manager, String summary) {

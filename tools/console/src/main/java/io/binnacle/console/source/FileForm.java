@@ -14,7 +14,7 @@ enum FileForm {
     ZIP("PK(\\x03\\x04|\\x05\\x06|\\x07\\x08)", ""),
     /** Either of bbolt's two meta pages, since one may be damaged. */
     DATABASE("(.{4096})?.{16}\\xed\\xda\\x0c\\xed", ""),
-    BZIP2("BZh[1-9]1AY", "it is packed with bzip2: unpack it with bzip2 -dk"),
+    BZIP2("BZh[1-9]1AY", ""),
     LZ4("\\x04\\x22\\x4d\\x18", "it is packed with lz4: unpack it with lz4 -d"),
     SEVEN_ZIP("7z\\xbc\\xaf", "it is packed with 7-Zip: unpack it with 7z x"),
     RAR("Rar!\\x1a", "it is packed with RAR: unpack it with unrar x"),

@@ -28,6 +28,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.archivers.zip.ZipMethod;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.io.input.ChecksumInputStream;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,8 @@ import org.tukaani.xz.XZIOException;
 import org.tukaani.xz.XZInputStream;
 
 /**
- * Finds the databases in one file, through any layers of tar, zip, gzip, zstd and xz. No name from an archive becomes a
- * path on disk. One thread uses it, for one file.
+ * Finds the databases in one file, through any layers of tar, zip, gzip, bzip2, zstd and xz. No name from an archive
+ * becomes a path on disk. One thread uses it, for one file.
  */
 final class Unpacker {
     private static final int LAYERS_MAX = 8;
@@ -56,6 +57,11 @@ final class Unpacker {
     /** Takes a database. Its content can be had only during the call. */
     interface Visitor {
         void database(TreeEntry entry, Content content) throws IOException;
+
+        /** Is offered each unpacked file that is no database, and returns whether it has dealt with it. */
+        default boolean other(TreeEntry entry, InputStream content) throws IOException {
+            return false;
+        }
     }
 
     interface Content {
@@ -92,6 +98,16 @@ final class Unpacker {
         return failures;
     }
 
+    /** Visits what a stream holds. That counts as a layer, since the entry is not on disk. */
+    List<Failure> walk(TreeEntry entry, InputStream in) {
+        try {
+            read(entry, entry.path(), in, 1);
+        } catch (IOException unreadable) {
+            fail(entry, unreadable);
+        }
+        return failures;
+    }
+
     /** How many files had nothing to do with snapshots. */
     int others() {
         return others;
@@ -124,10 +140,11 @@ final class Unpacker {
             case GZIP -> readPacked(entry, name, new GZIPInputStream(in, READ_BYTES), layers + 1);
             case ZSTD -> readPacked(entry, name, unzstd(in), layers + 1);
             case XZ -> readPacked(entry, name, new XZInputStream(in, XZ_MEMORY_KIB_MAX), layers + 1);
-            case BZIP2, LZ4, SEVEN_ZIP, RAR, AGE, GPG, OPENSSL, BACKUP -> throw new IOException(form.obstacle());
-            case NAMESAKE -> others++;
-            case BLANK, UNKNOWN -> {
-                if (isNamedAsSnapshot(name, form)) throw new IOException(form.obstacle());
+            case BZIP2 -> readPacked(entry, name, new BZip2CompressorInputStream(in, true), layers + 1);
+            case LZ4, SEVEN_ZIP, RAR, AGE, GPG, OPENSSL, BACKUP -> throw new IOException(form.obstacle());
+            case NAMESAKE, BLANK, UNKNOWN -> {
+                if (visitor.other(entry, in)) return;
+                if (form != FileForm.NAMESAKE && isNamedAsSnapshot(name, form)) throw new IOException(form.obstacle());
                 others++;
             }
         }
@@ -135,7 +152,7 @@ final class Unpacker {
 
     private void readPacked(TreeEntry entry, String name, InputStream plain, int layers) throws IOException {
         try (plain) {
-            read(entry, name.replaceFirst("(?i)\\.(gz|zst|xz)$", ""), plain, layers);
+            read(entry, name.replaceFirst("(?i)\\.(gz|bz2|zst|xz)$", ""), plain, layers);
         }
     }
 
