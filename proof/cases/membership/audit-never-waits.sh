@@ -21,6 +21,8 @@ running[1].terminate(); expect(until(lambda: exited(1), 20), 'the pipe keeps the
 
 open('logs', 'w').close(); voters((1,), BINNACLE_AUDIT_LOG='logs/audit.log', BINNACLE_AUDIT_MEGABYTES='2')
 expect(until(dropped, 20), 'a failed write is not counted'); os.remove('logs')
+expect(until(lambda: put(1) and any(r['op'] == 'put' for r in records('logs/audit.log')), 20), 'the log does not go on')
+says(tool('binnacle', 'audit', 'k', 'logs'), 2, 'Gap: entries') # although the start is lost too
 for _ in range(150): flood()
 expect(until(lambda: len(os.listdir('logs')) == 10 or flood(), 30), os.listdir('logs'))
 put(1, 'last'); running[1].terminate(); running[1].wait()
