@@ -38,7 +38,7 @@ final class PeerLink {
     private final AtomicReference<@Nullable StreamWriter> appendWriter = new AtomicReference<>();
     private final AtomicReference<@Nullable StreamWriter> messageWriter = new AtomicReference<>();
     private final List<StreamReader> readers;
-    private final List<Prober> probers;
+    private final @Nullable Prober prober;
     private @Nullable SnapshotPost snapshot; // transfer in progress
     private volatile boolean stopped;
     private volatile long quietUntilNanos;
@@ -57,9 +57,7 @@ final class PeerLink {
         this.readers = full
                 ? List.of(new StreamReader(this, StreamKind.APPEND), new StreamReader(this, StreamKind.MESSAGE))
                 : List.of();
-        this.probers = full
-                ? List.of(new Prober(this, "ROUND_TRIPPER_RAFT_MESSAGE"), new Prober(this, "ROUND_TRIPPER_SNAPSHOT"))
-                : List.of();
+        this.prober = full ? new Prober(this) : null;
         this.quietUntilNanos = around.clock().nanoTime();
     }
 
@@ -120,7 +118,7 @@ final class PeerLink {
                 withIds(LOG.atInfo()).log("started stream writer with remote peer");
             }
             readers.forEach(StreamReader::start);
-            probers.forEach(Prober::start);
+            if (prober != null) prober.start();
         });
         LOG.atInfo().addKeyValue("remote-peer-id", Member.hex(id)).log("started remote peer");
     }
@@ -139,7 +137,7 @@ final class PeerLink {
         loop.execute(() -> {
             pipeline.stop();
             readers.forEach(StreamReader::stop);
-            probers.forEach(Prober::stop);
+            if (prober != null) prober.stop();
             if (snapshot != null) snapshot.stop();
             if (status.active()) around.events().active(id, false);
             LOG.atInfo().addKeyValue("remote-peer-id", Member.hex(id)).log("stopped remote peer");

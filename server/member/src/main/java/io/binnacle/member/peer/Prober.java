@@ -1,5 +1,6 @@
 package io.binnacle.member.peer;
 
+import java.util.List;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
@@ -17,32 +18,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes a peer every 4 s and reports the round-trip time and any large clock drift. Informational only. Confined to
+ * Probes a peer and reports the round-trip time and any large clock drift. Informational only. Confined to
  * the link's event loop.
  */
 final class Prober {
 
     private static final Logger LOG = LoggerFactory.getLogger(Prober.class);
-    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    /** Shorter than a connection stays pooled. Otherwise each probe would cost a TLS handshake, and measure it. */
+    private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(2500);
+
+    /** How long a probe may stay unanswered, as in etcd. */
+    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    /** etcd probes through two pools of connections, and logs each by its name. We have one pool. */
+    private static final List<String> NAMES = List.of("ROUND_TRIPPER_RAFT_MESSAGE", "ROUND_TRIPPER_SNAPSHOT");
+
     private static final long HEALTHY_LOOK_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long UNHEALTHY_LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long DRIFT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final double SMOOTHING = 0.125; // weight of the newest round trip
 
     private final PeerLink link;
-    private final String name;
     private final Loop loop;
     private @Nullable HttpClientCall call;
+    private long sentNanos;
     private boolean healthy;
     private String error = "";
     private double smoothedNanos;
     private long driftNanos;
     private boolean stopped;
 
-    /** Takes the name to use in log lines. */
-    Prober(PeerLink link, String name) {
+    Prober(PeerLink link) {
         this.link = link;
-        this.name = name;
         this.loop = link.loop();
     }
 
@@ -58,11 +66,13 @@ final class Prober {
 
     private void probe() {
         if (stopped) return;
+        var unused = loop.schedule(this::probe, PROBE_NANOS);
         if (call != null) { // the previous probe is still pending
+            if (loop.nanoTime() - sentNanos < ANSWER_NANOS) return;
             call.abort();
             answered(0, "i/o timeout");
         }
-        long sentNanos = loop.nanoTime();
+        sentNanos = loop.nanoTime();
         call = link.http()
                 .open(
                         loop,
@@ -93,7 +103,6 @@ final class Prober {
                                 answered(0, why);
                             }
                         });
-        var unused = loop.schedule(this::probe, PROBE_NANOS);
     }
 
     /** Validates a probe response. Returns the error, or an empty string if there is none. */
@@ -125,6 +134,11 @@ final class Prober {
 
     private void look() {
         if (stopped) return;
+        NAMES.forEach(this::report);
+        lookLater(healthy ? HEALTHY_LOOK_NANOS : UNHEALTHY_LOOK_NANOS);
+    }
+
+    private void report(String name) {
         if (!healthy) {
             LOG.atWarn()
                     .addKeyValue("round-tripper-name", name)
@@ -141,7 +155,6 @@ final class Prober {
                     .log("prober found high clock drift");
         }
         link.events().roundTrip(link.id(), (long) smoothedNanos);
-        lookLater(healthy ? HEALTHY_LOOK_NANOS : UNHEALTHY_LOOK_NANOS);
     }
 
     private static String millis(double nanos) {
