@@ -30,9 +30,9 @@ def add(n, *flags):
 def add_behind(n, line): return add(n, '--peer-urls=' + line.url)
 class Line:
     """The way to a member's peer port. It passes `rate` bytes a second on each connection; 0 is no limit."""
-    def __init__(self, n):
-        self.url, self.target, self.rate = f'http://127.0.0.1:{P + 8}', ('127.0.0.1', P + 2 * n - 1), 0
-        threading.Thread(target=self.accept, args=[socket.create_server(('127.0.0.1', P + 8))], daemon=True).start()
+    def __init__(self, n, port=P + 8):
+        self.url, self.target, self.rate = f'http://127.0.0.1:{port}', ('127.0.0.1', P + 2 * n - 1), 0
+        threading.Thread(target=self.accept, args=[socket.create_server(('127.0.0.1', port))], daemon=True).start()
     def accept(self, server):
         while True:
             near = server.accept()[0]

@@ -53,6 +53,10 @@ public final class HttpRemoteCluster implements RemoteCluster {
 
     /** Reads a response to {@code GET /members}. Logs why, and returns null, if it is of no use. */
     public static @Nullable Found foundIn(String url, Answered answered) {
+        if (answered.headers().get(PeerHttp.STANDBY) != null) {
+            warn("failed to get cluster response", url + "/members", "a standby's member list may be out of date");
+            return null;
+        }
         List<Member> members;
         try {
             members = OtherMembers.members(answered.body());

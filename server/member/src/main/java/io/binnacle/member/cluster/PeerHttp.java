@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
 public final class PeerHttp {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerHttp.class);
+    /** The header that marks the member list of a standby. */
+    static final String STANDBY = "x-binnacle-standby";
+
     private static final String PROMOTE = "/members/promote/";
     private static final long PROMOTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -84,11 +87,19 @@ public final class PeerHttp {
         };
     }
 
+    /**
+     * A member that joins believes the first list that it gets, and a standby's may be of any age. So etcd, which names
+     * its user agent, gets none and asks the next peer. Our members get it with a mark, as evidence of their past.
+     */
     private void members(HttpExchange exchange) {
-        exchange.respond(
-                200,
-                ofCluster("Content-Type", "application/json"),
-                list(member.membership().members()));
+        Bytes list = list(member.membership().members());
+        if (!member.isStandby()) {
+            exchange.respond(200, ofCluster("Content-Type", "application/json"), list);
+        } else if (exchange.headers().get("user-agent") == null) {
+            exchange.respond(200, ofCluster("Content-Type", "application/json", STANDBY, "true"), list);
+        } else {
+            errorOfCluster(exchange, 503, "a standby's member list may be out of date; ask a voter");
+        }
     }
 
     private static Bytes list(List<Member> members) {

@@ -1,6 +1,5 @@
 package io.binnacle.member.peer;
 
-import java.util.List;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
@@ -12,6 +11,7 @@ import io.binnacle.rpc.Metadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
