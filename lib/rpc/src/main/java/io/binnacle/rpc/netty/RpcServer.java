@@ -9,13 +9,16 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.nio.AbstractNioChannel;
 import io.netty.channel.unix.Errors;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SelectableChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +37,7 @@ public final class RpcServer implements AutoCloseable {
 
     private static final int BACKLOG = 4096;
     private static final long NOTICE_MILLIS = 100;
+    private static final long CLOSE_SECONDS = 5;
 
     private final RpcLoops loops;
     private final List<Channel> listeners = new ArrayList<>();
@@ -245,7 +249,7 @@ public final class RpcServer implements AutoCloseable {
     }
 
     private void closeListeners() {
-        for (Channel listener : listeners) listener.close().awaitUninterruptibly();
+        for (Channel listener : listeners) release(listener);
         for (Path file : files) {
             try {
                 Files.deleteIfExists(file);
@@ -256,12 +260,31 @@ public final class RpcServer implements AutoCloseable {
         files.clear();
     }
 
+    /** Closes a listener, and waits until its port is free. */
+    private static void release(Channel listener) {
+        if (!listener.isOpen()) return;
+        listener.close().awaitUninterruptibly();
+        if (!(listener.unsafe() instanceof AbstractNioChannel.NioUnsafe nio)) return;
+        CompletableFuture<Void> free = new CompletableFuture<>();
+        NettyLoop.submit(listener.eventLoop(), () -> onceDeregistered(nio.ch(), listener.eventLoop(), free));
+        free.completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    /** A socket of the JDK goes on listening after its close, until its loop has selected once more. */
+    private static void onceDeregistered(SelectableChannel socket, EventLoop loop, CompletableFuture<Void> free) {
+        if (socket.isRegistered() && !free.isDone()) {
+            var unused = loop.schedule(() -> onceDeregistered(socket, loop, free), 0, TimeUnit.NANOSECONDS);
+        } else {
+            free.complete(null);
+        }
+    }
+
     /** Closes everything immediately and waits up to five seconds for that to complete. */
     @Override
     public void close() {
         closeListeners();
         CompletableFuture<Void> gone = connections.drain();
         connections.stop();
-        gone.completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
+        gone.completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS).join();
     }
 }
