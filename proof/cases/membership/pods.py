@@ -29,14 +29,15 @@ sh(f'''set -e; ip link set lo up; mount -t tmpfs none /var/run; mkdir -p {ACCOUN
 
 class Release:
     """The chart's pods as processes on 127.0.NET.x, and a mock API server that tells them `replicas`."""
-    def __init__(self, space, net, replicas):
+    def __init__(self, space, net, replicas, claims=True):
         self.space, self.net, self.replicas, self.pods = space, net, replicas, {}
         with open('hosts', 'a') as hosts: hosts.writelines(f'{self.ip(n)} {self.host(n)}\n' for n in range(5))
         class Api(http.server.BaseHTTPRequestHandler):
             def log_message(*_): pass
             def do_GET(call):
                 pods = sum(each.poll() is None for each in list(self.pods.values()))
-                body = json.dumps({'spec': {'replicas': self.replicas}, 'status': {'replicas': pods}}).encode()
+                spec = {'replicas': self.replicas, 'volumeClaimTemplates': [{}] if claims else []}
+                body = json.dumps({'spec': spec, 'status': {'replicas': pods}}).encode()
                 call.send_response(200); call.send_header('Content-Length', len(body)); call.end_headers(); call.wfile.write(body)
         api = http.server.ThreadingHTTPServer((self.ip(99), P + 3), Api); api.handle_error = lambda *_: None
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER); tls.load_cert_chain(ACCOUNT + '/ca.crt', 'key')
@@ -54,6 +55,15 @@ class Release:
     def stop(self, *ns):
         for n in ns: self.pods[n].terminate()
         for n in ns: self.pods[n].wait(70)
+    def delete(self, *ns):
+        self.stop(*ns)
+        for n in ns: shutil.rmtree(self.data(n))
+    def lead(self, n):
+        def leads():
+            status = self.call(n, 'maintenance/status'); own = status.get('header', {}).get('member_id')
+            if own and status.get('leader') == own: return True
+            for other in self.pods: self.call(other, 'maintenance/transfer-leadership', targetID=own)
+        until(leads, 30) or broken(f'pod {n} does not lead')
     def http(self, n, port, path, body=None, **headers):
         try:
             conn = http.client.HTTPConnection(self.ip(n), port, timeout=6); conn.request('POST' if body else 'GET', path, body, headers)

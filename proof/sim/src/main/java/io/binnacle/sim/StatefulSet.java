@@ -171,7 +171,7 @@ abstract class StatefulSet {
         Optional<String> next = rolls ? Optional.of(template(namespace).pod(0).peerUrl()) : Optional.empty();
         Scale read = now() < apiDownUntil
                 ? new Scale.Unknown("connection refused")
-                : new Scale.Known(replicas, controller.pods().size(), ready().size(), next);
+                : new Scale.Known(replicas, controller.pods().size(), ready().size(), next, persistent);
         world.after(random.nextLong(random.nextInt(8) == 0 ? 3 * SECOND : SECOND / 50), () -> then.accept(read));
     }
 

@@ -121,8 +121,9 @@ public final class StatefulSetReader implements Scale.Source {
             return new Scale.Unknown("spec.replicas must be from 0 to " + Pod.REPLICAS_MAX);
         if (spec.get("ordinals").wholeOrZero("start") != 0) return new Scale.Unknown("spec.ordinals.start must be 0");
         if (!json.get("metadata").get("deletionTimestamp").text().isEmpty()) return new Scale.Known(0, 0);
+        boolean claims = !spec.get("volumeClaimTemplates").elements().isEmpty();
         return new Scale.Known(
-                replicas.intValue(), count(json, "replicas"), count(json, "readyReplicas"), nextPeerUrl(spec));
+                replicas.intValue(), count(json, "replicas"), count(json, "readyReplicas"), nextPeerUrl(spec), claims);
     }
 
     private static int count(Json set, String field) {

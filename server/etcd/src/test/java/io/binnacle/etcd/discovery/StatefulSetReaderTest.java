@@ -15,7 +15,7 @@ class StatefulSetReaderTest {
 
     @Test
     void podsThatAreStillStoppingAreCounted() {
-        assertThat(read(200, "{'spec': {'replicas': 1}, 'status': {'replicas': 3}}"))
+        assertThat(read(200, "{'spec': {'replicas': 1, 'volumeClaimTemplates': [{}]}, 'status': {'replicas': 3}}"))
                 .isEqualTo(new Scale.Known(1, 3));
     }
 
@@ -27,9 +27,9 @@ class StatefulSetReaderTest {
                {}, {'env': [{'name': 'ETCD_INITIAL_ADVERTISE_PEER_URLS', 'value': 'https://$(NAME):2380'}]}]}}}}
             """;
 
-        assertThat(read(200, set)).isEqualTo(new Scale.Known(2, 2, 1, Optional.of("https://$(NAME):2380")));
+        assertThat(read(200, set)).isEqualTo(new Scale.Known(2, 2, 1, Optional.of("https://$(NAME):2380"), false));
         assertThat(read(200, set.replace("RollingUpdate", "OnDelete")))
-                .isEqualTo(new Scale.Known(2, 2, 1, Optional.empty()));
+                .isEqualTo(new Scale.Known(2, 2, 1, Optional.empty(), false));
     }
 
     @Test

@@ -45,7 +45,7 @@ public enum Action {
     PROMOTE(Mode.FULL, 1),
     /** A voter lists a member at its new address. */
     UPDATE_ADDRESS(Mode.FULL, 5),
-    /** The leader removes a pod that its StatefulSet has no room for. */
+    /** The leader removes a pod that its StatefulSet has no room for, or whose stop would end the quorum for good. */
     SCALE_DOWN(Mode.FULL, 0),
     /** A pod that votes again deletes the data of its former member, which the same cluster has removed. */
     DELETE_OLD_DATA(Mode.FULL, 0);

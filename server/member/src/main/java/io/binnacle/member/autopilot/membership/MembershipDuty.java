@@ -13,7 +13,7 @@ import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.transport.Transport;
+import io.binnacle.member.setup.Pod;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.Status;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ public final class MembershipDuty extends Duty {
 
     private final long electionNanos;
     private final long periodNanos;
-    private final Supplier<Scale> scale;
+    private final @Nullable ScaleWatch watch;
     private final Semaphore requests = new Semaphore(REQUESTS_MAX);
 
     private Map<Long, MemberActivity> activities = Map.of();
@@ -46,7 +46,7 @@ public final class MembershipDuty extends Duty {
     public MembershipDuty(LocalMember member, @Nullable ScaleWatch watch) {
         super("membership", member, member.setup().timing().electionNanos() / SAMPLES_PER_ELECTION);
         this.electionNanos = member.setup().timing().electionNanos();
-        this.scale = watch == null ? () -> Scale.Unknown.UNREAD : watch::scale;
+        this.watch = watch;
         this.periodNanos = electionNanos / SAMPLES_PER_ELECTION;
     }
 
@@ -81,7 +81,12 @@ public final class MembershipDuty extends Duty {
         MembershipRules rules = rules();
         Change promotion = rules.promotion();
         if (promotion != null) return promotion;
-        return rules.departure(id -> id == member.id() || member.raft().activeSince(id) != Transport.INACTIVE);
+        Pod pod = rules.pod();
+        if (watch == null || pod == null || !rules.leads()) return null;
+        Change departure = rules.departure(watch::isUp);
+        if (departure != null) return departure;
+        return new StopRules(pod, rules.cluster().members(), activities, electionNanos, watch.stops(), watch::isUp)
+                .removal();
     }
 
     private MembershipRules rules() {
@@ -94,7 +99,7 @@ public final class MembershipDuty extends Duty {
                 member.setup().cluster().learnersMax(),
                 member.setup().autopilot().patienceNanos(),
                 member.setup().cluster().pod(),
-                scale.get());
+                watch == null ? Scale.Unknown.UNREAD : watch.scale());
     }
 
     /** Answers a request, on any thread. May be called from any thread. */

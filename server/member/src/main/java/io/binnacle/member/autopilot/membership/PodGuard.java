@@ -116,11 +116,11 @@ public final class PodGuard extends Duty {
     public void addTo(HttpRoutes.Builder routes, ScaleWatch scale) {
         routes.exact(PodReport.PATH, PeerHttp.allow("GET", exchange -> {
             scale.prompt();
-            report(scale.isStopping()).send(exchange);
+            report(scale.ownStop()).send(exchange);
         }));
     }
 
-    private PodReport report(boolean stopping) {
+    private PodReport report(PodReport.Stop stop) {
         Membership.State cluster = member.membership();
         Member leader = cluster.member(member.raft().leadership().leader());
         List<String> leads = leader != null && member.health().isReady() ? leader.peerUrls() : List.of();
@@ -131,6 +131,6 @@ public final class PodGuard extends Duty {
                 OptionalLong.of(member.clusterId()),
                 cluster.removed(),
                 leads,
-                stopping);
+                stop);
     }
 }

@@ -100,7 +100,8 @@ final class PodPlacement implements Placement {
         List<String> restores = loss.owner().hasData() ? restoreIds.read() : List.of();
         Holds holds = loss.owner().hasData() ? Holds.OLD_DATA : Holds.NOTHING;
         if (restoreIds.isPending() && pod.accepts(restores)) holds = Holds.RESTORED_DATA;
-        this.own = new PodReport(pod.peerUrl(), holds, restores, OptionalLong.empty(), Set.of(), List.of(), false);
+        this.own = new PodReport(
+                pod.peerUrl(), holds, restores, OptionalLong.empty(), Set.of(), List.of(), PodReport.Stop.NONE);
         if (holds == Holds.NOTHING)
             loss.peerUrls().forEach(url -> pod.ordinalAt(List.of(url)).ifPresent(holders::add));
         LOG.atInfo().addKeyValue("reason", loss.evidence()).log("asking the other pods for this one's place");

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * @param clusterId present while a member runs
  * @param removed the ids of that cluster's former members
  * @param leader the leader's peer URLs; empty unless the member is ready and knows one
- * @param stopping whether its member has had the signal to stop
  */
 record PodReport(
         String peerUrl,
@@ -34,7 +33,7 @@ record PodReport(
         OptionalLong clusterId,
         Set<Long> removed,
         List<String> leader,
-        boolean stopping) {
+        Stop stop) {
 
     static final String PATH = "/binnacle/pod";
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -49,6 +48,16 @@ record PodReport(
         RESTORED_DATA,
         /** The data of a member that runs. */
         MEMBER
+    }
+
+    /** How far a pod is with its stop. */
+    enum Stop {
+        /** Its member has had no signal. */
+        NONE,
+        /** It has, and may end at any moment. */
+        SIGNALLED,
+        /** It has waited in vain for votes that could replace its own, and asks to be removed. */
+        LEAVING
     }
 
     /** Asks a pod. Calls back once, on any thread: with its report, or with the reason why there is none. */
@@ -76,6 +85,7 @@ record PodReport(
                 .orElseThrow(() -> new IOException("it does not say what it holds"));
         Set<Long> removed = new HashSet<>();
         for (String id : json.get("removed").texts()) removed.add(Member.ofHex(id));
+        Stop stop = json.get("stopping").isTrue() ? Stop.SIGNALLED : Stop.NONE;
         return new PodReport(
                 url,
                 holds,
@@ -83,7 +93,11 @@ record PodReport(
                 Member.ofOptionalHex(json.get("cluster").text()),
                 removed,
                 json.get("leader").texts(),
-                json.get("stopping").isTrue());
+                json.get("leaving").isTrue() ? Stop.LEAVING : stop);
+    }
+
+    boolean stopping() {
+        return stop != Stop.NONE;
     }
 
     boolean serves() {
@@ -103,7 +117,8 @@ record PodReport(
                 .put("cluster", Member.hex(clusterId.orElse(0)))
                 .list("removed", removed.stream().sorted().map(Member::hex).toList())
                 .list("leader", leader)
-                .put("stopping", stopping);
+                .put("stopping", stopping())
+                .put("leaving", stop == Stop.LEAVING);
         exchange.respond(200, Metadata.of("Content-Type", "application/json"), json.toBytes());
     }
 }

@@ -4,6 +4,7 @@ import io.binnacle.member.cluster.Countdown;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.setup.Pod;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -34,5 +35,14 @@ record PodSurvey(Map<Integer, PodReport> reports, Map<Integer, String> silent) {
                         all.arrived();
                     });
         }
+    }
+
+    /** How far those pods are that have had their signal. */
+    Map<Integer, PodReport.Stop> stops() {
+        Map<Integer, PodReport.Stop> stops = new TreeMap<>();
+        reports.forEach((other, report) -> {
+            if (report.stopping()) stops.put(other, report.stop());
+        });
+        return stops;
     }
 }

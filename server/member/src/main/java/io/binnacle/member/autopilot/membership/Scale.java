@@ -14,12 +14,13 @@ public sealed interface Scale {
      * @param pods how many exist, including those that are stopping
      * @param ready how many of those pass their readiness probe
      * @param nextPeerUrl the peer URL in the template to which the pods are rolled, if it shows one
+     * @param claims whether each pod has a volume claim of its own. Nothing else brings its data to its successor
      */
-    record Known(int replicas, int pods, int ready, Optional<String> nextPeerUrl) implements Scale {
+    record Known(int replicas, int pods, int ready, Optional<String> nextPeerUrl, boolean claims) implements Scale {
 
-        /** Without ready pods or a template. */
+        /** With claims, and without ready pods or a template. */
         public Known(int replicas, int pods) {
-            this(replicas, pods, 0, Optional.empty());
+            this(replicas, pods, 0, Optional.empty(), true);
         }
 
         /**
@@ -28,7 +29,7 @@ public sealed interface Scale {
          */
         Known seenBy(Pod pod) {
             boolean changesScheme = nextPeerUrl.isPresent() && !pod.sharesScheme(nextPeerUrl.get());
-            return replicas == 2 && changesScheme ? new Known(1, pods, ready, nextPeerUrl) : this;
+            return replicas == 2 && changesScheme ? new Known(1, pods, ready, nextPeerUrl, claims) : this;
         }
     }
 
@@ -48,6 +49,11 @@ public sealed interface Scale {
 
     default boolean includes(int ordinal) {
         return this instanceof Known known && ordinal < known.replicas();
+    }
+
+    /** Whether the cluster is to go on, although a pod's data ends with the pod. */
+    default boolean isEphemeral() {
+        return this instanceof Known known && known.replicas() > 0 && !known.claims();
     }
 
     /** Whether this pod is to leave the cluster. With no replicas the cluster only pauses, and nobody leaves. */

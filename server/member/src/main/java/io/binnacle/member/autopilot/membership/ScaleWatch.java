@@ -2,6 +2,8 @@ package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
+import io.binnacle.member.autopilot.membership.PodReport.Holds;
+import io.binnacle.member.autopilot.membership.PodReport.Stop;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.Leadership;
@@ -10,9 +12,11 @@ import io.binnacle.member.setup.Pod;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +30,8 @@ import org.slf4j.LoggerFactory;
  *   <li>A pod that is told to stop reads it too. If it is excluded, it goes on voting until it has been removed.
  *   <li>A pod that stays delays its stop until the excluded have left, and while the quorum depends on it. Kubernetes
  *       waits for neither before it replaces a pod.
+ *   <li>Without volume claims, a lost quorum would never return. A pod then relies on no other that stops too. If it
+ *       waits in vain, it asks to leave, and a leader that stays follows {@link StopRules}.
  * </ol>
  */
 public final class ScaleWatch extends Duty {
@@ -41,6 +47,8 @@ public final class ScaleWatch extends Duty {
     /** How long a stop may be delayed. It must end within the pod's grace period. */
     public static final long LEAVE_NANOS = TimeUnit.SECONDS.toNanos(40);
 
+    /** How long a pod waits for other votes before it asks to leave. The rest of its delay is for the removals. */
+    private static final long PATIENCE_NANOS = LEAVE_NANOS / 2;
     /** How often a stop tries to read the StatefulSet. */
     private static final int STOP_READS_MAX = 3;
 
@@ -55,8 +63,14 @@ public final class ScaleWatch extends Duty {
     private long roundNanos;
     private volatile boolean prompted;
     private volatile boolean stopping;
+    private volatile boolean leaving;
+    private long signalNanos;
     private boolean delayed;
     private int stopReads;
+    /** The other pods that were stopping when this one, as the leader, last asked them. */
+    private Map<Integer, Stop> stops = Map.of();
+
+    private long stopsAskedNanos;
 
     public ScaleWatch(LocalMember member, Pod pod, Scale.Source source, PeerCalls calls) {
         super("scale-watch", member, PERIOD_NANOS);
@@ -71,18 +85,31 @@ public final class ScaleWatch extends Duty {
         return member.clock().nanoTime() - askedNanos < FRESH_NANOS ? scale : Scale.Unknown.UNREAD;
     }
 
+    /** The other pods' stops, by ordinal. Empty unless they are fresh, and this pod stays. Core thread only. */
+    Map<Integer, Stop> stops() {
+        boolean fresh = member.clock().nanoTime() - stopsAskedNanos < FRESH_NANOS;
+        return fresh && !stopping && scale().includes(pod.ordinal()) ? stops : Map.of();
+    }
+
+    /** Whether this is that member, or has a connection to it. Core thread only. */
+    boolean isUp(long id) {
+        return id == member.id() || member.raft().activeSince(id) != Transport.INACTIVE;
+    }
+
     /** Announces a stop. The result completes once the cluster does not need this member's vote. Thread-safe. */
     public CompletableFuture<Void> stop() {
         onCore(Runnable::run).accept(() -> {
             stopping = true;
+            signalNanos = member.clock().nanoTime();
             repeatIn(0);
         });
         return mayStop;
     }
 
     /** Thread-safe. */
-    boolean isStopping() {
-        return stopping;
+    Stop ownStop() {
+        if (!stopping) return Stop.NONE;
+        return leaving && !mayStop.isDone() ? Stop.LEAVING : Stop.SIGNALLED;
     }
 
     /** Brings the next reading forward, since another pod may have seen a change. Thread-safe. */
@@ -111,50 +138,93 @@ public final class ScaleWatch extends Duty {
     @Override
     protected void round() {
         roundNanos = member.clock().nanoTime();
+        boolean othersMayWait = prompted || !stops.isEmpty();
         prompted = false;
         boolean forStop = stopping; // an earlier request may have missed the change that the signal follows
         source.read(await(read -> {
             take(read);
             if (forStop && (!failing || ++stopReads >= STOP_READS_MAX)) considerStop();
+            if (!forStop && othersMayWait) askForStops();
+        }));
+    }
+
+    private void askForStops() {
+        if (!leads() || !scale.isEphemeral()) {
+            stops = Map.of();
+            return;
+        }
+        PodSurvey.take(calls, pod, ordinals(membersUp()), await(others -> {
+            stops = others.stops();
+            stopsAskedNanos = roundNanos;
         }));
     }
 
     /** A pod that must wait asks the others how they are, which also prompts the leader to read {@code replicas}. */
     private void considerStop() {
         Membership.State cluster = member.membership();
-        List<Member> up = cluster.members().stream()
-                .filter(each -> each.id() == member.id() || member.raft().activeSince(each.id()) != Transport.INACTIVE)
-                .toList();
+        List<Member> up = membersUp();
         long spareVotes = up.stream().filter(each -> !each.learner()).count() - (cluster.voters() / 2 + 1);
         boolean shrinks = scale.excludes(pod.ordinal())
                 || (spareVotes >= 0 && ordinals(cluster.members()).anyMatch(scale::excludes));
         boolean votes = up.stream().anyMatch(each -> each.id() == member.id() && !each.learner());
         boolean expectsThird = cluster.voters() > 2 || scale.includes(2); // fewer never have a vote to spare
         boolean holdsQuorum = votes && spareVotes == 0 && expectsThird;
-        if (!shrinks && !holdsQuorum) {
+        boolean losesVote = votes && spareVotes >= 0 && scale.isEphemeral();
+        if (!shrinks && !holdsQuorum && !losesVote) {
             mayStop.complete(null);
             return;
         }
         prompt();
         PodSurvey.take(calls, pod, ordinals(up), await(others -> {
             if (shrinks) {
-                delay("pods that replicas leaves out are still members");
+                delay("pods that replicas leaves out are still members", others);
             } else if (others.silent().isEmpty()
                     && others.reports().values().stream().allMatch(PodReport::stopping)) {
                 mayStop.complete(null); // no pod would serve a client with that quorum
+            } else if (losesVote && hasQuorumThatGoesOn(others)) {
+                mayStop.complete(null);
             } else {
-                delay("the others would have no quorum");
+                delay("the others would have no quorum", others);
             }
         }));
+    }
+
+    /** Each pod shows its signal before it asks the others, so two that stop together never count on each other. */
+    private boolean hasQuorumThatGoesOn(PodSurvey others) {
+        long votes = membersUp().stream()
+                .filter(each -> !each.learner() && goesOn(each.id(), others))
+                .count();
+        return 2 * votes > member.membership().voters();
+    }
+
+    private boolean goesOn(long id, PodSurvey others) {
+        return ordinal(id)
+                .mapToObj(others.reports()::get)
+                .anyMatch(report -> report != null && report.holds() == Holds.MEMBER && !report.stopping());
+    }
+
+    private List<Member> membersUp() {
+        return member.membership().members().stream()
+                .filter(each -> isUp(each.id()))
+                .toList();
     }
 
     private IntStream ordinals(List<Member> members) {
         return members.stream().flatMapToInt(each -> pod.ordinalAt(each.peerUrls()).stream());
     }
 
-    private void delay(String reason) {
+    private void delay(String reason, PodSurvey others) {
         if (!delayed) LOG.atInfo().addKeyValue("reason", reason).log("this pod delays its stop");
         delayed = true;
+        if (!scale.isEphemeral()) return;
+        handOverTo(id -> stays(id) && goesOn(id, others)); // at once, since the heir must first see who is silent
+        if (leaving || member.clock().nanoTime() - signalNanos < PATIENCE_NANOS) return;
+        LOG.atWarn().addKeyValue("reason", reason).log("this pod has no volume claim, and asks to leave the cluster");
+        leaving = true;
+    }
+
+    private void handOverTo(LongPredicate eligible) {
+        if (leads()) member.raft().heir(eligible, this.<Long>await(this::handOver)::accept);
     }
 
     @Override
@@ -174,8 +244,7 @@ public final class ScaleWatch extends Duty {
         scale = next;
         askedNanos = roundNanos;
         report(member.raft().leadership().leader() == NodeId.NONE ? shortfall(known) : "");
-        if (scale.excludes(pod.ordinal()) && leads())
-            member.raft().heir(this::stays, this.<Long>await(this::handOver)::accept);
+        if (scale.excludes(pod.ordinal())) handOverTo(this::stays);
     }
 
     private void report(String advice) {
@@ -197,7 +266,12 @@ public final class ScaleWatch extends Duty {
     }
 
     private boolean stays(long id) {
+        return ordinal(id).anyMatch(scale::includes);
+    }
+
+    /** Empty unless the id is that of a pod's member. */
+    private IntStream ordinal(long id) {
         Member other = member.membership().member(id);
-        return other != null && pod.ordinalAt(other.peerUrls()).stream().anyMatch(scale::includes);
+        return other == null ? IntStream.empty() : pod.ordinalAt(other.peerUrls()).stream();
     }
 }

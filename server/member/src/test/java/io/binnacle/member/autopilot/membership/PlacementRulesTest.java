@@ -137,7 +137,7 @@ class PlacementRulesTest {
                 holds(pod) == Holds.MEMBER ? OptionalLong.of(pod.value("cluster", 1)) : OptionalLong.empty(),
                 pod.has("removed") ? Set.of((long) pod.value("removed", 0)) : Set.of(),
                 pod.has("serves") ? List.of(url(pod)) : List.of(),
-                false);
+                PodReport.Stop.NONE);
     }
 
     private static Holds holds(Traits pod) {
