@@ -54,7 +54,7 @@ auth:
     existingSecret: ""
     certFilename: cert.pem
     certKeyFilename: key.pem
-    caFilename: "" # ca.crt. If you name it, also set enableAuthentication to true or false
+    caFilename: "" # ca.crt. The backup trusts it. Unlike in Bitnami's chart, it demands no certificate of clients
     issuerRef: {} # of cert-manager, in place of existingSecret and the file names
   peer: # any certificate of this CA counts as a member's
     secureTransport: false
@@ -98,7 +98,8 @@ pdb:
 networkPolicy:
   # enabled: true lets only members reach the peer port
   allowExternal: true # if false, clients need the label RELEASE-etcd-client: "true"
-  allowExternalEgress: true # if false, pods reach only DNS, the members and extraEgress, which must have the API server
+  # allowExternalEgress: true lets the pods dial anywhere, also where traffic is denied by default. With false, they
+  # reach only DNS, the members and extraEgress, which must have the API server. Without it, egress stays as it is
   extraIngress: []
   extraEgress: []
 metrics: # for the Prometheus operator. The rules need the monitor

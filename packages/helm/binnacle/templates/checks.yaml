@@ -37,15 +37,12 @@
 {{- $installed := include "binnacle.installed" . | default "{}" | fromJson }}
 {{- if not $installed }}
   {{- $takeover := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
-  {{- with and $auth.client.secureTransport $auth.client }}
-    {{- if and .caFilename (not .enableAuthentication) (or $takeover (not (hasKey . "enableAuthentication"))) }}
-      {{- fail (print "auth.client.caFilename alone demands no certificate of clients, unlike in Bitnami's chart: "
-            "set auth.client.enableAuthentication to true, or "
-            (empty $takeover | ternary "to false" "remove caFilename")) }}
-    {{- end }}
+  {{- if and $takeover $auth.client.secureTransport $auth.client.caFilename (not $auth.client.enableAuthentication) }}
+    {{- fail (print "auth.client.caFilename alone demands no certificate of clients, unlike in Bitnami's chart: "
+          "set auth.client.enableAuthentication to true, or remove caFilename") }}
   {{- end }}
   {{- with and (not (hasKey .Values.networkPolicy "enabled")) .Values.networkPolicy }}
-    {{- if or (not .allowExternal) (not .allowExternalEgress) .extraIngress .extraEgress
+    {{- if or (not .allowExternal) (not (dig "allowExternalEgress" true .)) .extraIngress .extraEgress
           (and $takeover (lookup "networking.k8s.io/v1" "NetworkPolicy" $.Release.Namespace $name)) }}
       {{- fail "this chart has no NetworkPolicy by default: set networkPolicy.enabled to true or false" }}
     {{- end }}
@@ -53,7 +50,7 @@
 {{- end }}
 
 {{- if and (not .Values.persistence.enabled) (eq (int .Values.replicaCount) 2) (ne (int $installed.replicas) 2) }}
-  {{- fail "without persistence, two members never regain their quorum once a pod is replaced: set replicaCount to 3" }}
+  {{- fail "without persistence, two members never regain their quorum once a pod is lost: set replicaCount to 3" }}
 {{- end }}
 {{- range $path, $resources := dict "resources" .Values.resources "backup.resources" $backup.resources }}
   {{- range $kind, $limit := ($resources).limits }}

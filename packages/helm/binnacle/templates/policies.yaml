@@ -10,15 +10,25 @@ spec:
   selector: {matchLabels: {{ $members }}}
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}
+{{- /* Policies add up, so a rule for egress would lift an operator's denial. Unasked, egress stays as it is. */}}
+{{- $name := include "binnacle.fullname" . }}
+{{- $installed := (lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace $name).spec | default dict }}
+{{- $asked := kindIs "bool" .Values.networkPolicy.allowExternalEgress }}
+{{- $egress := or $asked (has "Egress" ($installed.policyTypes | default list)) }}
+{{- $open := ternary .Values.networkPolicy.allowExternalEgress (has (dict) ($installed.egress | default list)) $asked }}
+{{- if and .Values.networkPolicy.extraEgress (not $egress) }}
+  {{- fail "networkPolicy.extraEgress needs networkPolicy.allowExternalEgress: set it to false or true" }}
+{{- end }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 {{ include "binnacle.metadata" (list . "") }}
 spec:
   podSelector: {matchLabels: {{ $release }}}
-  policyTypes: [Ingress, Egress]
+  policyTypes: [Ingress{{ if $egress }}, Egress{{ end }}]
+  {{- if $egress }}
   egress:
-    {{- if dig "allowExternalEgress" true .Values.networkPolicy }}
+    {{- if $open }}
     - {}
     {{- else }}
     - ports: [{port: 53, protocol: UDP}, {port: 53}]
@@ -29,6 +39,7 @@ spec:
     - {{ toJson . }}
     {{- end }}
     {{- end }}
+  {{- end }}
   ingress:
     - ports: [{port: 2381}]
     - ports: [{port: 2380}]
@@ -37,7 +48,7 @@ spec:
       {{- if not .Values.networkPolicy.allowExternal }}
       from:
         - podSelector: {matchLabels: {{ $release }}}
-        - podSelector: {matchLabels: { {{- include "binnacle.fullname" . }}-client: "true"}}
+        - podSelector: {matchLabels: { {{- $name }}-client: "true"}}
       {{- end }}
     {{- range .Values.networkPolicy.extraIngress }}
     - {{ toJson . }}
