@@ -41,6 +41,29 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only for making certificates. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-rpc</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-tls</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The modules whose hot paths JMH measures. -->
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -34,6 +34,11 @@ public final class ClosedLoop implements Load {
         return new ClosedLoop(Connections.to(port, connections), streams, request, keySpace);
     }
 
+    /** The same over these connections, which it closes. */
+    public static ClosedLoop random(Connections connections, int streams, Request request, long keySpace) {
+        return new ClosedLoop(connections, streams, request, keySpace);
+    }
+
     /** Keys 0, 1, 2 and so on. */
     public static ClosedLoop ascending(int port, int connections, int streams, Request request) {
         return new ClosedLoop(Connections.to(port, connections), streams, request, 0);

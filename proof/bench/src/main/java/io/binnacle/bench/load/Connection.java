@@ -1,16 +1,19 @@
 package io.binnacle.bench.load;
 
 import io.grpc.CallOptions;
+import io.grpc.ChannelCredentials;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -45,6 +48,18 @@ public final class Connection implements AutoCloseable {
         return new Connection(builder(port, LOOP).build());
     }
 
+    /** A connection with TLS, which trusts {@code ca.crt} of the folder and presents its {@code client.crt}. */
+    public static Connection secure(int port, Path certificates) throws IOException {
+        ChannelCredentials credentials = TlsChannelCredentials.newBuilder()
+                .trustManager(certificates.resolve("ca.crt").toFile())
+                .keyManager(
+                        certificates.resolve("client.crt").toFile(),
+                        certificates.resolve("client.key").toFile())
+                .build();
+        return new Connection(configured(NettyChannelBuilder.forAddress("127.0.0.1", port, credentials), LOOP)
+                .build());
+    }
+
     /** A connection for a paced load. */
     static Connection paced(int port) {
         return new Connection(builder(port, PACED).build());
@@ -53,18 +68,17 @@ public final class Connection implements AutoCloseable {
     /** A client that knows all members, as etcd's does: each call goes to the next one that it is connected to. */
     static Connection balanced(List<Integer> ports) {
         String target = KnownMembers.target(ports);
-        return new Connection(configured(NettyChannelBuilder.forTarget(target), PACED)
+        return new Connection(configured(NettyChannelBuilder.forTarget(target).usePlaintext(), PACED)
                 .defaultLoadBalancingPolicy("round_robin")
                 .build());
     }
 
     private static NettyChannelBuilder builder(int port, EventLoopGroup loop) {
-        return configured(NettyChannelBuilder.forAddress("127.0.0.1", port), loop);
+        return configured(NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext(), loop);
     }
 
     private static NettyChannelBuilder configured(NettyChannelBuilder builder, EventLoopGroup loop) {
-        return builder.usePlaintext()
-                .directExecutor()
+        return builder.directExecutor()
                 .eventLoopGroup(loop)
                 .channelType(EpollSocketChannel.class)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX);

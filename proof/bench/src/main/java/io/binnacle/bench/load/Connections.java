@@ -1,5 +1,8 @@
 package io.binnacle.bench.load;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,6 +29,13 @@ public final class Connections implements AutoCloseable {
     /** One connection for a paced load to each of several servers. */
     public static Connections paced(List<Integer> ports) {
         return new Connections(ports.stream().map(Connection::paced).toList());
+    }
+
+    /** One connection with TLS to each of several servers; see {@link Connection#secure}. */
+    public static Connections secure(List<Integer> ports, Path certificates) throws IOException {
+        List<Connection> all = new ArrayList<>();
+        for (int port : ports) all.add(Connection.secure(port, certificates));
+        return new Connections(all);
     }
 
     /** One client of a whole cluster. */

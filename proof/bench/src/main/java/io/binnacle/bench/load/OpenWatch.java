@@ -11,10 +11,16 @@ public final class OpenWatch implements AutoCloseable {
     private static final long CREATE_SECONDS_MAX = 60;
 
     private final Connection connection;
+    private volatile boolean ended;
 
     /** Creates the watcher and waits for the server to confirm it. */
     public OpenWatch(int port, Request create) throws IOException, InterruptedException {
-        connection = Connection.to(port);
+        this(Connection.to(port), create);
+    }
+
+    /** The same on this connection, which it closes. */
+    public OpenWatch(Connection connection, Request create) throws IOException, InterruptedException {
+        this.connection = connection;
         CompletableFuture<byte[]> created = new CompletableFuture<>();
         ClientCall<byte[], byte[]> call = connection.stream(Method.WATCH);
         call.start(
@@ -27,6 +33,7 @@ public final class OpenWatch implements AutoCloseable {
 
                     @Override
                     public void onClose(Status status, Metadata trailers) {
+                        ended = true;
                         created.completeExceptionally(new IOException("watch: " + status));
                     }
                 },
@@ -39,6 +46,11 @@ public final class OpenWatch implements AutoCloseable {
             connection.close();
             throw failed;
         }
+    }
+
+    /** Whether its stream has ended. */
+    public boolean hasEnded() {
+        return ended;
     }
 
     @Override

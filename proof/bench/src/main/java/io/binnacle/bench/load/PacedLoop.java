@@ -48,7 +48,8 @@ public final class PacedLoop implements AutoCloseable {
         this(Connections.paced(ports), requests, perSecond);
     }
 
-    private PacedLoop(Connections connections, Request request, long keys, int perSecond) {
+    /** Starts immediately on these connections, which it closes, cycling through keys 0 to {@code keys - 1}. */
+    public PacedLoop(Connections connections, Request request, long keys, int perSecond) {
         this(connections, number -> request.at(number % keys), perSecond);
     }
 

@@ -29,6 +29,7 @@ public final class MeasuredServer implements AutoCloseable {
     private static final long START_SECONDS_MAX = 1_800;
     private static final Duration STOP_MAX = Duration.ofMinutes(1);
     private static final long POLL_NANOS = 2_000_000;
+    private static final String SECURE = ",https://127.0.0.1:";
 
     private final Path log;
     private final ServerProcess process;
@@ -56,7 +57,7 @@ public final class MeasuredServer implements AutoCloseable {
      * @throws IOException if it does not serve within half an hour
      */
     public static MeasuredServer start(List<String> command, Path directory) throws IOException {
-        return start(_ -> command, List.of(directory), false).getFirst();
+        return start(_ -> command, List.of(directory), List.of()).getFirst();
     }
 
     /** The data directory of a server started in this directory. */
@@ -68,21 +69,22 @@ public final class MeasuredServer implements AutoCloseable {
      * Starts a cluster with one member per directory and waits until all are serving.
      *
      * @param commands the command of each member, by its position
-     * @param tls whether peers use automatic TLS, and each member also has an encrypted client port
+     * @param tls the flags of TLS, if any. With them, each member also has a {@link #securePort}
      */
-    public static List<MeasuredServer> start(IntFunction<List<String>> commands, List<Path> directories, boolean tls)
-            throws IOException {
+    public static List<MeasuredServer> start(
+            IntFunction<List<String>> commands, List<Path> directories, List<String> tls) throws IOException {
         List<ServerSetup> setups = ServerSetup.cluster(
                 member -> dataOf(directories.get(member)),
                 Collections.nCopies(directories.size(), ServerSetup.LOOPBACK),
-                tls ? List.of("--auto-tls", "--peer-auto-tls") : List.of());
+                tls);
         List<MeasuredServer> members = new ArrayList<>();
         try {
             for (ServerSetup setup : setups) {
                 List<String> command = commands.apply(members.size());
                 List<String> flags = new ArrayList<>(setup.flags());
                 if (!command.contains(QUOTA)) flags.add(QUOTA + "=" + (8L << 30));
-                if (tls) flags.add("--listen-client-urls=http://" + setup.clientAddress() + ",https://127.0.0.1:0");
+                if (!tls.isEmpty())
+                    flags.add("--listen-client-urls=http://" + setup.clientAddress() + SECURE + ServerSetup.freePort());
                 members.add(new MeasuredServer(new ServerCommand("measured", "", command), setup.withFlags(flags)));
             }
             for (MeasuredServer member : members) member.awaitServing();
@@ -167,6 +169,15 @@ public final class MeasuredServer implements AutoCloseable {
 
     public int clientPort() {
         return process.setup().clientPort();
+    }
+
+    /** The encrypted client port of a member that was started with TLS. */
+    public int securePort() {
+        String flag = process.setup().flags().stream()
+                .filter(each -> each.contains(SECURE))
+                .findFirst()
+                .orElseThrow();
+        return Integer.parseInt(flag.substring(flag.lastIndexOf(':') + 1));
     }
 
     public Path dataDir() {

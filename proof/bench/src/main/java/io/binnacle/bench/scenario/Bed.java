@@ -75,6 +75,11 @@ public record Bed(
 
     /** The same, with a command of its own for each member. */
     List<MeasuredServer> cluster(int size, boolean tls, IntFunction<List<String>> commands) throws IOException {
+        return cluster(size, tls ? List.of("--auto-tls", "--peer-auto-tls") : List.of(), commands);
+    }
+
+    /** The same, with these flags of TLS. */
+    List<MeasuredServer> cluster(int size, List<String> tls, IntFunction<List<String>> commands) throws IOException {
         Path run = emptyRun();
         return MeasuredServer.start(
                 commands,
