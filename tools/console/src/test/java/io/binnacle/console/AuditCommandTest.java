@@ -93,6 +93,7 @@ final class AuditCommandTest {
         mkfifo logs/x                             ! 0 ! x: it is no regular file
         ln -s gone logs/x                         ! 2 ! x: no such file
         xz <log | head -c 90 >logs/x              ! 2 ! x: it is cut short
+        (gzip <log; cat log) >logs/x              ! 2 ! x: Unexpected data after
         echo age-encryption.org/v1 >logs/x        ! 2 ! x: it is encrypted with age
         """)
     void aSkippedFileIsNamedAfter(String script, int exit, String reason) throws Exception {

@@ -98,6 +98,11 @@ public final class AuditFiles {
                 if (!AuditLines.read(content, lines)) skipped.add(new Skipped(entry.path(), NO_RECORD, false));
                 return true;
             }
+
+            @Override
+            public boolean wantsEveryByte() {
+                return true;
+            }
         });
     }
 }

@@ -29,6 +29,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.archivers.zip.ZipMethod;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.apache.commons.io.input.ChecksumInputStream;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ final class Unpacker {
 
         /** Is offered each unpacked file that is no database, and returns whether it has dealt with it. */
         default boolean other(TreeEntry entry, InputStream content) throws IOException {
+            return false;
+        }
+
+        /** Whether bytes after a compressed stream are a failure, since they may be more of the same. */
+        default boolean wantsEveryByte() {
             return false;
         }
     }
@@ -137,7 +143,7 @@ final class Unpacker {
             case DATABASE -> visitor.database(entry, content);
             case TAR -> readTar(entry, in, layers + 1);
             case ZIP -> readZip(entry, content, layers + 1);
-            case GZIP -> readPacked(entry, name, new GZIPInputStream(in, READ_BYTES), layers + 1);
+            case GZIP -> readPacked(entry, name, gunzip(in), layers + 1);
             case ZSTD -> readPacked(entry, name, unzstd(in), layers + 1);
             case XZ -> readPacked(entry, name, new XZInputStream(in, XZ_MEMORY_KIB_MAX), layers + 1);
             case BZIP2 -> readPacked(entry, name, new BZip2CompressorInputStream(in, true), layers + 1);
@@ -148,6 +154,16 @@ final class Unpacker {
                 others++;
             }
         }
+    }
+
+    /** The JDK's reader passes over whatever follows the last member, such as padding. */
+    private InputStream gunzip(InputStream in) throws IOException {
+        return visitor.wantsEveryByte()
+                ? GzipCompressorInputStream.builder()
+                        .setInputStream(in)
+                        .setDecompressConcatenated(true)
+                        .get()
+                : new GZIPInputStream(in, READ_BYTES);
     }
 
     private void readPacked(TreeEntry entry, String name, InputStream plain, int layers) throws IOException {
