@@ -32,6 +32,7 @@ public final class StatefulSetReader implements Scale.Source {
     /** Where Kubernetes mounts a pod's credentials. */
     public static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
+    private static final List<String> LASTING = List.of("hostPath", "persistentVolumeClaim", "nfs", "iscsi", "csi");
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final String url;
@@ -121,9 +122,24 @@ public final class StatefulSetReader implements Scale.Source {
             return new Scale.Unknown("spec.replicas must be from 0 to " + Pod.REPLICAS_MAX);
         if (spec.get("ordinals").wholeOrZero("start") != 0) return new Scale.Unknown("spec.ordinals.start must be 0");
         if (!json.get("metadata").get("deletionTimestamp").text().isEmpty()) return new Scale.Known(0, 0);
-        boolean claims = !spec.get("volumeClaimTemplates").elements().isEmpty();
         return new Scale.Known(
-                replicas.intValue(), count(json, "replicas"), count(json, "readyReplicas"), nextPeerUrl(spec), claims);
+                replicas.intValue(),
+                count(json, "replicas"),
+                count(json, "readyReplicas"),
+                nextPeerUrl(spec),
+                keepsData(spec));
+    }
+
+    /** Whether a pod's data may outlive it. The chart's volume {@code data} decides, or else any lasting one. */
+    private static boolean keepsData(Json spec) {
+        if (!spec.get("volumeClaimTemplates").elements().isEmpty()) return true;
+        List<Json> volumes = spec.get("template").get("spec").get("volumes").elements();
+        return volumes.stream().noneMatch(each -> each.get("name").text().equals("data") && isOf(each, "emptyDir"))
+                && volumes.stream().anyMatch(each -> LASTING.stream().anyMatch(kind -> isOf(each, kind)));
+    }
+
+    private static boolean isOf(Json volume, String kind) {
+        return volume.get(kind).kind() == Json.Kind.OBJECT;
     }
 
     private static int count(Json set, String field) {

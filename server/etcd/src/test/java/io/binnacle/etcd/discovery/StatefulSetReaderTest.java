@@ -20,6 +20,15 @@ class StatefulSetReaderTest {
     }
 
     @Test
+    void dataOnTheHostOutlivesItsPodButTheChartsEmptyDirectoryDoesNot() {
+        String set = "{'spec': {'replicas': 3, 'template': {'spec': {'volumes': [{'name': 'h', 'hostPath': {}}%s]}}}}";
+        assertThat(read(200, set.formatted("")).isEphemeral()).isFalse();
+        assertThat(read(200, set.formatted(", {'name': 'data', 'emptyDir': {}}"))
+                        .isEphemeral())
+                .isTrue();
+    }
+
+    @Test
     void theTemplatesPeerUrlCountsOnlyIfThePodsAreRolled() {
         String set = """
             {'status': {'replicas': 2, 'readyReplicas': 1},

@@ -14,7 +14,7 @@ public sealed interface Scale {
      * @param pods how many exist, including those that are stopping
      * @param ready how many of those pass their readiness probe
      * @param nextPeerUrl the peer URL in the template to which the pods are rolled, if it shows one
-     * @param claims whether each pod has a volume claim of its own. Nothing else brings its data to its successor
+     * @param claims whether a volume claim, or another lasting volume, may bring a pod's data to its successor
      */
     record Known(int replicas, int pods, int ready, Optional<String> nextPeerUrl, boolean claims) implements Scale {
 
