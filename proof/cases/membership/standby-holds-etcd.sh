@@ -19,5 +19,10 @@ running[2].send_signal(signal.SIGSTOP)
 says(binnacle(1, 'status'), 2, 'which does not answer', 'binnacle member remove-standby far2')
 says(binnacle(1, 'member', 'remove-standby', 'far2'), 0)
 says(tool('etcdctl', '--endpoints=' + client(1), '--command-timeout=30s', 'defrag'), 0)
+
+stop(2); wipe(2); launch(2, **add_behind(2, line)); receives(2)
+nameless = '%x' % int(next(m['ID'] for m in members(1) if 'isLearner' in m))
+says(binnacle(1, 'status'), 2, 'still receives', 'binnacle member remove-standby ' + nameless)
+says(binnacle(1, 'member', 'remove-standby', nameless), 0)
 end(bool(put(1)), 'the standby rests after a failure, and its removal frees the leader')
 P

@@ -120,6 +120,14 @@ public record ClusterStatus(
                         && each.vitals().connectedPeers().contains(member.id()));
     }
 
+    /** The members that are sending their database to this one. */
+    List<MemberStatus> senders(MemberStatus receiver) {
+        return members.stream()
+                .filter(each ->
+                        each.vitals() != null && each.vitals().receivers().contains(receiver.id()))
+                .toList();
+    }
+
     public Optional<MemberStatus> member(long id) {
         return members.stream().filter(member -> member.id() == id).findFirst();
     }

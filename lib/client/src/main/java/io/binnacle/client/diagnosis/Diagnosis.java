@@ -123,6 +123,10 @@ final class Diagnosis {
                     Cures.replace(member));
             return;
         }
+        if (member.state() == State.UNSTARTED && !status.senders(member).isEmpty()) {
+            add(ClusterHealth.DEGRADED, "member", member.label() + " is new, and still receives the database");
+            return;
+        }
         boolean hidden = status.isConnected(member);
         String problem = switch (member.state()) {
             case HEALTHY -> "";

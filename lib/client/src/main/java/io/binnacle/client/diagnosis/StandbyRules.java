@@ -25,11 +25,15 @@ record StandbyRules(ClusterStatus status) {
     List<HealthFinding> findings() {
         List<HealthFinding> all = new ArrayList<>();
         for (MemberStatus member : status.members()) {
-            if (member.role() != MemberStatus.Role.STANDBY) continue;
+            boolean standby = member.role() == MemberStatus.Role.STANDBY;
+            // A new standby publishes its name only once it has the database.
+            if (standby || (member.learner() && member.name().isEmpty())) {
+                status.senders(member).stream()
+                        .filter(StandbyRules::isHeld)
+                        .forEach(sender -> all.add(transfer(sender, member)));
+            }
+            if (!standby) continue;
             all.add(note(member));
-            status.members().stream()
-                    .filter(sender -> isHeld(sender, member))
-                    .forEach(sender -> all.add(transfer(sender, member)));
             for (String obstacle : obstacles(member)) {
                 all.add(new HealthFinding(
                         ClusterHealth.HEALTHY,
@@ -41,10 +45,8 @@ record StandbyRules(ClusterStatus status) {
     }
 
     /** etcd keeps a read open for as long as it sends. Binnacle gives up a transfer that harms it. */
-    private static boolean isHeld(MemberStatus sender, MemberStatus standby) {
-        return sender.vitals() != null
-                && sender.vitals().receivers().contains(standby.id())
-                && (sender.sample() == null || sender.sample().server() != MemberReport.Server.BINNACLE);
+    private static boolean isHeld(MemberStatus sender) {
+        return sender.sample() == null || sender.sample().server() != MemberReport.Server.BINNACLE;
     }
 
     private static HealthFinding transfer(MemberStatus sender, MemberStatus standby) {
@@ -52,8 +54,9 @@ record StandbyRules(ClusterStatus status) {
         return new HealthFinding(
                 ClusterHealth.DEGRADED,
                 "transfer",
-                sender.label() + " is sending its database to the standby " + standby.label()
-                        + (standby.sample() == null ? ", which does not answer" : "")
+                sender.label() + " is sending its database to the "
+                        + (standby.name().isEmpty() ? "new learner " : "standby ") + standby.label()
+                        + (standby.state() == MemberStatus.State.UNREACHABLE ? ", which does not answer" : "")
                         + ". Until that ends, its file grows with each write, and a defragmentation would stop it. If"
                         + " this lasts, end it with " + removal,
                 removal);
