@@ -24,9 +24,6 @@ public final class RefusalStatus {
     static final Status VERIFY_ONLY_KEY = unknown("auth: token signing attempted with verify-only key");
     static final Status WATCH_STREAM_BROKEN = new Status(Code.UNAVAILABLE, "the member cannot continue this stream");
 
-    /** A learner's refusal, with the code on which clients such as Patroni try their next endpoint. */
-    static final Status STANDBY = new Status(Code.UNAVAILABLE, Refusal.NOT_SUPPORTED_FOR_LEARNER.text());
-
     private static final Map<Refusal, Status> BY_REFUSAL = new EnumMap<>(Refusal.class);
 
     static {
@@ -37,6 +34,16 @@ public final class RefusalStatus {
 
     public static Status of(Refusal why) {
         return Check.present(BY_REFUSAL.get(why));
+    }
+
+    /**
+     * The refusal of a learner. A standby gives the code on which the caller tries its next endpoint: that of etcd 3.7
+     * for Go's client from 3.6 on, and {@code UNAVAILABLE} for earlier ones and for others, such as Patroni.
+     */
+    static Status ofLearner(boolean standby, @Nullable String clientVersion) {
+        Status plain = of(Refusal.NOT_SUPPORTED_FOR_LEARNER);
+        if (!standby || (clientVersion != null && !clientVersion.matches("3\\.[0-5]"))) return plain;
+        return new Status(Code.UNAVAILABLE, plain.message());
     }
 
     /** The status for a request that cannot be parsed as the method's type. */

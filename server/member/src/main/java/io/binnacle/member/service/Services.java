@@ -47,6 +47,8 @@ public final class Services {
     /** Responses up to this size are bounded by the limit on calls. */
     private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
+    private static final String API_VERSION = "client-api-version";
+
     private final LocalMember member;
     private final int maxRequestBytes;
     private final int maxTxnOps;
@@ -222,10 +224,10 @@ public final class Services {
         }
         if (!served) {
             call.finish(
-                    member.isStandby() ? RefusalStatus.STANDBY : RefusalStatus.of(Refusal.NOT_SUPPORTED_FOR_LEARNER));
+                    RefusalStatus.ofLearner(member.isStandby(), call.headers().get(API_VERSION)));
             return false;
         }
-        Bytes version = call.headers().raw("client-api-version");
+        Bytes version = call.headers().raw(API_VERSION);
         if (version != null && !Bytes.utf8(version.toUtf8()).equals(version)) {
             refuse(call, Refusal.INVALID_CLIENT_API_VERSION);
             return false;
