@@ -1,7 +1,7 @@
 #!/bin/bash
 # etcd is restored with its usual flags while a standby is catching up. The standby goes on running, or is frozen meanwhile
-# and then reads old heartbeats. It must send nothing: etcd panics on a proposal from a member that it does not list. A
-# learner of etcd 3.7 fails.
+# and then reads old heartbeats. It must send nothing: etcd panics on a proposal from a member that it does not list.
+# Nor may it acknowledge entries that a leader lacks whose disk was rolled back. A learner of etcd 3.7 fails.
 PYTHONPATH=$(dirname "$(readlink -f "$0")") exec python3 -B - <<'P'
 from standby import *
 
@@ -18,5 +18,10 @@ for frozen in (False, True):
     until(lambda: exited(1) or tries() >= before + 2, 60) or broken('the standby does not try to publish itself')
     expect(put(1), f'beside a standby, frozen: {frozen}, the restored etcd ends with: ' + said(1))
     stop(1, 2); wipe(1, 2)
-end(True, 'the restored etcd serves beside a standby that was catching up')
+
+line.rate = 0; voters((1,), program=ETCD); launch(2, **add(2)); follows(2)
+stop(1); shutil.copytree('d1', 'copy'); voters((1,), program=ETCD); fill(1, 1000, 1); follows(2)
+stop(1); wipe(1); os.rename('copy', 'd1'); launch(1, *identity(1, (1,)), program=ETCD)
+until(lambda: exited(1) or put(1), 60); write(1, 3)
+end(bool(put(1)), 'the etcd whose disk was rolled back ' + ('has exited' if exited(1) else 'runs'))
 P

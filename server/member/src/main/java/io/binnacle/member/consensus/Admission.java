@@ -152,7 +152,7 @@ public final class Admission {
 
     /** Passes a peer's message to the core, if the policy allows. */
     void step(Message message) {
-        if (isUsurper(message.from())) return;
+        if (isUsurper(message.from()) || wouldOverrunLeader(message)) return;
         if (raft.lastIndex() >= lastIndexMax && !message.entries().isEmpty()) return;
         if (!policy.get().admits(message.from())) {
             boolean isShort = message.entries().isEmpty() && message.snapshot() == null;
@@ -175,6 +175,17 @@ public final class Admission {
     /** Nobody joins a sole voter's cluster without its consent, so a sender that it does not know is no member. */
     private boolean isUsurper(long sender) {
         return raft.role() == Role.LEADER && raft.match(sender) == RaftNode.NO_MATCH && raft.isSoleVoter();
+    }
+
+    /**
+     * The answer to an old append names the commit index. A leader on a disk that was rolled back can win the same term
+     * again with a shorter log, and etcd then panics. Any other leader soon sends its higher commit index.
+     */
+    private boolean wouldOverrunLeader(Message message) {
+        return message.type() == MessageType.APP
+                && Math.max(message.index(), message.commit()) < raft.committed()
+                && message.term() == raft.lastTerm()
+                && inbox.gate().applies();
     }
 
     private static boolean asksForVote(Message message) {
