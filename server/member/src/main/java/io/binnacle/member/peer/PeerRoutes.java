@@ -118,6 +118,10 @@ public final class PeerRoutes {
         String to = exchange.headers().get("X-Raft-To");
         if (link == null) {
             metBy(exchange);
+            // A standby posts nothing, so only this stream can take its answers to a leader that joined in its absence.
+            if (around.incoming().inbox().gate().applies()) link = transport.remote(from);
+        }
+        if (link == null) {
             warning()
                     .addKeyValue("remote-peer-id-stream-handler", self.hexId())
                     .addKeyValue("remote-peer-id-from", Member.hex(from))

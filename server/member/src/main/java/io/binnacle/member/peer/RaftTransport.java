@@ -164,6 +164,11 @@ public final class RaftTransport implements Transport {
         return peers.get(id);
     }
 
+    @Nullable
+    PeerLink remote(long id) {
+        return remotes.get(id);
+    }
+
     /**
      * Registers a sender from the same cluster that this member does not know yet because it is lagging. Responses go
      * to the sender's advertised URLs until it becomes a known member.

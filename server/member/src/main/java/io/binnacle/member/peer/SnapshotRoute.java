@@ -232,7 +232,7 @@ final class SnapshotRoute implements HttpHandler {
         @Override
         public void ended(long bytes, @Nullable String failure) {
             if (failure == null) {
-                gate().databaseStored();
+                gate().recovered();
             } else if (!failure.equals(SnapshotReceipt.ABANDONED)) {
                 gate().databaseFailed(failure);
             }

@@ -80,6 +80,7 @@ public final class StandbyWatch extends Duty implements HttpHandler {
         }
         member.database().store().compactionHashes().want();
         if (!freshness.isCurrent()) return;
+        if (!member.gate().isResting()) member.gate().recovered();
         Consumer<Boolean> stored = await(unused -> {});
         long millis = member.clock().wallMillis() - TimeUnit.NANOSECONDS.toMillis(freshness.lagNanos());
         world.offload().run(() -> stored.accept(store(millis)));

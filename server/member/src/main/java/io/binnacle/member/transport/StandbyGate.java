@@ -38,7 +38,7 @@ public final class StandbyGate {
     private final BooleanSupplier standby;
     private volatile long heard = NodeId.NONE;
 
-    /** The last one, until a database has been stored. */
+    /** The last one, until the member has {@link #recovered}. */
     private volatile @Nullable Rest rest;
 
     /** {@code standby} tells whether the member is one now. */
@@ -93,8 +93,8 @@ public final class StandbyGate {
                 .log("this standby could not store the leader's database; check its disk");
     }
 
-    /** Ends the series of rests. */
-    public synchronized void databaseStored() {
+    /** Ends the series of rests, since a database has been stored or none is needed. */
+    public synchronized void recovered() {
         rest = null;
     }
 }

@@ -257,6 +257,20 @@ class RaftTransportTest {
         }
     }
 
+    @Test
+    void aStandbyAnswersALeaderThatItDoesNotListYet() throws Exception {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
+            a.standby = true;
+            b.transport.addPeer(1, a.urls());
+            Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 1);
+            TestMember.until("its answer", () -> {
+                a.transport.send(List.of(answer));
+                return b.received.contains(answer);
+            });
+        }
+    }
+
     private static Message proposal(long to) {
         return Message.carrying(MessageType.PROP, to, 1, EntrySlice.of(Entry.proposed(Bytes.utf8("p"))));
     }

@@ -38,7 +38,7 @@ class StandbyGateTest {
         gate.hears(1);
         for (long seconds : new long[] {30, 60, 120, 240, 480, 600, 600}) restsFor(seconds);
         assertThat(gate.failure()).isEqualTo("full");
-        gate.databaseStored();
+        gate.recovered();
         assertThat(gate.failure()).isEmpty();
         restsFor(30);
     }
