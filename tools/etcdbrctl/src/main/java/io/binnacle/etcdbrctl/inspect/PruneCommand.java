@@ -54,7 +54,7 @@ public final class PruneCommand {
         Pruner pruner = new Pruner(archive, RetentionFlags.read(call.flags(), caller));
         long dropped = call.flags().number(DROP);
         Pruner.Result result = dropped != 0 ? pruner.drop(dropped, dryRun) : dryRun ? pruner.preview() : pruner.prune();
-        if (dropped != 0 && !dryRun) dropCopy(call, dropped);
+        List<String> leftInCopy = dropped != 0 && !dryRun ? dropCopy(call, dropped) : List.of();
         result.notes().forEach(Log.of(call)::warn);
         print(call.out(), format, result, dryRun);
         result.failures().forEach(Log.of(call)::error);
@@ -64,20 +64,29 @@ public final class PruneCommand {
                     "objects that could not be deleted: " + result.failures().size()
                             + "; remove what protects them in the store, and run prune again");
         }
+        if (!leftInCopy.isEmpty()) {
+            throw CommandFailure.of(
+                    1,
+                    "objects that could not be deleted in the secondary store: " + leftInCopy.size()
+                            + "; remove what protects them, and run prune --" + DROP + " " + dropped
+                            + " with that store as the first");
+        }
         ArchiveHealth health = archive.health();
         if (!health.restorable()) {
             throw CommandFailure.of(1, health.faults().getFirst().toString());
         }
     }
 
-    /** Nothing else prunes a branch in the secondary store once its writer is gone. */
-    private static void dropCopy(Invocation call, long timeline) throws IOException, CommandFailure {
+    /** Nothing else prunes a branch in the secondary store once its writer is gone. Logs and returns the failures. */
+    private static List<String> dropCopy(Invocation call, long timeline) throws IOException, CommandFailure {
         try (Archive second = ArchiveFlags.openSecondary(call)) {
-            if (second == null || second.catalog().timeline(timeline) == null) return;
-            new Pruner(second, RetentionRequest.none(RetentionRequest.Caller.ONE_OFF))
+            // A branch whose objects are recorded as pruned is still there until they are deleted.
+            if (second == null || second.catalog().lineage().holderOf(timeline) == null) return List.of();
+            List<String> failures = new Pruner(second, RetentionRequest.none(RetentionRequest.Caller.ONE_OFF))
                     .drop(timeline, false)
-                    .failures()
-                    .forEach(Log.of(call)::error);
+                    .failures();
+            failures.forEach(Log.of(call)::error);
+            return failures;
         }
     }
 

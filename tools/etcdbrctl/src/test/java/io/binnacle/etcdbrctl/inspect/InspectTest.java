@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.History;
+import io.binnacle.archive.catalog.Opening;
+import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
@@ -180,6 +182,20 @@ class InspectTest {
         JsonNode named = run(0, prune + " --dry-run -o json").json().get("deleted");
         assertThat(run(0, prune + " -o json").json().get("deleted")).hasSize(2).isEqualTo(named);
         assertThat(home.resolve("a/" + named.get(0).asText())).doesNotExist();
+    }
+
+    @Test
+    void droppingATimelineFailsWhileTheSecondaryStoreKeepsOneOfItsObjects() throws IOException {
+        Opening drill = new Placement(archive.catalog().lineage(), 7, "elsewhere").restored(1, 5, "a drill");
+        Item base = Check.present(archive.beginTimeline(drill, history.file(2, 6, false), Observation.NONE));
+        run(1, "copy --source-store-folder a --store-folder b"); // it has the doubt too
+        Path copy = home.resolve("b/" + base.path());
+        Files.delete(copy);
+        Files.createDirectories(copy.resolve("obstacle"));
+
+        assertThat(run(1, "prune --drop-timeline 2 --store-folder a --secondary-store-folder b").err)
+                .contains("cannot delete " + base.path(), "in the secondary store: 1");
+        assertThat(home.resolve("a/" + base.path())).doesNotExist();
     }
 
     @Test
