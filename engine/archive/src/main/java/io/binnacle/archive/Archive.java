@@ -245,11 +245,9 @@ public final class Archive implements Closeable {
                         + " with: etcdbrctl accept --other-key");
     }
 
-    /** Reads the whole journal, including its spare records, and names what is damaged. */
-    public List<String> checkJournal() throws IOException {
-        return journals.areIgnored()
-                ? List.of()
-                : journals.of(catalog().own().number()).check();
+    /** Reads the whole journal of a branch, including its spare records, and names what is damaged. */
+    public List<String> checkJournal(Branch listed) throws IOException {
+        return journals.areIgnored() ? List.of() : journals.of(listed.number()).check();
     }
 
     /**
@@ -260,7 +258,12 @@ public final class Archive implements Closeable {
      * @throws Unrestorable if the target cannot be had
      */
     public Plan plan(Target target, long timeline, Set<String> avoid) throws IOException {
-        Catalog catalog = timeline == 0 ? catalog() : catalog().seenFrom(timeline);
+        return plan(catalog(), target, timeline, avoid);
+    }
+
+    /** The same, from a catalog that the caller has just got from this archive. */
+    public Plan plan(Catalog listed, Target target, long timeline, Set<String> avoid) throws IOException {
+        Catalog catalog = timeline == 0 ? listed : listed.seenFrom(timeline);
         Predicate<Item> usable = item ->
                 (avoid.isEmpty() || !avoid.contains(item.path())) && (!catalog.missing(item) || reader.hasCopy(item));
         Plan plan = new RestorePlanner(catalog, location(), usable, reader::openDelta).plan(target, timeline);
@@ -293,27 +296,35 @@ public final class Archive implements Closeable {
         at(0).append(new Fact.Restored(plan.timeline(), plan.revision(), newRevision, clusterId, now()));
     }
 
-    /** Records the objects that have no record but belong to a timeline, so that a writer goes on after them. */
-    public void adopt() throws IOException {
-        adopt(each -> each.number() == branch);
+    /**
+     * Records the objects that have no record but belong to a timeline, so that a writer goes on after them.
+     *
+     * @return the catalog after that
+     */
+    public Catalog adopt() throws IOException {
+        return adopt(each -> each.number() == branch);
     }
 
     /** The same in all branches that pass a test. */
-    public void adopt(Predicate<Branch> wanted) throws IOException {
+    public Catalog adopt(Predicate<Branch> wanted) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            Catalog catalog = catalog();
             boolean done = true;
-            for (Branch each : catalog().lineage().branches()) {
-                if (wanted.test(each)) done &= journals.of(each.number()).append(ledger -> adoptions(each, ledger));
+            boolean changed = false;
+            for (Branch each : catalog.lineage().branches()) {
+                if (!wanted.test(each)) continue;
+                List<Item> items = each.unrecorded().stream()
+                        .filter(item -> item.timeline() != 0)
+                        .toList();
+                done &= journals.of(each.number()).append(ledger -> adoptions(each, items, ledger));
+                changed |= !items.isEmpty();
             }
-            if (done) return;
+            if (done) return changed ? catalog() : catalog;
         }
         throw journal().busy();
     }
 
-    private static @Nullable List<Fact> adoptions(Branch listed, Ledger ledger) {
-        List<Item> items = listed.unrecorded().stream()
-                .filter(item -> item.timeline() != 0)
-                .toList();
+    private static @Nullable List<Fact> adoptions(Branch listed, List<Item> items, Ledger ledger) {
         if (items.isEmpty()) return List.of();
         if (!listed.holdsFor(ledger) || items.stream().anyMatch(item -> ledger.item(item.name()) != null)) return null;
         List<Fact> facts = new ArrayList<>();

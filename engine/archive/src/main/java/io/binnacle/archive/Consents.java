@@ -23,13 +23,12 @@ public record Consents(Archive archive) {
      * @throws SettingsConflict unless they name exactly one cluster
      */
     public Consent accept(long timeline, long cluster) throws IOException {
-        archive.adopt(each -> true);
-        Catalog catalog = archive.catalog();
+        Catalog catalog = archive.adopt(each -> true);
         Lineage lineage = catalog.lineage();
-        List<Branch> named = lineage.open().stream()
-                .filter(each -> (timeline == 0 || Check.present(each.head()).id() == timeline)
-                        && (cluster == 0 || each.profile().clusterId() == cluster))
-                .toList();
+        List<Branch> named = (timeline == 0 ? lineage.open() : lineage.openAt(timeline))
+                .stream()
+                        .filter(each -> cluster == 0 || each.profile().clusterId() == cluster)
+                        .toList();
         long next = lineage.awaited().timeline();
         if (named.size() == 1) return choose(catalog, named.getFirst(), cluster != 0);
         if (named.isEmpty() && (timeline == 0 || timeline == next)) {
@@ -44,8 +43,7 @@ public record Consents(Archive archive) {
 
     /** Accepts a cluster that has just been restored. */
     public void acceptRestored(long cluster) throws IOException {
-        archive.adopt();
-        await(archive.catalog().lineage(), cluster);
+        await(archive.adopt().lineage(), cluster);
     }
 
     private Consent choose(Catalog catalog, Branch branch, boolean byId) throws IOException {
@@ -100,8 +98,7 @@ public record Consents(Archive archive) {
 
     /** Lets the next object of each branch be written with any key, or with none. */
     public void acceptOtherKey() throws IOException {
-        archive.adopt(each -> true);
-        for (Branch each : archive.catalog().lineage().branches()) {
+        for (Branch each : archive.adopt(any -> true).lineage().branches()) {
             if (each.tip() != null) archive.at(each.number()).configure(profile -> profile.withKey(null));
         }
     }

@@ -14,6 +14,7 @@ import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Ledger;
 import io.binnacle.archive.journal.Parallel;
+import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
 import io.binnacle.objects.ObjectStore;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings into one archive what it lacks of another, and records it in that archive's own journal. Every object is
@@ -96,23 +98,37 @@ public final class Copier {
     private Result copy(Function<Catalog, List<Branch>> branches, int basesMax, Instant notBefore) throws IOException {
         Catalog source = from.catalog();
         Result all = new Result(0, 0, 0, List.of(), List.of());
+        Lineage listed = null; // the destination, for as long as this copy has found nothing to add to it
         for (Branch each : branches.apply(source)) {
             if (basesMax >= 0 && source.lineage().hasMoved(each)) continue;
-            Copier copier = new Copier(from, to.at(each.number()), parallel);
-            all = all.plus(copier.copyBranch(only(each), basesMax, notBefore));
+            Catalog branch = only(each);
+            List<Item> wanted = select(branch, basesMax, notBefore);
+            if (wanted.isEmpty()) continue;
+            Archive home = to.at(each.number());
+            Catalog whole = catalogOf(home, listed);
+            Result result = new Copier(from, home, parallel).copyBranch(branch, wanted, whole);
+            listed = result.copied() == 0
+                            && Objects.equals(home.tip(), whole.own().tip())
+                    ? whole.lineage()
+                    : null;
+            all = all.plus(result);
         }
         return all;
+    }
+
+    /** Lists the store, unless an earlier listing still has the end of this branch. */
+    private static Catalog catalogOf(Archive home, @Nullable Lineage listed) throws IOException {
+        Tip tip = home.tip();
+        if (tip == null) return home.adopt();
+        Branch own = listed == null ? null : listed.numbered(home.branch());
+        return listed != null && own != null && tip.equals(own.tip()) ? new Catalog(listed, own) : home.catalog();
     }
 
     private static Catalog only(Branch branch) {
         return new Catalog(new Lineage(List.of(branch)), branch);
     }
 
-    private Result copyBranch(Catalog source, int basesMax, Instant notBefore) throws IOException {
-        List<Item> wanted = select(source, basesMax, notBefore);
-        if (wanted.isEmpty()) return new Result(0, 0, 0, List.of(), List.of());
-        if (to.tip() == null) to.adopt();
-        Catalog whole = to.catalog();
+    private Result copyBranch(Catalog source, List<Item> wanted, Catalog whole) throws IOException {
         Catalog target = only(whole.own());
         Map<String, Item> there = new HashMap<>();
         for (Item item : target.facts(Item.class)) there.put(item.name().stem(), item);

@@ -9,11 +9,12 @@ import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The journals of one store: the trunk's, and one for each branch. Thread-safe. */
@@ -39,13 +40,32 @@ final class Journals {
         return open.computeIfAbsent(branch, number -> new Journal(store, number, checkpointRecords));
     }
 
-    /** Reads the new records and lists all objects. The result has the branch {@code wanted}, even if it is empty. */
+    /**
+     * Reads the new records and lists all objects. The result has the branch {@code wanted}, even if it is empty.
+     *
+     * <p>A journal is read before its objects are listed, or an object that is stored in between would seem lost. So a
+     * branch that this listing is the first to show needs a second one.
+     */
     Lineage readAll(long wanted) throws IOException {
         List<Branch> branches = new ArrayList<>(List.of(read(0, List.of())));
-        SortedSet<Long> numbers = new TreeSet<>(List.of(0L, wanted));
-        for (StoredObject object : store.list(ObjectName.BRANCHES, "")) numbers.add(ObjectName.branchOf(object.name()));
-        open.keySet().retainAll(numbers);
-        for (long number : numbers.tailSet(1L)) branches.add(read(number, branches));
+        Map<Long, Journal.State> known = new HashMap<>();
+        for (long number : open.keySet()) {
+            if (number != 0) known.put(number, of(number).audit());
+        }
+        SortedMap<Long, Queue<StoredObject>> listed = new TreeMap<>();
+        for (StoredObject object : store.list(ObjectName.BRANCHES, "")) {
+            listed.computeIfAbsent(ObjectName.branchOf(object.name()), unused -> new ArrayDeque<>())
+                    .add(object);
+        }
+        listed.putIfAbsent(wanted, new ArrayDeque<>());
+        listed.remove(0L);
+        open.keySet().removeIf(number -> number != 0 && !listed.containsKey(number));
+        for (Map.Entry<Long, Queue<StoredObject>> each : listed.entrySet()) {
+            long number = each.getKey();
+            Journal.State before = ignored ? Journal.State.EMPTY : known.get(number);
+            if (before == null) each.getValue().clear();
+            branches.add(before == null ? read(number, branches) : compare(number, branches, before, each.getValue()));
+        }
         return new Lineage(branches);
     }
 
@@ -53,6 +73,11 @@ final class Journals {
         Journal.State before = ignored ? Journal.State.EMPTY : of(number).audit();
         Queue<StoredObject> listing = new ArrayDeque<>(number == 0 ? store.list("v1/", "") : List.of());
         listing.addAll(store.list(ObjectName.folderOf(number), ""));
+        return compare(number, earlier, before, listing);
+    }
+
+    private Branch compare(long number, List<Branch> earlier, Journal.State before, Queue<StoredObject> listing)
+            throws IOException {
         Journal.State after = ignored ? before : of(number).state();
         return new Branch(number, earlier, before, listing, after, item -> Upload.exists(store, item));
     }

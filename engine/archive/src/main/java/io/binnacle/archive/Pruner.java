@@ -5,7 +5,6 @@ import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.PruneSelection;
 import io.binnacle.archive.catalog.Retention;
-import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -119,14 +118,12 @@ public final class Pruner {
      * @throws SettingsConflict unless there is one, other than the trunk and the main branch
      */
     public Result drop(long timeline, boolean preview) throws IOException {
-        archive.adopt(each -> !preview && each.head() != null && each.head().id() == timeline);
-        Catalog catalog = archive.catalog();
+        Catalog catalog = archive.adopt(each -> !preview && each.hasHead(timeline));
         Branch branch = catalog.lineage().holderOf(timeline);
-        Timeline head = branch == null ? null : branch.head();
         if (branch == null
                 || branch.number() == 0
                 || branch.equals(catalog.lineage().main())
-                || (head != null && head.id() != timeline)) {
+                || (branch.head() != null && !branch.hasHead(timeline))) {
             throw new SettingsConflict("only the newest timeline of a copy can be dropped, and timeline " + timeline
                     + " in " + archive.location() + " is none; see etcdbrctl list");
         }

@@ -120,7 +120,10 @@ class JournalTest extends ArchiveCase {
             for (int at = 0; at < store.bytes(name).length; at++) {
                 flip(name, at);
                 Archive fresh = history.open(store);
-                assertThat(fresh.checkJournal()).singleElement().asString().startsWith(name + " is damaged");
+                assertThat(fresh.checkJournal(fresh.catalog().own()))
+                        .singleElement()
+                        .asString()
+                        .startsWith(name + " is damaged");
                 assertThat(History.latest(fresh).revision()).isEqualTo(4);
                 flip(name, at);
             }

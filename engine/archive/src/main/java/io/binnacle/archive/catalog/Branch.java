@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Branch {
     private final long number;
     private final long generation;
+    private final Profile profile;
     private final List<Timeline> timelines;
     final Journal.State journal;
     final Listing listing;
@@ -44,6 +45,8 @@ public final class Branch {
         this.number = number;
         journal = after;
         generation = before.generation();
+        List<Fact.Configured> settings = facts(Fact.Configured.class);
+        profile = Profile.of(settings.isEmpty() ? Fact.Configured.NONE : settings.getLast(), after.tip());
         listing = new Listing(before, objects, after, probe);
         Map<Long, Fact.Began> origins = new HashMap<>();
         for (Fact.Began began : facts(Fact.Began.class)) origins.put(began.timeline(), began);
@@ -61,7 +64,7 @@ public final class Branch {
         boolean ownIsFree = journal.tip() == null
                 && earlier.stream().flatMap(each -> each.timelines.stream()).noneMatch(one -> one.id() == number);
         if (number != 0 && ownIsFree) return number - 1;
-        return earlier.stream().mapToLong(Branch::lastNumber).reduce(profile().lastReserved(), Math::max);
+        return earlier.stream().mapToLong(Branch::lastNumber).reduce(profile.lastReserved(), Math::max);
     }
 
     private List<Timeline> group(Map<Long, Fact.Began> origins, List<Item> adopted) {
@@ -97,8 +100,7 @@ public final class Branch {
     }
 
     public Profile profile() {
-        List<Fact.Configured> recorded = facts(Fact.Configured.class);
-        return Profile.of(recorded.isEmpty() ? Fact.Configured.NONE : recorded.getLast(), journal.tip());
+        return profile;
     }
 
     /** The end of the newest recorded timeline. */
@@ -116,6 +118,10 @@ public final class Branch {
         return timelines.isEmpty() ? null : timelines.getLast();
     }
 
+    public boolean hasHead(long timeline) {
+        return !timelines.isEmpty() && timelines.getLast().id() == timeline;
+    }
+
     /** The objects without a record, in the timelines that they were placed in. */
     public List<Item> unrecorded() {
         return Collections.unmodifiableList(unrecorded);
@@ -125,7 +131,7 @@ public final class Branch {
     long lastNumber() {
         long recorded = journal.tip() == null ? 0 : journal.tip().timeline();
         return Math.max(
-                Math.max(recorded, profile().lastReserved()),
+                Math.max(recorded, profile.lastReserved()),
                 timelines.isEmpty() ? 0 : timelines.getLast().id());
     }
 }

@@ -48,6 +48,11 @@ public final class Lineage {
         return open;
     }
 
+    /** Those of them whose newest timeline this is. Earlier releases may have given a number twice. */
+    public List<Branch> openAt(long timeline) {
+        return open.stream().filter(each -> each.hasHead(timeline)).toList();
+    }
+
     /** The branch that a restore takes, unless there is a {@link #doubt}. */
     public Branch main() {
         return main;

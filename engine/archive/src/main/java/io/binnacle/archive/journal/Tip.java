@@ -37,6 +37,11 @@ public record Tip(
 
     /** The last restore that can have led to a cluster which is at this revision. */
     public Fact.@Nullable Restored restoreOf(long cluster, long atRevision) {
+        return restoreOf(restores, cluster, atRevision);
+    }
+
+    /** The same among any restores, which are given oldest first. */
+    public static Fact.@Nullable Restored restoreOf(List<Fact.Restored> restores, long cluster, long atRevision) {
         return restores.reversed().stream()
                 .filter(restore -> restore.clusterId() == cluster && restore.newRevision() <= atRevision)
                 .findFirst()

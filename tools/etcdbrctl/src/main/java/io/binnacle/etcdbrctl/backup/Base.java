@@ -35,7 +35,9 @@ final class Base implements Closeable {
     private final Context context;
     private final MemberConnection member;
     private final long beganNanos;
-    private final Relation relation;
+    /** Null if another writer has begun a timeline for the cluster meanwhile. */
+    private final Relation.@Nullable Proven relation;
+
     private final long authState;
     private final BaseFile file;
     private final long compactRevision;
@@ -63,16 +65,15 @@ final class Base implements Closeable {
             GradualShrink.delete(new SystemDisk(), path);
             throw e;
         }
-        if (relation instanceof Relation.Begins begins
-                && presumed instanceof Relation.Unproven open
-                && !begins.reason().startsWith(open.reason())) {
-            context.report(BackupEvent.BaseNeeded.after(begins));
-        }
     }
 
-    private Relation confirm(Relation presumed, Database snapshot) throws IOException, InterruptedException {
+    private Relation.@Nullable Proven confirm(Relation presumed, Database snapshot)
+            throws IOException, InterruptedException {
         try {
-            return new ContinuityCheck(context, member).confirm(presumed, snapshot);
+            return switch (presumed) {
+                case Relation.Proven proven -> proven;
+                case Relation.Unproven open -> new ContinuityCheck(context, member).confirm(open, snapshot);
+            };
         } catch (IOException refused) {
             askHash(); // a damaged member looks like a stranger
             throw refused;
@@ -123,11 +124,11 @@ final class Base implements Closeable {
     /** Uploads the snapshot; null if another writer began a timeline meanwhile. May be repeated after a failure. */
     @Nullable
     Item store() throws IOException {
+        if (relation == null) return null;
         Observation seen = new Observation(Map.of(), Set.of(), false, compactRevision, authState, hash, digest);
         Item item = switch (relation) {
             case Relation.Continues own -> context.archive().at(own.branch()).putBase(own.timeline(), file, seen);
             case Relation.Begins begins -> context.archive().beginTimeline(begins.opening(), file, seen);
-            case Relation.Unproven _ -> null;
         };
         if (item == null) return null;
         context.settleIn(item.name().branch());

@@ -73,17 +73,10 @@ final class Bases implements Routine.Step {
                 .time();
     }
 
-    /** Another writer was first, so the cluster's timeline has to be found again. */
-    private static final class Overtaken extends IOException {
-        private static final long serialVersionUID = 1;
-
-        Overtaken() {
-            super("a new timeline began while the snapshot was being taken");
-        }
-    }
-
     @FunctionalInterface
     private interface Work<T> {
+        /** Returns null if another writer was first, so that the cluster's timeline has to be found again. */
+        @Nullable
         T with(MemberConnection member) throws IOException, InterruptedException;
     }
 
@@ -91,23 +84,26 @@ final class Bases implements Routine.Step {
         for (boolean first = true; ; first = false) {
             long began = context.nanoTime();
             try (MemberConnection member = members.open()) {
-                if (!context.settings().takesDeltas() && !tookAny) {
-                    new ContinuityCheck(context, member).adopt();
-                }
-                return work.with(member);
-            } catch (Overtaken e) {
-                if (!first) throw e;
+                T result = work.with(member);
+                if (result != null) return result;
             } catch (IOException e) {
                 members.failed();
                 if (!(first && e instanceof HashCrossCheck.Outvoted && members.hasChoice())) throw e;
                 context.failed(BackupEvent.Duty.BASE, e, began);
             }
+            if (!first) throw new IOException("a new timeline began while the snapshot was being taken");
         }
     }
 
-    private Item takeRequested(MemberConnection member, String reason, boolean isFinal)
+    private Relation relation(MemberConnection member) throws IOException, InterruptedException {
+        ContinuityCheck check = new ContinuityCheck(context, member);
+        boolean adopts = !context.settings().takesDeltas() && !tookAny; // otherwise a session does
+        return check.check(adopts ? check.adopt() : context.archive().catalog(), "");
+    }
+
+    private @Nullable Item takeRequested(MemberConnection member, String reason, boolean isFinal)
             throws IOException, InterruptedException {
-        Relation relation = new ContinuityCheck(context, member).check("");
+        Relation relation = relation(member);
         Tip tip = context.archive().tip();
         Item newest = tip == null ? null : tip.base();
         if (isFinal
@@ -123,11 +119,11 @@ final class Bases implements Routine.Step {
         return take(member, relation, new BackupEvent.BaseNeeded(reason, false), isFinal);
     }
 
-    private Instant takeIfDue(MemberConnection member) throws IOException, InterruptedException {
+    private @Nullable Instant takeIfDue(MemberConnection member) throws IOException, InterruptedException {
         boolean takesDeltas = context.settings().takesDeltas();
         boolean attaching = takesDeltas && !sessions.settled();
         // Without deltas there is no session to find the cluster's timeline.
-        Relation relation = takesDeltas ? null : new ContinuityCheck(context, member).check("");
+        Relation relation = takesDeltas ? null : relation(member);
         Tip tip = context.archive().tip();
         Item newest = tip == null ? null : tip.base();
         Instant now = context.now();
@@ -139,7 +135,7 @@ final class Bases implements Routine.Step {
         boolean waits = need == null || (extra && now.isBefore(allowed));
         Instant later = need != null && allowed.isBefore(scheduled) ? allowed : scheduled;
         if (waits && takesDeltas) return later;
-        if (relation == null) relation = new ContinuityCheck(context, member).check("");
+        if (relation == null) relation = relation(member);
         if (waits && relation.presumed() != null) {
             Item base = Check.present(newest);
             context.report(new BackupEvent.Fresh(base.last(), base.time()));
@@ -148,7 +144,8 @@ final class Bases implements Routine.Step {
         if (attaching && !(relation instanceof Relation.Continues)) {
             return now.plus(context.settings().deltaPeriod()); // the session that is starting takes this base
         }
-        take(member, relation, need == null ? BackupEvent.BaseNeeded.after((Relation.Break) relation) : need, false);
+        if (need == null) need = BackupEvent.BaseNeeded.after((Relation.Break) relation);
+        if (take(member, relation, need, false) == null) return null;
         if (extra) {
             extraAllowedNanos =
                     context.nanoTime() + context.settings().extraBaseInterval().toNanos();
@@ -175,7 +172,8 @@ final class Bases implements Routine.Step {
         return new BackupEvent.BaseNeeded(why, false);
     }
 
-    private Item take(MemberConnection member, Relation relation, BackupEvent.BaseNeeded need, boolean isFinal)
+    private @Nullable Item take(
+            MemberConnection member, Relation relation, BackupEvent.BaseNeeded need, boolean isFinal)
             throws IOException, InterruptedException {
         context.report(
                 relation instanceof Relation.Break other && relation.presumed() == null
@@ -187,7 +185,7 @@ final class Bases implements Routine.Step {
         try (Base base = new Base(context, member, relation, isFinal)) {
             base.askHash();
             Item item = base.store();
-            if (item == null) throw new Overtaken();
+            if (item == null) return null;
             tookAny = true;
             wakeups.verifier().wake();
             if (!context.settings().takesDeltas()) {

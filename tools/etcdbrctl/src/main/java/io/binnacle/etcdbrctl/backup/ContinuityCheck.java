@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,32 +40,37 @@ record ContinuityCheck(Context context, MemberConnection member) {
 
     private static final String RESTORED = "the cluster was restored";
 
-    /** Records the objects that a crashed writer or another program has left, where the cluster may go on from them. */
-    void adopt() throws IOException, InterruptedException {
+    /**
+     * Records the objects that a crashed writer or another program has left, where the cluster may go on from them.
+     *
+     * @return the catalog after that
+     */
+    Catalog adopt() throws IOException, InterruptedException {
         long id = member.head().clusterId();
-        context.archive()
+        return context.archive()
                 .adopt(each -> each.profile().clusterId() == 0 || each.profile().clusterId() == id);
     }
 
     /**
      * Runs the checks that need no snapshot.
      *
+     * @param catalog listed before the member is asked, or another writer could advance a timeline and make the cluster
+     *     seem to have gone back
      * @param jump how the last watch skipped revisions, as it does after a bump; empty if it did not
      */
-    Relation check(String jump) throws IOException, InterruptedException {
-        // First, or another writer could advance a timeline and make the cluster seem to have gone back.
-        Catalog catalog = context.archive().catalog();
+    Relation check(Catalog catalog, String jump) throws IOException, InterruptedException {
         Lineage lineage = catalog.lineage();
         MemberConnection.Head live = member.head();
         Placement placement = placement(lineage, live);
+        boolean restored = source(lineage, live) != 0;
         List<Relation.Continues> gaps = new ArrayList<>();
         String difference = "its id is %x, not %x"
                 .formatted(live.clusterId(), lineage.main().profile().clusterId());
-        for (Branch branch : candidates(lineage, live)) {
+        for (Branch branch : candidates(lineage, live, restored)) {
             context.archive().at(branch.number()).requireKeys();
             Tip tip = Check.present(branch.tip());
             try {
-                Relation relation = live.revision() < tip.end() ? null : compare(branch, tip, placement);
+                Relation.Proven relation = live.revision() < tip.end() ? null : compare(branch, tip, placement);
                 if (relation instanceof Relation.Continues && !jump.isEmpty()) {
                     return new Relation.Begins(placement.restored(tip.timeline(), 0, jump), true);
                 }
@@ -78,7 +84,6 @@ record ContinuityCheck(Context context, MemberConnection member) {
         }
         if (!gaps.isEmpty()) return gap(lineage, live, gaps);
         context.archive().at(lineage.main().number()).requireKeys();
-        boolean restored = source(lineage, live) != 0;
         if (lineage.trunk().tip() == null && !restored) return first(lineage, placement);
         if (!restored && formerEnds(catalog, live).isEmpty()) return stranger(lineage, live, difference);
         return new Relation.Unproven(
@@ -86,7 +91,8 @@ record ContinuityCheck(Context context, MemberConnection member) {
                 lineage.lastBegun(),
                 List.of(),
                 difference,
-                restored ? RESTORED : "the cluster may be that of an earlier timeline");
+                restored ? RESTORED : "the cluster may be that of an earlier timeline",
+                restored);
     }
 
     private Placement placement(Lineage lineage, MemberConnection.Head live) {
@@ -94,8 +100,7 @@ record ContinuityCheck(Context context, MemberConnection member) {
     }
 
     /** The branches that the cluster's id fits. A copy has its original's past too, so the furthest comes first. */
-    private static List<Branch> candidates(Lineage lineage, MemberConnection.Head live) {
-        boolean restored = source(lineage, live) != 0;
+    private static List<Branch> candidates(Lineage lineage, MemberConnection.Head live, boolean restored) {
         return lineage.branches().stream()
                 .filter(each -> each.tip() != null && !lineage.hasMoved(each))
                 .filter(each -> each.profile().clusterId() == live.clusterId()
@@ -106,7 +111,7 @@ record ContinuityCheck(Context context, MemberConnection member) {
     }
 
     /** Null if the cluster's history is not the branch's. */
-    private @Nullable Relation compare(Branch branch, Tip tip, Placement placement)
+    private Relation.@Nullable Proven compare(Branch branch, Tip tip, Placement placement)
             throws IOException, InterruptedException {
         Item base = tip.base();
         if (base == null) return new Relation.Begins(placement.within(branch, "the store has only deltas"), true);
@@ -124,7 +129,8 @@ record ContinuityCheck(Context context, MemberConnection member) {
         return check.lacksKey() ? new Relation.Begins(placement.within(branch, "the key has changed"), false) : null;
     }
 
-    private Relation settle(Relation relation, Branch branch, Placement placement) {
+    /** Has a cluster that continues an accepted branch move to the trunk. */
+    private Relation.Proven settle(Relation.Proven relation, Branch branch, Placement placement) {
         context.settleIn(branch.number());
         Opening move = relation instanceof Relation.Continues ? placement.move(branch) : null;
         return move == null ? relation : new Relation.Begins(move, false);
@@ -140,7 +146,8 @@ record ContinuityCheck(Context context, MemberConnection member) {
                 List.copyOf(gaps),
                 "its keys from before revision " + likely.revision() + " are not the stored ones",
                 "the cluster was compacted at revision " + member.compactRevision() + " while the backup ended at "
-                        + likely.revision() + ", so the changes between them are missing");
+                        + likely.revision() + ", so the changes between them are missing",
+                false);
     }
 
     /** The writer of a branch must not fill a trunk that has been emptied. */
@@ -172,9 +179,7 @@ record ContinuityCheck(Context context, MemberConnection member) {
         List<Position> ends = new ArrayList<>();
         for (Fact.Began origin : lineage.origins().reversed()) {
             long id = origin.timeline();
-            if (origin.clusterId() != live.clusterId()
-                    || lineage.open().stream()
-                            .anyMatch(each -> Check.present(each.head()).id() == id)) continue;
+            if (origin.clusterId() != live.clusterId() || !lineage.openAt(id).isEmpty()) continue;
             Timeline timeline = catalog.timeline(id);
             long end = timeline != null
                     ? timeline.last()
@@ -188,35 +193,36 @@ record ContinuityCheck(Context context, MemberConnection member) {
     }
 
     /**
-     * Settles, by the member's snapshot, what {@link #check} had to leave open. It stays open if another writer has
-     * begun a timeline for the cluster meanwhile.
+     * Settles, by the member's snapshot, what {@link #check} had to leave open, and reports a reason for the base that
+     * is new.
+     *
+     * @return null if another writer has begun a timeline for the cluster meanwhile
      */
-    Relation confirm(Relation relation, Database snapshot) throws IOException {
-        if (!(relation instanceof Relation.Unproven open)) return relation;
+    Relation.@Nullable Proven confirm(Relation.Unproven open, Database snapshot) throws IOException {
         MemberConnection.Head live = open.live();
         Catalog catalog = context.archive().catalog();
         Lineage lineage = catalog.lineage();
         Placement placement = placement(lineage, live);
         if (lineage.origins().stream()
                 .anyMatch(one -> one.timeline() > open.lastBegun() && one.clusterId() == live.clusterId())) {
-            return open;
+            return null;
         }
         AncestryCheck ancestry = new AncestryCheck(context, catalog, snapshot);
         long bump = snapshot.lastChange(Long.MAX_VALUE, Bytes::isEmpty); // only a bump writes a record without a key
+        List<Position> gaps = open.gaps().stream()
+                .map(gap -> new Position(gap.timeline(), gap.revision()))
+                .toList();
         Position bumped = null;
-        for (Relation.Continues gap : open.gaps()) {
-            if (bump > gap.revision()) {
-                bumped = new Position(gap.timeline(), gap.revision());
-            } else if (!ancestry.contradicts(gap.revision(), id -> id == gap.timeline())) {
-                Branch branch = lineage.numbered(gap.branch());
-                return branch == null ? gap : settle(gap, branch, placement);
-            }
-        }
-        for (Position end : formerEnds(catalog, live)) {
+        for (Position end :
+                Stream.concat(gaps.stream(), formerEnds(catalog, live).stream()).toList()) {
+            int gap = gaps.indexOf(end);
             if (bump > end.revision()) {
-                if (bumped == null) bumped = end;
+                if (bumped == null || gap >= 0) bumped = end;
             } else if (!ancestry.contradicts(end.revision(), id -> id == end.timeline())) {
-                return new Relation.Begins(placement.returned(end.timeline(), end.revision()), false);
+                return announce(
+                        gap >= 0
+                                ? bridge(open.gaps().get(gap), placement)
+                                : new Relation.Begins(placement.returned(end.timeline(), end.revision()), false));
             }
         }
         Opening restored = restored(catalog, live, ancestry);
@@ -224,7 +230,19 @@ record ContinuityCheck(Context context, MemberConnection member) {
             restored = placement.restored(
                     bumped.timeline(), 0, RESTORED + " without a record, and began at revision " + bump);
         }
-        return restored == null ? stranger(lineage, live, open.difference()) : new Relation.Begins(restored, false);
+        if (restored == null) return announce(stranger(lineage, live, open.difference()));
+        Relation.Begins begins = new Relation.Begins(restored, false);
+        return open.restored() ? begins : announce(begins);
+    }
+
+    private Relation.Proven bridge(Relation.Continues gap, Placement placement) {
+        Branch branch = placement.lineage().numbered(gap.branch());
+        return branch == null ? gap : settle(gap, branch, placement);
+    }
+
+    private Relation.Proven announce(Relation.Proven relation) {
+        if (relation instanceof Relation.Begins begins) context.report(BackupEvent.BaseNeeded.after(begins));
+        return relation;
     }
 
     /** Null unless the cluster's id shows a restore, or a record does and the cluster's keys agree with that. */
@@ -233,17 +251,15 @@ record ContinuityCheck(Context context, MemberConnection member) {
         Lineage lineage = catalog.lineage();
         long source = source(lineage, live);
         if (source == 0) return null;
-        long revision = catalog.restores().reversed().stream()
-                .filter(restore -> restore.clusterId() == live.clusterId() && restore.newRevision() <= live.revision())
-                .mapToLong(Fact.Restored::revision)
-                .findFirst()
-                .orElse(0);
+        Fact.Restored recorded = Tip.restoreOf(catalog.restores(), live.clusterId(), live.revision());
+        long revision = recorded == null ? 0 : recorded.revision();
         if (lineage.sourceOf(live.clusterId()) == 0 && ancestry.contradicts(revision, id -> id == source)) return null;
         return placement(lineage, live)
                 .restored(source, revision, RESTORED + (revision == 0 ? "" : " from revision " + revision));
     }
 
-    private Relation stranger(Lineage lineage, MemberConnection.Head live, String difference) throws IOException {
+    private Relation.Begins stranger(Lineage lineage, MemberConnection.Head live, String difference)
+            throws IOException {
         Opening accepted = placement(lineage, live).stranger("another cluster was accepted: " + difference);
         if (accepted != null) return new Relation.Begins(accepted, false);
         context.admitted().set(false);

@@ -8,8 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** How the cluster's history relates to the store's. */
 sealed interface Relation {
 
+    /** It is known where a base of the cluster belongs. */
+    sealed interface Proven extends Relation {}
+
     /** The cluster continues a timeline, and still has everything after this revision. */
-    record Continues(long branch, long timeline, long revision) implements Relation {}
+    record Continues(long branch, long timeline, long revision) implements Proven {}
 
     /** Deltas cannot continue a timeline, so the backup needs a new base. */
     sealed interface Break extends Relation {
@@ -26,8 +29,15 @@ sealed interface Relation {
      * @param lastBegun the newest timeline at that moment
      * @param gaps the timelines that it may continue, though it has dropped the revisions after their ends
      * @param difference why it does not continue the main timeline
+     * @param restored whether the reason says that the cluster was restored
      */
-    record Unproven(MemberConnection.Head live, long lastBegun, List<Continues> gaps, String difference, String reason)
+    record Unproven(
+            MemberConnection.Head live,
+            long lastBegun,
+            List<Continues> gaps,
+            String difference,
+            String reason,
+            boolean restored)
             implements Break {
         @Override
         public boolean unexpected() {
@@ -36,7 +46,7 @@ sealed interface Relation {
     }
 
     /** The cluster begins a timeline of its own. */
-    record Begins(Opening opening, boolean unexpected) implements Break {
+    record Begins(Opening opening, boolean unexpected) implements Break, Proven {
         @Override
         public String reason() {
             return opening.reason();

@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.toolkit.cli.Log;
@@ -79,10 +80,10 @@ final class SessionRunner {
         try (MemberConnection member = members.open()) {
             duty = BackupEvent.Duty.DELTA;
             ContinuityCheck check = new ContinuityCheck(context, member);
-            if (!adopted) check.adopt();
+            Catalog catalog = adopted ? null : check.adopt();
             adopted = true;
             duty = BackupEvent.Duty.WATCH;
-            Relation relation = check.check(jump);
+            Relation relation = check.check(catalog == null ? context.archive().catalog() : catalog, jump);
             jump = "";
             follow(member, relation);
         }

@@ -32,7 +32,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +94,9 @@ public final class Initializer {
     private final Log log;
     private volatile RestoreProgress progress = new RestoreProgress();
 
+    /** The cluster id in the member's log when the run began; 0 if unknown. */
+    private long clusterOfLog;
+
     /** Checks the flags and touches nothing. The archive is null if no store is configured. */
     public Initializer(Invocation call, @Nullable Archive archive, OwnMembership membership, Monitor monitor)
             throws CommandFailure {
@@ -108,8 +110,7 @@ public final class Initializer {
         this.emptyStart = EmptyStart.read(call);
         this.keepData = Options.isOn(call, KEEP_DATA.name(), KEEP_VARIABLE);
         this.database = settings.dataDir().resolve(DataLayout.DATABASE);
-        this.wal =
-                Objects.requireNonNullElse(settings.walDir(), settings.dataDir().resolve(DataLayout.WAL));
+        this.wal = settings.wal();
         this.tempDirectory =
                 StoreFlags.PRIMARY.read(call.flags(), call.console()).tempDirectory();
         this.directory = new DataDirectory(settings.dataDir(), settings.walDir());
@@ -153,6 +154,7 @@ public final class Initializer {
     public void run(boolean full) throws IOException, InterruptedException {
         EtcdConfig config = EtcdConfig.readIfPresent(call.console());
         checkVolume();
+        clusterOfLog = OwnBranch.clusterId(wal);
         boolean namedAlone = config.size() == 1 && flagsNameOneMember;
         long backupRevision = namedAlone && !keepData ? backupRevisionIfKnown() : 0; // a follower may trail the backup
         Validation.Result validation = metrics.timed(
@@ -164,7 +166,7 @@ public final class Initializer {
         }
         MembershipOnDisk own = validation instanceof Validation.Result.Blank
                 ? MembershipOnDisk.UNKNOWN
-                : MembershipOnDisk.read(database, wal);
+                : MembershipOnDisk.read(clusterOfLog, database, wal);
         if (validation instanceof Validation.Result.Behind && own.members() > 1) {
             log.info("Data directory valid. It trails the backup, and will catch up as one of " + own.members());
             return;
@@ -228,8 +230,8 @@ public final class Initializer {
         }
     }
 
-    private Archive own(Archive store) throws IOException {
-        return OwnBranch.of(store, settings, true);
+    private Archive own(Archive store) {
+        return OwnBranch.of(store, settings, clusterOfLog, true);
     }
 
     private static IOException unreadable(Exception cause) {

@@ -6,7 +6,6 @@ import io.binnacle.api.raftpb.ConfState;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.ProtoFormatException;
-import io.binnacle.etcdbrctl.restore.OwnBranch;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
@@ -35,7 +34,7 @@ record MembershipOnDisk(long clusterId, int members) {
     private static final int REMOVE_NODE = 1;
 
     /** The database and the log each know the members, and either may trail the other. */
-    static MembershipOnDisk read(Path database, Path wal) throws IOException {
+    static MembershipOnDisk read(long clusterId, Path database, Path wal) throws IOException {
         Set<Long> members = new HashSet<>();
         long applied = 0;
         if (Files.exists(database) && Files.size(database) > 0) {
@@ -46,7 +45,6 @@ record MembershipOnDisk(long clusterId, int members) {
                 if (!Validation.isDamage(e)) throw e;
             }
         }
-        long clusterId = OwnBranch.clusterId(wal);
         if (WalReading.exists(DISK, wal)) {
             try {
                 followLog(wal, applied, members);

@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
+import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
@@ -93,10 +94,9 @@ public final class CompactCommand {
         }
         Optional<SnapshotLeases> leases = SnapshotLeases.open(call);
         log.info("Finding latest set of snapshot to recover from...");
-        archive.adopt(_ -> true);
-        Plan plan = moment.planTarget(archive);
-        if (archive.catalog().lineage().open().stream()
-                .noneMatch(each -> Check.present(each.head()).id() == plan.timeline())) {
+        Catalog catalog = archive.adopt(_ -> true);
+        Plan plan = moment.planTarget(archive, catalog);
+        if (catalog.lineage().openAt(plan.timeline()).isEmpty()) {
             throw Options.invalid("a --timeline that has ended needs --" + FILE);
         }
         Item base = plan.deltas().isEmpty() ? plan.base() : store(plan);

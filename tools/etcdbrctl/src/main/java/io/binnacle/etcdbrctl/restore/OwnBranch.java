@@ -6,14 +6,12 @@ import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Branch;
 import io.binnacle.base.Bytes;
-import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.wal.WalException;
 import io.binnacle.wal.WalReading;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /** Finds the backups of a member that restores itself: by the cluster id in its old log, or else by its peer URL. */
 public final class OwnBranch {
@@ -22,12 +20,11 @@ public final class OwnBranch {
     /**
      * The archive as that member sees it. Do not close it.
      *
+     * @param cluster its {@link #clusterId}
      * @param unattended whether a peer URL alone may lead away from the main branch. An operator can be asked instead,
      *     and may be recovering where a drill once ran
      */
-    public static Archive of(Archive archive, RestoreSettings settings, boolean unattended) throws IOException {
-        long cluster = clusterId(
-                Objects.requireNonNullElse(settings.walDir(), settings.dataDir().resolve(DataLayout.WAL)));
+    public static Archive of(Archive archive, RestoreSettings settings, long cluster, boolean unattended) {
         String peerUrl = settings.peerUrls().split(",", 2)[0];
         return archive.seenBy(lineage -> {
             Branch byId = lineage.ofCluster(cluster);

@@ -20,7 +20,6 @@ import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.RestoredTerm;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.restore.ArchiveHistory;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
@@ -109,8 +108,8 @@ public final class Restore {
     }
 
     Result to(RestorePoint moment) throws IOException {
-        Plan target = moment.planTarget(archive);
         Catalog catalog = archive.catalog(); // now, since the last steps must not need the store
+        Plan target = moment.planTarget(archive, catalog);
         Timeline main = catalog.lineage().main().head();
         if (moment.timeline() == 0
                 && main != null
@@ -130,7 +129,7 @@ public final class Restore {
             Result staged;
             long term;
             try (Replayed past = replayer.reach(moment, target)) {
-                staged = write(past, cluster, database);
+                staged = write(past, catalog, cluster, database);
                 term = term(past.database().appliedTerm(), catalog);
             }
             Result restored =
@@ -198,8 +197,8 @@ public final class Restore {
         return members;
     }
 
-    /** Writes the database that every member of the cluster starts with. */
-    Result write(Replayed past, InitialCluster cluster, Path database) throws IOException {
+    /** Writes the database that every member of the cluster starts with. The catalog is that of the plan. */
+    Result write(Replayed past, Catalog catalog, InitialCluster cluster, Path database) throws IOException {
         boolean several = cluster.members().size() > 1;
         long bump = new RevisionBump(archive, warnings)
                 .amount(settings.bump(), past, several && !allMembers, Instant.now());
@@ -223,16 +222,16 @@ public final class Restore {
                 past.time(),
                 bump,
                 written,
-                clusterId(past.plan(), cluster, written),
+                clusterId(past.plan(), catalog, cluster, written),
                 List.of());
     }
 
-    private long clusterId(Plan plan, InitialCluster cluster, Rewrite.Result written) throws IOException {
+    private long clusterId(Plan plan, Catalog catalog, InitialCluster cluster, Rewrite.Result written) {
         boolean several = cluster.members().size() > 1;
         // Members with different data would diverge in silence. With different cluster ids they refuse each other.
         long id = cluster.clusterId() ^ (several ? Integer.toUnsignedLong(written.fingerprint()) : 0);
         if (settings.claim() == RestoreSettings.Claim.NONE || plan.timeline() == 0) return id;
-        return ArchiveHistory.timeline(archive, plan.timeline())
+        return Check.present(catalog.timeline(plan.timeline()))
                 .origin()
                 .issueClusterId(several ? Long.hashCode(id) : new SecureRandom().nextInt());
     }

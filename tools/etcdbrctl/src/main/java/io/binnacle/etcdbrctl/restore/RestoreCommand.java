@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Consent;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
@@ -65,7 +66,7 @@ public final class RestoreCommand {
     /** A pod that restores its own member, and a rehearsal against a live cluster, know their timeline. */
     private Archive own(Archive store) throws IOException, CommandFailure {
         if (settings.claim() == RestoreSettings.Claim.REPLACES) return store; // a recovery, whatever ran here before
-        if (settings.once().isNamed()) return OwnBranch.of(store, settings, false);
+        if (settings.once().isNamed()) return OwnBranch.of(store, settings, OwnBranch.clusterId(settings.wal()), false);
         if (!call.flags().bool("dry-run")
                 || !call.flags().given("endpoints")
                 || store.catalog().lineage().open().size() < 2) return store;
@@ -168,10 +169,12 @@ public final class RestoreCommand {
         ClusterConnection live = call.flags().given("endpoints") ? ClusterFlags.read(call) : null;
         InitialCluster cluster = restore.cluster();
         long beganNanos = System.nanoTime();
+        Catalog catalog = archive.catalog();
         try (Scratch scratch = Scratch.in(
                         Objects.requireNonNullElse(settings.replayDir(), ArchiveAction.tempDirectory(call)));
-                Replayed past = restore.replayer(scratch.path(), false).reach(moment, moment.planTarget(archive))) {
-            describe(restore.write(past, cluster, scratch.path().resolve("db")));
+                Replayed past =
+                        restore.replayer(scratch.path(), false).reach(moment, moment.planTarget(archive, catalog))) {
+            describe(restore.write(past, catalog, cluster, scratch.path().resolve("db")));
             progress.begin(RestoreProgress.Phase.DONE, 0, past.revision());
             summary.put("dryRun", true)
                     .put("expectedSeconds", Math.ceilDiv(System.nanoTime() - beganNanos, TimeUnit.SECONDS.toNanos(1)));

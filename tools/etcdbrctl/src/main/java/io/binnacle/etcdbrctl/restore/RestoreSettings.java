@@ -1,8 +1,10 @@
 package io.binnacle.etcdbrctl.restore;
 
+import io.binnacle.io.DataLayout;
 import io.binnacle.restore.Once;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,11 @@ public record RestoreSettings(
         LeasePolicy leases,
         Once once,
         Claim claim) {
+
+    /** Where the member's log is, whether or not that was given. */
+    public Path wal() {
+        return Objects.requireNonNullElse(walDir, dataDir.resolve(DataLayout.WAL));
+    }
 
     /** How the restored cluster stands to the store. */
     public enum Claim {

@@ -74,7 +74,7 @@ public final class VerifyCommand {
         summary.put("level", level).put("objects", catalog.items().size());
         faults.addAll(catalog.acuteProblems());
         Set<String> past = new LinkedHashSet<>(catalog.pastProblems());
-        past.addAll(archive.checkJournal());
+        past.addAll(archive.checkJournal(catalog.own()));
         Map<Item, String> damaged = level.equals("hashes") ? checkObjects(catalog) : Map.of();
         Predicate<Item> superseded = catalog.superseded();
         damaged.forEach((item, why) -> (superseded.test(item) ? past : faults).add(why));

@@ -1,6 +1,7 @@
 package io.binnacle.toolkit.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
@@ -109,6 +110,11 @@ public record RestorePoint(Target target, long timeline, Bytes beforeChangeOf) {
     /** The plan that reaches the target, without regard to the key. */
     public Plan planTarget(Archive archive) throws IOException {
         return archive.plan(target, timeline, Set.of());
+    }
+
+    /** The same, from a catalog that the caller has just got from the archive. */
+    public Plan planTarget(Archive archive, Catalog catalog) throws IOException {
+        return archive.plan(catalog, target, timeline, Set.of());
     }
 
     public boolean isLatest() {
