@@ -115,7 +115,10 @@ final class PositionalPages implements PageSource {
         changed(0, Long.MAX_VALUE);
     }
 
-    /** One stripe of the cache. Its lock is held only for map access, never during a disk read. */
+    /**
+     * One stripe of the cache. Its lock is held only for map access, never during a disk read. The keys are divided by
+     * the number of stripes, or they would share one hash chain, in which each evicted block keeps the next alive.
+     */
     private static final class Stripe {
         private final LinkedHashMap<Long, ByteBuffer> blocks;
 
@@ -129,19 +132,19 @@ final class PositionalPages implements PageSource {
         }
 
         synchronized @Nullable ByteBuffer get(long block) {
-            return blocks.get(block);
+            return blocks.get(block / STRIPES);
         }
 
         synchronized void put(long block, ByteBuffer bytes, BooleanSupplier unchanged) {
-            if (unchanged.getAsBoolean()) blocks.put(block, bytes);
+            if (unchanged.getAsBoolean()) blocks.put(block / STRIPES, bytes);
         }
 
         synchronized void remove(long block) {
-            blocks.remove(block);
+            blocks.remove(block / STRIPES);
         }
 
         synchronized void removeBetween(long first, long last) {
-            blocks.keySet().removeIf(block -> block >= first && block <= last);
+            blocks.keySet().removeIf(key -> key >= first / STRIPES && key <= last / STRIPES);
         }
     }
 }
