@@ -7,6 +7,7 @@ import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.format.Unpacker;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.io.GradualOutput;
+import io.binnacle.io.WriteBehind;
 import io.binnacle.objects.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,14 +48,30 @@ public final class ArchiveReader {
     /**
      * Writes a base's database to a private file, without its trailer. Its end is not synced.
      *
-     * @param progress told the stored size of each block read
+     * @param progress told on this thread, after each block, how many more stored bytes have been read
      */
     public void readBase(Item base, Path database, boolean skipHashCheck, LongConsumer progress) throws IOException {
+        readBase(base, database, skipHashCheck, GradualOutput.STEP_BYTES, progress);
+    }
+
+    /** The same, with a sync after each step of this size. */
+    public void readBase(Item base, Path database, boolean skipHashCheck, int stepBytes, LongConsumer progress)
+            throws IOException {
         fromEither(base, (reader, item) -> {
+            AtomicLong unreported = new AtomicLong();
             try (Unpacker in = new Unpacker(
-                            item.name(), skipHashCheck ? null : item.sha256(), reader.stored(item), progress);
-                    OutputStream out = new GradualOutput(replace(database), GradualOutput.STEP_BYTES)) {
-                BaseStream.unpack(in.decrypt(keys).expand(), skipHashCheck, out);
+                            item.name(),
+                            skipHashCheck ? null : item.sha256(),
+                            reader.stored(item),
+                            unreported::addAndGet);
+                    FileChannel file = replace(database);
+                    WriteBehind disk = new WriteBehind(() -> file.force(false), stepBytes)) {
+                OutputStream out = Channels.newOutputStream(file);
+                unpack(in, skipHashCheck, (block, length) -> {
+                    out.write(block, 0, length);
+                    disk.wrote(length);
+                    progress.accept(unreported.getAndSet(0));
+                });
             }
             return item;
         });
@@ -92,7 +110,15 @@ public final class ArchiveReader {
             return;
         }
         try (Unpacker in = open(item)) {
-            BaseStream.unpack(in.decrypt(keys).expand(), false, OutputStream.nullOutputStream());
+            unpack(in, false, (block, length) -> {});
+        }
+    }
+
+    /** One thread fetches and decrypts, one expands, one hashes, and this one feeds the sink. */
+    private void unpack(Unpacker base, boolean skipHashCheck, BaseStream.Sink sink) throws IOException {
+        try (Unpacker fetched = base.decrypt(keys).ahead("fetch");
+                Unpacker expanded = fetched.expand().ahead("expand")) {
+            BaseStream.unpack(expanded, skipHashCheck, sink);
         }
     }
 
@@ -106,7 +132,7 @@ public final class ArchiveReader {
 
     private DeltaReader changes(Unpacker in) throws IOException {
         try {
-            return new DeltaReader(in.decrypt(keys).expand());
+            return new DeltaReader(in.decrypt(keys).expand().ahead("expand"));
         } catch (IOException failed) {
             try (in) {
                 throw failed;

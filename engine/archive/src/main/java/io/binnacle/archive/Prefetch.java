@@ -2,27 +2,21 @@ package io.binnacle.archive;
 
 import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.journal.Item;
-import io.binnacle.archive.journal.Parallel;
+import io.binnacle.io.OrderedTasks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** Downloads deltas into files, a bounded number ahead of the one thread that reads them in order. */
 public final class Prefetch implements AutoCloseable {
-    private record Download(Path file, Future<Item> fetched) {}
+    private record Download(Path file, Item fetched) {}
 
     private final ArchiveReader reader;
     private final List<Item> deltas;
     private final Path directory;
     private final int fetchers;
-    private final ExecutorService threads;
-    private final Deque<Download> downloads = new ArrayDeque<>();
+    private final OrderedTasks<Download> downloads;
     private int started;
 
     /** The files go into the directory, which must exist. */
@@ -31,21 +25,19 @@ public final class Prefetch implements AutoCloseable {
         this.deltas = deltas;
         this.directory = directory;
         this.fetchers = fetchers;
-        // Failures reach the reading thread through the futures.
-        this.threads = Executors.newFixedThreadPool(
-                fetchers, Thread.ofPlatform().name("fetch-", 1).daemon().factory());
+        this.downloads = new OrderedTasks<>("fetch", fetchers);
     }
 
     /** Waits for the next delta and opens it. */
     public DeltaReader next() throws IOException {
-        while (downloads.size() <= fetchers && started < deltas.size()) {
+        while (downloads.pending() <= fetchers && started < deltas.size()) {
             Item delta = deltas.get(started);
             Path file = directory.resolve("delta-" + started++);
-            downloads.add(new Download(file, threads.submit(() -> reader.fetch(delta, file))));
+            downloads.submit(() -> new Download(file, reader.fetch(delta, file)));
         }
-        Download download = downloads.remove();
+        Download download = downloads.next();
         try {
-            return reader.openDelta(Parallel.await(download.fetched()), download.file());
+            return reader.openDelta(download.fetched(), download.file());
         } finally {
             Files.deleteIfExists(download.file()); // its space is freed when the reader closes it
         }
@@ -53,7 +45,6 @@ public final class Prefetch implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdownNow();
-        threads.close();
+        downloads.close();
     }
 }

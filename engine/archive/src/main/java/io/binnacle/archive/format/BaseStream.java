@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
@@ -15,6 +16,12 @@ public final class BaseStream {
 
     /** A database is a multiple of this, which is how a trailer is recognized. */
     private static final int SECTOR_BYTES = 512;
+
+    /** Takes a database block by block. */
+    @FunctionalInterface
+    public interface Sink {
+        void write(byte[] block, int length) throws IOException;
+    }
 
     private BaseStream() {}
 
@@ -44,21 +51,30 @@ public final class BaseStream {
     }
 
     /** Writes the database without its trailer, which may be absent or wrong only if the check is skipped. */
-    public static void unpack(Unpacker in, boolean skipHashCheck, OutputStream out) throws IOException {
-        HashedOutput database = new HashedOutput(out);
-        byte[] block = new byte[Codec.BUFFER_BYTES];
+    public static void unpack(Unpacker in, boolean skipHashCheck, Sink out) throws IOException {
+        MessageDigest digest = Sha256.digest();
+        Stage.Source hashing = block -> {
+            int read = in.read(block, 0, block.length);
+            if (!skipHashCheck) digest.update(block, 0, read - read % SECTOR_BYTES);
+            return read;
+        };
+        byte[] block = new byte[Stage.BLOCK_BYTES];
+        long bytes = 0;
         int read;
-        do {
-            read = in.read(block, 0, block.length);
-            database.write(block, 0, read - read % SECTOR_BYTES);
-        } while (read == block.length);
+        try (Stage hashed = new Stage("hash", hashing, () -> {})) {
+            do {
+                read = hashed.readNBytes(block, 0, block.length);
+                out.write(block, read - read % SECTOR_BYTES);
+                bytes += read;
+            } while (read == block.length);
+        }
         int rest = read % SECTOR_BYTES;
-        if (database.bytes() == 0 || (rest != 0 && rest != Sha256.BYTES)) {
-            throw in.damaged("a snapshot cannot have " + (database.bytes() + rest) + " bytes");
+        if (bytes == rest || (rest != 0 && rest != Sha256.BYTES)) {
+            throw in.damaged("a snapshot cannot have " + bytes + " bytes");
         }
         if (skipHashCheck) return;
         if (rest == 0) throw in.damaged("it has no SHA-256; for a plain copy of a database, skip the hash check");
-        if (!database.finish().encoded().equals(Bytes.of(block, read - rest, rest))) {
+        if (!Bytes.of(digest.digest()).equals(Bytes.of(block, read - rest, rest))) {
             throw in.damaged("its content does not match its SHA-256");
         }
     }

@@ -6,22 +6,13 @@ import java.io.OutputStream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/** The JDK's gzip and zlib streams, set to their fastest level and made to refuse trailing bytes. */
+/** The JDK's gzip and zlib streams. They write at their fastest level, and refuse trailing bytes. */
 final class Deflate {
     private static final int GZIP_TRAILER_BYTES = 8;
 
     private Deflate() {}
-
-    static OutputStream gzip(OutputStream target) throws IOException {
-        return new GZIPOutputStream(target, Codec.BUFFER_BYTES) {
-            {
-                def.setLevel(Deflater.BEST_SPEED);
-            }
-        };
-    }
 
     static OutputStream zlib(OutputStream target) {
         return new DeflaterOutputStream(target) {

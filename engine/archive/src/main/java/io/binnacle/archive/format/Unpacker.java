@@ -78,6 +78,14 @@ public final class Unpacker implements Closeable {
         return this;
     }
 
+    /**
+     * Moves the layers so far to a thread with this name, which also tells the progress. Use and close the result in
+     * place of this.
+     */
+    public Unpacker ahead(String thread) {
+        return new Unpacker(name, null, new Stage(thread, block -> read(block, 0, block.length), this), unused -> {});
+    }
+
     /** Fills the range unless the object ends first, in which case the stored bytes have been checked. */
     int read(byte[] to, int offset, int length) throws IOException {
         if (checked) return 0;

@@ -46,7 +46,7 @@ public final class Parallel {
     }
 
     /** Waits for a request to the store, and throws its {@link IOException} on this thread. */
-    public static <T> T await(Future<T> request) throws IOException {
+    private static <T> T await(Future<T> request) throws IOException {
         try {
             return request.get();
         } catch (InterruptedException interrupted) {

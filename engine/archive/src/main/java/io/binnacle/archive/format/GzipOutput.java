@@ -1,0 +1,122 @@
+package io.binnacle.archive.format;
+
+import io.binnacle.io.OrderedTasks;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.zip.CRC32;
+import java.util.zip.Deflater;
+
+/**
+ * Writes one gzip member (RFC 1952), whose pieces are compressed on other threads. Each piece knows the end of the one
+ * before and ends on a whole byte, so together they are one ordinary stream. The last is compressed by the caller, so a
+ * short stream costs no thread. Not thread-safe.
+ */
+final class GzipOutput extends OutputStream {
+    static final int PIECE_BYTES = 256 << 10;
+
+    /** As fast as a member sends a snapshot. More would take its cores. */
+    private static final int THREADS = 2;
+
+    private static final int PENDING_MAX = 3 * THREADS;
+
+    /** How far back a match may lie. */
+    private static final int WINDOW_BYTES = 32 << 10;
+
+    /** Deflate, without a name or a time, from an unknown system. */
+    private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
+
+    /** The input array is handed back for another piece. */
+    private record Packed(ByteArrayOutputStream output, byte[] input) {}
+
+    private final OutputStream out;
+    private final OrderedTasks<Packed> packing = new OrderedTasks<>("gzip", THREADS);
+    private final CRC32 crc = new CRC32();
+    private long bytes;
+    private boolean closed;
+
+    /** The end of the previous piece up to {@link #start}, and then the open piece up to {@link #end}. */
+    private byte[] input = new byte[PIECE_BYTES];
+
+    private int start;
+    private int end;
+
+    GzipOutput(OutputStream out) throws IOException {
+        this.out = out;
+        out.write(HEADER);
+    }
+
+    @Override
+    public void write(int one) throws IOException {
+        write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] from, int offset, int length) throws IOException {
+        crc.update(from, offset, length);
+        bytes += length;
+        for (int done = 0; done < length; ) {
+            if (end == PIECE_BYTES) submit();
+            int count = Math.min(length - done, PIECE_BYTES - end);
+            System.arraycopy(from, offset + done, input, end, count);
+            end += count;
+            done += count;
+        }
+    }
+
+    private void submit() throws IOException {
+        byte[] next = packing.pending() < PENDING_MAX ? new byte[PIECE_BYTES] : writeOldest();
+        byte[] full = input;
+        int from = start;
+        packing.submit(() -> pack(full, from, PIECE_BYTES, false));
+        System.arraycopy(full, PIECE_BYTES - WINDOW_BYTES, next, 0, WINDOW_BYTES);
+        input = next;
+        start = WINDOW_BYTES;
+        end = WINDOW_BYTES;
+    }
+
+    private byte[] writeOldest() throws IOException {
+        Packed oldest = packing.next();
+        oldest.output.writeTo(out);
+        return oldest.input;
+    }
+
+    private static Packed pack(byte[] input, int start, int end, boolean last) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream((end - start) / 4);
+        byte[] part = new byte[16 << 10];
+        Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
+        try {
+            if (start > 0) deflater.setDictionary(input, 0, start);
+            deflater.setInput(input, start, end - start);
+            if (last) deflater.finish();
+            int count;
+            do {
+                count = deflater.deflate(part, 0, part.length, Deflater.SYNC_FLUSH);
+                output.write(part, 0, count);
+            } while (last ? !deflater.finished() : count == part.length || !deflater.needsInput());
+        } finally {
+            deflater.end();
+        }
+        return new Packed(output, input);
+    }
+
+    /** Completes the member and closes the target. */
+    @Override
+    public void close() throws IOException {
+        if (closed) return;
+        closed = true;
+        try (out;
+                packing) {
+            Packed last = pack(input, start, end, true);
+            while (packing.pending() > 0) writeOldest();
+            last.output.writeTo(out);
+            out.write(ByteBuffer.allocate(2 * Integer.BYTES)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .putInt((int) crc.getValue())
+                    .putInt((int) bytes)
+                    .array());
+        }
+    }
+}
