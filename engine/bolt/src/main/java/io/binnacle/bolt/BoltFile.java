@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -231,8 +232,30 @@ public final class BoltFile implements AutoCloseable {
 
     /** Checks every page of a snapshot as {@code bbolt check} does. Returns an empty list if it is consistent. */
     public List<String> check(BoltSnapshot snapshot) {
+        return check(snapshot, unused -> {});
+    }
+
+    /** The same, telling the size of each page that is done. */
+    public List<String> check(BoltSnapshot snapshot, LongConsumer progress) {
         checkUsable();
-        return new FileCheck(snapshot).findings();
+        return new FileCheck(snapshot, progress).findings();
+    }
+
+    /**
+     * Overwrites with zeros the pages that the newest state does not use, once that state is durable. Call only between
+     * write transactions, and while no older snapshot is pinned. Not synced.
+     */
+    public void wipeFreePages() {
+        Check.that(!writing.get() && freePagesFound && readerLag() == 0, "free pages may be in use");
+        confirm();
+        BitSet dead = freelist.all();
+        try {
+            for (int id = dead.nextSetBit(0); id >= 0; id = dead.nextSetBit(id + 1)) {
+                file.zero((long) id * pages.pageSize, pages.pageSize);
+            }
+        } catch (IOException e) {
+            throw fail(e);
+        }
     }
 
     /** Counts the pages and keys of a bucket in a snapshot, null if it is absent; visits every page. */

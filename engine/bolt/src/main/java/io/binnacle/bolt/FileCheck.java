@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a snapshot's pages as {@code bbolt check} does, continuing past errors. */
@@ -21,11 +22,13 @@ final class FileCheck {
 
     private final Pages pages;
     private final Meta meta;
+    private final LongConsumer progress;
     private final BitSet reached = new BitSet();
     private final List<String> findings = new ArrayList<>();
     private BitSet free = new BitSet();
 
-    FileCheck(BoltSnapshot snapshot) {
+    FileCheck(BoltSnapshot snapshot, LongConsumer progress) {
+        this.progress = progress;
         this.pages = snapshot.pages();
         this.meta = snapshot.meta();
     }
@@ -70,6 +73,7 @@ final class FileCheck {
         boolean seen = false;
         for (long each = id; each < id + page.span; each++) seen |= !reach(each);
         if (seen) return;
+        progress.accept((long) page.span * pages.pageSize);
         keysWithin(page, bounds);
         for (int index = 0; index < page.count; index++) {
             if (!page.leaf) {

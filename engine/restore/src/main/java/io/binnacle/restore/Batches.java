@@ -4,6 +4,8 @@ import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltWriter;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Spreads any number of writes over transactions of bounded size. The last one needs a {@link #commit}. */
@@ -12,7 +14,15 @@ final class Batches {
     /** The heap that a pending write takes besides its bytes. */
     private static final int WRITE_BYTES = 128;
 
+    private static final int CHUNK_BYTES = 256 << 10;
+
     private final BoltFile file;
+
+    /** What the transaction refers to. They serve one after the other, since the collector would copy new ones. */
+    private final List<byte[]> chunks = new ArrayList<>();
+
+    private int chunksUsed;
+    private int chunkFreeBytes;
     private @Nullable BoltWriter open;
     private long pendingBytes;
 
@@ -29,10 +39,23 @@ final class Batches {
         return open;
     }
 
-    /** Keeps the slices until the commit. */
+    /** Copies the slices. */
     void put(Bytes bucket, Bytes key, Bytes value) {
-        writer().put(bucket, key, value);
+        writer().put(bucket, keep(key), keep(value));
         count(key.length() + value.length());
+    }
+
+    private Bytes keep(Bytes bytes) {
+        if (bytes.isEmpty() || bytes.length() > CHUNK_BYTES / 8) return Bytes.of(bytes.toByteArray());
+        if (bytes.length() > chunkFreeBytes) {
+            if (chunksUsed++ == chunks.size()) chunks.add(new byte[CHUNK_BYTES]);
+            chunkFreeBytes = CHUNK_BYTES;
+        }
+        byte[] chunk = chunks.get(chunksUsed - 1);
+        int at = CHUNK_BYTES - chunkFreeBytes;
+        System.arraycopy(bytes.array(), bytes.offset(), chunk, at, bytes.length());
+        chunkFreeBytes -= bytes.length();
+        return Bytes.of(chunk, at, bytes.length());
     }
 
     /** Counts memory that the transaction holds, and commits once there is enough. */
@@ -45,6 +68,8 @@ final class Batches {
         BoltWriter ending = open;
         open = null;
         pendingBytes = 0;
+        chunksUsed = 0;
+        chunkFreeBytes = 0;
         if (ending != null) ending.commit();
     }
 }

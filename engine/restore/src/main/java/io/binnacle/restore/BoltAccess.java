@@ -5,6 +5,7 @@ import io.binnacle.backend.Bucket;
 import io.binnacle.backend.MetaKeys;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.text.LongWork;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
@@ -15,11 +16,15 @@ import io.binnacle.io.PageAccess;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Opens bolt files without mapping them, and turns their unchecked failures into ones that name the file. */
 final class BoltAccess {
     /** Mapped pages would count as the process's memory. Small blocks, because a used file's pages are scattered. */
     static final Disk DISK = new SystemDisk(new PageAccess.Positional(1 << 20, 16 << 10));
+
+    private static final long PROGRESS_BYTES = 64 << 10;
 
     /** Work on a file. */
     interface Work {
@@ -35,6 +40,33 @@ final class BoltAccess {
 
     static BoltFile open(Path path, BoltOptions options) throws IOException {
         return get(path, () -> BoltFile.open(DISK, path, options));
+    }
+
+    /** Opens a file like {@link #open}, and tells how far the walk over its pages has come. */
+    static BoltFile open(Path path, BoltOptions options, Consumer<String> notes) throws IOException {
+        BoltFile file = get(path, () -> BoltFile.openToLoad(DISK, path, options));
+        try {
+            LongConsumer progress = pass(file, "opening the database", notes);
+            run(
+                    path,
+                    () -> file.load(
+                            Bucket.KEY.bucketName(), (key, value) -> progress.accept(key.length() + value.length())));
+            return file;
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Takes the size of each piece that a pass over a file has read, and reports on a long one. */
+    static LongConsumer pass(BoltFile file, String doing, Consumer<String> notes) {
+        LongWork work = new LongWork(System::nanoTime, text -> notes.accept("still " + doing + ": " + text));
+        long[] doneBytes = {0};
+        return bytes -> {
+            boolean stepped = (doneBytes[0] + bytes) / PROGRESS_BYTES != doneBytes[0] / PROGRESS_BYTES;
+            doneBytes[0] += bytes;
+            if (stepped) work.reached(doneBytes[0], file.sizeBytes());
+        };
     }
 
     static <T> T get(Path path, Query<T> query) throws IOException {

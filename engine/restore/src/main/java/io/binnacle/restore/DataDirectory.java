@@ -6,18 +6,22 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.io.RestoreIds;
+import io.binnacle.io.WriteBehind;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A member's data directory, as the place a restore ends in. */
 public final class DataDirectory {
+    private static final int COPY_BYTES = 1 << 20;
 
     private final Disk disk;
     private final Path root;
@@ -92,6 +96,20 @@ public final class DataDirectory {
         return work.resolve(DataLayout.DATABASE);
     }
 
+    /** Begins the new member's files with a copy of another's database, and tells the size of each piece. */
+    public void stageCopy(Path database, LongConsumer progress) throws IOException {
+        try (DiskFile from = disk.open(database, Disk.Open.READ);
+                DiskFile to = disk.open(stageDatabase(), Disk.Open.CREATE_NEW);
+                WriteBehind syncs = new WriteBehind(to::datasync, WriteBehind.LARGE_STEP_BYTES)) {
+            ByteBuffer piece = ByteBuffer.allocate(COPY_BYTES);
+            for (long at = 0; from.read(at, piece.clear()) > 0; at += piece.limit()) {
+                to.write(at, piece.flip());
+                syncs.wrote(piece.limit());
+                progress.accept(piece.limit());
+            }
+        }
+    }
+
     /** Names the restore in the staged files, if it has a name. */
     public void stage(Once once) throws IOException {
         if (once.isNamed()) new RestoreIds(disk, root).stage(once.id(), once.moment(), work);
@@ -135,7 +153,13 @@ public final class DataDirectory {
      * @return where the old data is now, or null if there was none
      */
     public @Nullable Path install(Instant now) throws IOException {
+        return install(now, null);
+    }
+
+    /** The same, given the directory of the replay if the staged database is on {@link Loan} from that. */
+    public @Nullable Path install(Instant now, @Nullable Path lender) throws IOException {
         Path old = setAside(now);
+        if (lender != null) Loan.end(lender);
         files.install(staged, stagedLog());
         disk.deleteTree(work);
         return old;

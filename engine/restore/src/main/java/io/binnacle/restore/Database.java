@@ -10,7 +10,6 @@ import io.binnacle.backend.MetaKeys;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.text.LongWork;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
 import io.binnacle.bolt.BoltFile;
@@ -32,6 +31,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 /** One committed state of an etcd database, for reading. Work that sorts keys spills into a scratch directory. */
 public final class Database implements Closeable {
     private static final int COPY_BYTES = 1 << 18;
-    private static final int PROGRESS_RECORDS = 64;
 
     /** Receives leases. */
     @FunctionalInterface
@@ -74,6 +73,14 @@ public final class Database implements Closeable {
     /** Opens a database or snapshot file that no member is using. A snapshot's checksum is not verified. */
     public static Database open(Path path) throws IOException {
         return new Database(path, BoltAccess.open(path, BoltOptions.defaults().withReadOnly(true)));
+    }
+
+    /** The same, with the listener of {@link #reportTo}, which also hears of the opening. */
+    public static Database open(Path path, Consumer<String> notes) throws IOException {
+        Database database =
+                new Database(path, BoltAccess.open(path, BoltOptions.defaults().withReadOnly(true), notes));
+        database.reportTo(notes);
+        return database;
     }
 
     /** Sets who is told how far a long pass over the records has come. Call before any other use. */
@@ -139,6 +146,12 @@ public final class Database implements Closeable {
 
     /** Checks every page as {@code bbolt check} does, and lists what is wrong. */
     public List<String> check() throws IOException {
+        LongConsumer progress = BoltAccess.pass(file, "checking the pages", notes);
+        return BoltAccess.get(path, () -> file.check(state, progress));
+    }
+
+    /** The same without a report of its progress, for any thread. */
+    List<String> checkQuietly() throws IOException {
         return BoltAccess.get(path, () -> file.check(state));
     }
 
@@ -219,7 +232,9 @@ public final class Database implements Closeable {
     public long lastChange(long revision, Predicate<Bytes> keys) throws IOException {
         return BoltAccess.get(path, () -> {
             BoltCursor cursor = BoltAccess.bucket(state, Bucket.KEY).pass();
+            LongConsumer progress = BoltAccess.pass(file, "searching the records", notes);
             for (boolean more = cursor.last(); more; more = cursor.prev()) {
+                progress.accept(cursor.valueLength());
                 long main = BoltAccess.revision(cursor.key());
                 if (main <= revision && keys.test(KeyValue.key(cursor.value()))) return main;
             }
@@ -312,10 +327,16 @@ public final class Database implements Closeable {
         return ordinals;
     }
 
-    NewestRecords newest(long revision, Predicate<Bytes> keys, Path scratch) throws IOException {
+    private NewestRecords newest(long revision, Predicate<Bytes> keys, Path scratch) throws IOException {
+        return newest(revision, keys, scratch, (ordinal, at, record) -> {});
+    }
+
+    /** The visitor sees every record up to the revision, whatever its key. */
+    NewestRecords newest(long revision, Predicate<Bytes> keys, Path scratch, RecordVisitor visitor) throws IOException {
         NewestRecords newest = new NewestRecords(scratch, NewestRecords.HELD_BYTES_MAX);
         try {
             records(revision, (ordinal, at, record) -> {
+                visitor.record(ordinal, at, record);
                 KeyValue pair = KeyValue.decode(record);
                 if (!keys.test(pair.key())) return;
                 Bytes key = Bytes.of(pair.key().toByteArray());
@@ -335,8 +356,7 @@ public final class Database implements Closeable {
     void records(long revision, RecordVisitor visitor) throws IOException {
         BoltAccess.run(path, () -> {
             BoltCursor cursor = BoltAccess.bucket(state, Bucket.KEY).pass();
-            LongWork work = new LongWork(System::nanoTime, text -> notes.accept("still reading the records: " + text));
-            long readBytes = 0;
+            LongConsumer progress = BoltAccess.pass(file, "reading the records", notes);
             int ordinal = 0;
             for (boolean more = cursor.first(); more; more = cursor.next()) {
                 Bytes key = cursor.key();
@@ -344,8 +364,7 @@ public final class Database implements Closeable {
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
                 visitor.record(ordinal, key, cursor.value());
                 ordinal = Math.incrementExact(ordinal);
-                readBytes += key.length() + cursor.valueLength();
-                if (ordinal % PROGRESS_RECORDS == 0) work.reached(readBytes, state.lengthBytes());
+                progress.accept(key.length() + cursor.valueLength());
             }
         });
     }
@@ -360,6 +379,14 @@ public final class Database implements Closeable {
             throw new IOException("revision " + revision + " is not in the database, which was compacted at "
                     + facts.compactRevision());
         }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    BoltFile file() {
+        return file;
     }
 
     BoltSnapshot state() {

@@ -13,6 +13,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Appends recorded changes to a snapshot's file, as the records that etcd wrote for them.
@@ -58,8 +59,13 @@ public final class Replay implements Closeable {
      * @param durable whether the file must survive a power failure
      */
     public static Replay open(Path path, boolean durable) throws IOException {
+        return open(path, durable, unused -> {});
+    }
+
+    /** The same, with a listener for the progress of the walk over its pages. */
+    public static Replay open(Path path, boolean durable, Consumer<String> notes) throws IOException {
         Replay replay =
-                new Replay(path, BoltAccess.open(path, BoltOptions.defaults().withNoSync(!durable)));
+                new Replay(path, BoltAccess.open(path, BoltOptions.defaults().withNoSync(!durable), notes));
         try {
             BoltAccess.run(path, replay::resume);
             return replay;

@@ -12,6 +12,9 @@ import io.binnacle.bolt.BoltCursor;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.WriteBehind;
 import io.binnacle.mvcc.StoredKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,13 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies one revision's state to a new, dense database. Later revisions, compacted history and alarms stay behind, and
- * leases start with their full TTL. The source is not changed, so a rewrite that is killed can simply be repeated.
+ * leases start with their full TTL. The source's state is kept, so a rewrite that is killed can be repeated.
  */
 public final class Rewrite {
     private static final Bytes RECORDS = Bucket.KEY.bucketName();
     private static final Bytes LEASES = Bucket.LEASE.bucketName();
     private static final Bytes META = Bucket.META.bucketName();
     private static final Set<Bytes> NOT_COPIED = Set.of(RECORDS, LEASES, Bucket.ALARM.bucketName());
+
+    private static final BoltOptions OPTIONS = BoltOptions.defaults().withNoSync(true);
 
     /**
      * The state to produce.
@@ -62,11 +67,14 @@ public final class Rewrite {
     private final Path scratch;
     private final BoltFile file;
     private final Batches batches;
-    private final CRC32C fingerprint = new CRC32C();
-    private long keys;
+    private final LongConsumer progress;
+    private final BitSet staying = new BitSet();
+    private final BitSet dropped = new BitSet();
+    private CRC32C fingerprint = new CRC32C();
     private long guessedLeases;
 
-    private Rewrite(Database source, Goal goal, Path scratch, BoltFile file) {
+    private Rewrite(Database source, Goal goal, Path scratch, BoltFile file, LongConsumer progress) {
+        this.progress = progress;
         this.source = source;
         this.goal = goal;
         this.scratch = scratch;
@@ -78,25 +86,79 @@ public final class Rewrite {
      * Writes the database, replacing any file of that name. It is not synced.
      *
      * @param cluster its members; null to keep those of the source
-     * @param progress is told the size of each record that was read
+     * @param progress is told shares of the work, which add up to the size of the source's records
      */
     public static Result write(
             Database source, Goal goal, @Nullable InitialCluster cluster, Path target, LongConsumer progress)
+            throws IOException {
+        return write(source, goal, cluster, target, progress, null);
+    }
+
+    /**
+     * Like {@link #write}, but if no record has to stay behind, the target may become a second name of the source's
+     * file, which is then on {@link Loan}. The source still reads as before.
+     *
+     * @param source what {@link Replay#finish} returned
+     * @param quotaBytes that of the new cluster
+     */
+    public static Result writeOrReuse(
+            Database source, Goal goal, InitialCluster cluster, Path target, LongConsumer progress, long quotaBytes)
+            throws IOException {
+        try (Reuse reuse = new Reuse(source, goal.revision(), OPTIONS.pageSize(), quotaBytes)) {
+            return write(source, goal, cluster, target, progress, reuse);
+        }
+    }
+
+    private static Result write(
+            Database source,
+            Goal goal,
+            @Nullable InitialCluster cluster,
+            Path target,
+            LongConsumer progress,
+            @Nullable Reuse reuse)
             throws IOException {
         Check.that(goal.compactRevision() <= goal.revision(), "compaction beyond the last revision");
         source.checkHolds(goal.revision());
         Files.deleteIfExists(target);
         Path scratch = Check.present(target.toAbsolutePath().getParent());
         return BoltAccess.get(target, () -> {
-            try (BoltFile file = BoltAccess.open(target, BoltOptions.defaults().withNoSync(true))) {
-                Rewrite rewrite = new Rewrite(source, goal, scratch, file);
-                rewrite.copyOtherBuckets();
-                if (!goal.dropLeases()) rewrite.copyLeases();
-                rewrite.copyKeys(progress);
-                if (cluster != null) rewrite.replaceMembers(new RestoredMember(cluster));
-                return rewrite.finish();
+            try (BoltFile file = BoltAccess.open(target, OPTIONS)) {
+                return new Rewrite(source, goal, scratch, file, progress).run(cluster, target, reuse);
             }
         });
+    }
+
+    private Result run(@Nullable InitialCluster cluster, Path target, @Nullable Reuse offered) throws IOException {
+        copyOtherBuckets();
+        if (!goal.dropLeases()) copyLeases();
+        boolean bumps = goal.bump() > 0;
+        long compactRevision = bumps
+                ? Math.addExact(goal.revision(), goal.bump())
+                : Math.max(goal.compactRevision(), source.facts().compactRevision());
+        int compactable = settleKeys(compactRevision, offered);
+        BitSet survivors = bumps ? staying : source.survivors(compactRevision, true, scratch);
+        Path borrowed = target.resolveSibling(target.getFileName() + ".borrowed");
+        boolean cuts = survivors.cardinality() < compactable || !dropped.isEmpty();
+        Reuse reuse = offered != null && offered.serves() && !cuts && offered.borrow(borrowed) ? offered : null;
+        if (reuse == null) {
+            copyRecords(compactRevision, survivors, target);
+        } else {
+            fingerprint = reuse.fingerprint();
+        }
+        if (compactRevision >= 0) {
+            batches.put(META, StoredKeys.SCHEDULED, RevisionKey.put(compactRevision, 0));
+            batches.put(META, StoredKeys.FINISHED, RevisionKey.put(compactRevision, 0));
+        }
+        if (bumps) RestoredMember.bump(batches.writer(), compactRevision);
+        if (!bumps && !dropped.isEmpty()) delete(dropped);
+        if (cluster != null) replaceMembers(new RestoredMember(cluster));
+        batches.commit();
+        try (BoltSnapshot state = file.snapshot()) {
+            if (reuse == null) return result(state, DatabaseFacts.of(state));
+            Result result = result(state, reuse.takeOver(state));
+            BoltAccess.DISK.rename(borrowed, target);
+            return result;
+        }
     }
 
     private void copyOtherBuckets() {
@@ -133,24 +195,19 @@ public final class Rewrite {
         batches.count(file.pageSize()); // these come in no order, so each may load a page
     }
 
-    private void copyKeys(LongConsumer progress) throws IOException {
-        BitSet staying = new BitSet();
-        BitSet dropped = new BitSet();
-        settleKeys(staying, dropped);
-        if (goal.bump() > 0) {
-            long start = Math.addExact(goal.revision(), goal.bump());
-            copyRecords(start, staying, progress);
-            RestoredMember.bump(batches.writer(), start);
-        } else {
-            long at = Math.max(goal.compactRevision(), source.facts().compactRevision());
-            copyRecords(at, source.survivors(at, true, scratch), progress);
-            if (!dropped.isEmpty()) delete(dropped);
-        }
-    }
-
-    /** Sorts the revision's keys by whether they stay, and gives those that do their lease. */
-    private void settleKeys(BitSet staying, BitSet dropped) throws IOException {
-        try (NewestRecords newest = source.newest(goal.revision(), key -> !key.isEmpty(), scratch)) {
+    /**
+     * Sorts the revision's keys by whether they stay, and gives those that do their lease.
+     *
+     * @return the number of records up to the compact revision
+     */
+    private int settleKeys(long compactRevision, @Nullable Reuse reuse) throws IOException {
+        int[] compactable = {0};
+        Database.RecordVisitor survey = (ordinal, key, record) -> {
+            progress.accept((key.length() + record.length()) / 2);
+            if (RevisionKey.main(key) <= compactRevision) compactable[0]++;
+            if (reuse != null) reuse.see(key, record);
+        };
+        try (NewestRecords newest = source.newest(goal.revision(), key -> !key.isEmpty(), scratch, survey)) {
             for (NewestRecords.Entry entry; (entry = newest.nextLive()) != null; ) {
                 if (entry.lease() != 0 && goal.dropLeases()) {
                     dropped.set(entry.ordinal());
@@ -160,19 +217,20 @@ public final class Rewrite {
                 }
             }
         }
-        keys = staying.cardinality();
+        return compactable[0];
     }
 
-    private void copyRecords(long compactRevision, BitSet survivors, LongConsumer progress) throws IOException {
-        source.records(goal.revision(), (ordinal, key, record) -> {
-            progress.accept(key.length() + record.length());
-            if (RevisionKey.main(key) <= compactRevision && !survivors.get(ordinal)) return;
-            Database.update(fingerprint, record);
-            batches.put(RECORDS, Bytes.of(key.toByteArray()), Bytes.of(record.toByteArray()));
-        });
-        if (compactRevision < 0) return;
-        batches.put(META, StoredKeys.SCHEDULED, RevisionKey.put(compactRevision, 0));
-        batches.put(META, StoredKeys.FINISHED, RevisionKey.put(compactRevision, 0));
+    private void copyRecords(long compactRevision, BitSet survivors, Path target) throws IOException {
+        try (DiskFile written = BoltAccess.DISK.open(target, Disk.Open.WRITE);
+                WriteBehind disk = new WriteBehind(written::datasync, WriteBehind.LARGE_STEP_BYTES)) {
+            source.records(goal.revision(), (ordinal, key, record) -> {
+                progress.accept((key.length() + record.length()) / 2);
+                if (RevisionKey.main(key) <= compactRevision && !survivors.get(ordinal)) return;
+                Database.update(fingerprint, record);
+                batches.put(RECORDS, key, record);
+                disk.wrote(record.length());
+            });
+        }
     }
 
     private void delete(BitSet ordinals) throws IOException {
@@ -190,19 +248,15 @@ public final class Rewrite {
         member.setIndex(batches.writer());
     }
 
-    private Result finish() throws IOException {
-        batches.commit();
-        try (BoltSnapshot state = file.snapshot()) {
-            DatabaseFacts facts = DatabaseFacts.of(state);
-            for (long number : List.of(facts.revision(), facts.compactRevision(), facts.authRevision())) {
-                Database.update(fingerprint, MetaKeys.number(number));
-            }
-            BoltBucket leases = BoltAccess.bucket(state, Bucket.LEASE);
-            BoltCursor cursor = leases.pass();
-            for (boolean more = cursor.first(); more; more = cursor.next()) {
-                Database.update(fingerprint, cursor.value());
-            }
-            return new Result(facts, keys, leases.keyCount(), guessedLeases, (int) fingerprint.getValue());
+    private Result result(BoltSnapshot state, DatabaseFacts facts) throws IOException {
+        for (long number : List.of(facts.revision(), facts.compactRevision(), facts.authRevision())) {
+            Database.update(fingerprint, MetaKeys.number(number));
         }
+        BoltBucket leases = BoltAccess.bucket(state, Bucket.LEASE);
+        BoltCursor cursor = leases.pass();
+        for (boolean more = cursor.first(); more; more = cursor.next()) {
+            Database.update(fingerprint, cursor.value());
+        }
+        return new Result(facts, staying.cardinality(), leases.keyCount(), guessedLeases, (int) fingerprint.getValue());
     }
 }

@@ -10,6 +10,7 @@ import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.io.GradualOutput;
 import io.binnacle.io.GradualShrink;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.io.WriteBehind;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.toolkit.cli.Log;
@@ -54,7 +55,7 @@ final class Base implements Closeable {
         Path path = Files.createTempFile(context.scratch(), "base", ".db");
         try {
             Instant taken = fetch(context, member, path);
-            try (Database database = Database.open(path)) {
+            try (Database database = Database.open(path, context::progress)) {
                 DatabaseFacts facts = database.facts();
                 file = new BaseFile(path, true, facts.revision(), taken, isFinal, context::progress);
                 compactRevision = Math.max(0, facts.compactRevision());
@@ -87,13 +88,13 @@ final class Base implements Closeable {
         LongWork work =
                 new LongWork(context::nanoTime, text -> context.progress("still fetching the snapshot: " + text));
         AtomicLong fetchedBytes = new AtomicLong();
-        try (GradualOutput out =
-                new GradualOutput(FileChannel.open(path, StandardOpenOption.WRITE), GradualOutput.STEP_BYTES)) {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE);
+                WriteBehind disk = new WriteBehind(() -> file.force(false), GradualOutput.STEP_BYTES)) {
             member.snapshot((part, remainingBytes) -> {
                 taken.compareAndSet(null, context.now());
                 context.settings().baseLimit().await(part.remaining());
                 long doneBytes = fetchedBytes.addAndGet(part.remaining());
-                out.write(part);
+                while (part.hasRemaining()) disk.wrote(file.write(part));
                 work.reached(doneBytes, doneBytes + remainingBytes);
             });
         } catch (IOException e) {

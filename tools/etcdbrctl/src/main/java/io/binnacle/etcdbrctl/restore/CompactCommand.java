@@ -152,7 +152,7 @@ public final class CompactCommand {
     }
 
     private DatabaseFacts fold(Plan plan, Scratch scratch, Path database) throws IOException {
-        PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), true);
+        PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), true, true);
         try (Replayed past = new PlanReplayer(
                         archive, scratch.path(), mode, RestoreProgress.logged(log::info), log::warn)
                 .reach(moment, plan)) {

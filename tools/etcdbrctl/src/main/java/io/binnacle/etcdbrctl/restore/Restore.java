@@ -17,6 +17,7 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.InitialCluster;
+import io.binnacle.restore.Loan;
 import io.binnacle.restore.RestoredTerm;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
@@ -128,12 +129,14 @@ public final class Restore {
             PlanReplayer replayer = replayer(replayDirectory(first), true);
             Result staged;
             long term;
+            boolean lent;
             try (Replayed past = replayer.reach(moment, target)) {
                 staged = write(past, catalog, cluster, database);
                 term = term(past.database().appliedTerm(), catalog);
+                lent = Loan.isOpen(past.database());
             }
-            Result restored =
-                    install(staged, new InitialCluster(cluster.members(), staged.clusterId()), term, members, database);
+            stage(staged, new InitialCluster(cluster.members(), staged.clusterId()), term, members, database);
+            Result restored = install(staged, members, lent);
             new SystemDisk().deleteTree(replayDirectory(first));
             progress.begin(RestoreProgress.Phase.DONE, 0, restored.revision());
             return restored;
@@ -169,7 +172,7 @@ public final class Restore {
 
     /** A replayer with these settings. One that is not {@code real} leaves the store untouched. */
     PlanReplayer replayer(Path directory, boolean real) {
-        PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), real);
+        PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), real, !real);
         return new PlanReplayer(archive, directory, mode, progress, warnings);
     }
 
@@ -243,7 +246,9 @@ public final class Restore {
         LeasePolicy leases = settings.leases();
         Rewrite.Goal goal = new Rewrite.Goal(
                 past.revision(), compactRevision > 0 ? compactRevision : -1, bump, past.leases(leases), leases.drop());
-        Rewrite.Result written = Rewrite.write(past.database(), goal, cluster, database, progress::add);
+        long quotaBytes = settings.quotaBytes() > 0 ? settings.quotaBytes() : ETCD_QUOTA_BYTES;
+        Rewrite.Result written =
+                Rewrite.writeOrReuse(past.database(), goal, cluster, database, progress::add, quotaBytes);
         progress.add(bytes - progress.doneBytes());
         return written;
     }
@@ -264,13 +269,14 @@ public final class Restore {
         }
     }
 
-    private Result install(
+    private void stage(
             Result staged, InitialCluster cluster, long term, SortedMap<String, DataDirectory> members, Path database)
             throws IOException {
-        progress.begin(RestoreProgress.Phase.INSTALLING, 0, staged.revision());
+        progress.begin(
+                RestoreProgress.Phase.INSTALLING, (members.size() - 1) * Files.size(database), staged.revision());
         for (Map.Entry<String, DataDirectory> member : members.entrySet()) {
             if (!member.getKey().equals(members.firstKey())) {
-                Files.copy(database, member.getValue().stageDatabase());
+                member.getValue().stageCopy(database, progress::add);
             }
             member.getValue().stage(settings.once());
             member.getValue().stageLog(cluster, member.getKey(), term);
@@ -283,9 +289,15 @@ public final class Restore {
                             + Log.describe(e));
         }
         if (settings.claim() == RestoreSettings.Claim.REPLACES) accept(staged.clusterId());
+    }
+
+    /** {@code lent} says whether the first member's database is the replay's file. */
+    private Result install(Result staged, SortedMap<String, DataDirectory> members, boolean lent) throws IOException {
+        DataDirectory first = members.firstEntry().getValue();
         List<Path> quarantines = new ArrayList<>();
         for (DataDirectory directory : members.reversed().values()) { // the first one holds the replay
-            Path old = directory.install(Instant.now());
+            Path old =
+                    directory.install(Instant.now(), lent && directory.equals(first) ? replayDirectory(first) : null);
             if (old != null) quarantines.addFirst(old);
         }
         return new Result(

@@ -9,11 +9,13 @@ import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.journal.Item;
-import io.binnacle.base.text.LongWork;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
+import io.binnacle.io.GradualOutput;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.io.WriteBehind;
 import io.binnacle.restore.Database;
+import io.binnacle.restore.Loan;
 import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.restore.Replay;
 import io.binnacle.toolkit.cli.Log;
@@ -49,12 +51,13 @@ public final class PlanReplayer {
      * @param fetchers the number of parallel downloads
      * @param skipHashCheck whether to accept a base with a wrong checksum or none
      * @param pinned whether to write a pin into the store
+     * @param besideMember whether a member may be using the disk, which then gets the writes in small steps
      */
-    public record Mode(int fetchers, boolean skipHashCheck, boolean pinned) {
+    public record Mode(int fetchers, boolean skipHashCheck, boolean pinned, boolean besideMember) {
         /** For a look at the past that leaves no trace. */
-        public static final Mode LOOK = new Mode(FETCHERS, false, false);
+        public static final Mode LOOK = new Mode(FETCHERS, false, false, true);
         /** For a throwaway database whose objects must not vanish meanwhile. */
-        public static final Mode PINNED = new Mode(FETCHERS, false, true);
+        public static final Mode PINNED = new Mode(FETCHERS, false, true, true);
     }
 
     private final Archive archive;
@@ -145,13 +148,14 @@ public final class PlanReplayer {
         String name = UUID.nameUUIDFromBytes(origin.getBytes(StandardCharsets.UTF_8)) + ".db";
         Path file = directory.resolve(name);
         disk.createDirectories(directory);
+        Loan.recall(file);
         if (!disk.exists(file)) {
             progress.begin(RestoreProgress.Phase.BASE, base.storedBytes(), plan.revision());
             Path part = directory.resolve("base");
-            LongWork work = longWork("reading the full snapshot");
-            archive.reader().readBase(base, part, mode.skipHashCheck(), bytes -> {
+            int stepBytes = mode.besideMember() ? GradualOutput.STEP_BYTES : WriteBehind.LARGE_STEP_BYTES;
+            archive.reader().readBase(base, part, mode.skipHashCheck(), stepBytes, bytes -> {
                 pin.renew();
-                advance(work, bytes);
+                progress.add(bytes);
             });
             try (DiskFile written = disk.open(part, Disk.Open.WRITE)) {
                 written.sync();
@@ -167,7 +171,7 @@ public final class PlanReplayer {
     private Replay open(Item base, Path file) throws IOException {
         try {
             // Synced even if it is thrown away, so that the disk gets the writes in small steps.
-            return Replay.open(file, true);
+            return Replay.open(file, true, progress::note);
         } catch (MalformedDatabase e) {
             disk.delete(file);
             throw new DamagedObject(base.path(), Log.describe(e), e);
@@ -185,7 +189,6 @@ public final class PlanReplayer {
                 RestoreProgress.Phase.DELTAS,
                 deltas.stream().mapToLong(Item::storedBytes).sum(),
                 plan.revision());
-        LongWork work = longWork("replaying the changes");
         try (Prefetch prefetch = new Prefetch(archive.reader(), deltas, directory, mode.fetchers())) {
             for (Item delta : deltas) {
                 try (DeltaReader reader = prefetch.next()) {
@@ -199,18 +202,9 @@ public final class PlanReplayer {
                 replay.confirm();
                 pin.renew();
                 progress.reached(Math.min(replay.revision(), plan.revision()));
-                advance(work, delta.storedBytes());
+                progress.add(delta.storedBytes());
             }
         }
         return time;
-    }
-
-    private LongWork longWork(String doing) {
-        return new LongWork(System::nanoTime, text -> progress.note("still " + doing + ": " + text));
-    }
-
-    private void advance(LongWork work, long bytes) {
-        progress.add(bytes);
-        work.reached(progress.doneBytes(), progress.totalBytes());
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.toolkit.restore;
 
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.text.LongWork;
 import java.util.Locale;
 import java.util.function.Consumer;
 
@@ -8,13 +9,20 @@ import java.util.function.Consumer;
 public final class RestoreProgress {
     /** The steps of a restore. */
     public enum Phase {
-        WAITING,
-        BASE,
-        DELTAS,
-        WRITING,
-        INSTALLING,
-        DONE,
-        FAILED;
+        WAITING(""),
+        BASE("reading the full snapshot"),
+        DELTAS("replaying the changes"),
+        WRITING("writing the database"),
+        INSTALLING("copying the database for the other members"),
+        DONE(""),
+        FAILED("");
+
+        /** What the log says of a phase that counts bytes. */
+        private final String doing;
+
+        Phase(String doing) {
+            this.doing = doing;
+        }
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -23,6 +31,7 @@ public final class RestoreProgress {
 
     private final Consumer<RestoreProgress> listener;
     private final Consumer<String> notes;
+    private final LongWork work;
     private Phase phase = Phase.WAITING;
     private long beganNanos = System.nanoTime();
     private long doneBytes;
@@ -44,6 +53,7 @@ public final class RestoreProgress {
     public RestoreProgress(Consumer<RestoreProgress> listener, Consumer<String> notes) {
         this.listener = listener;
         this.notes = notes;
+        work = new LongWork(System::nanoTime, text -> notes.accept("still " + phase().doing + ": " + text));
     }
 
     /** Progress that is polled, and logged while a step takes long. */
@@ -70,6 +80,7 @@ public final class RestoreProgress {
         synchronized (this) {
             doneBytes = Math.min(totalBytes, doneBytes + bytes);
         }
+        work.reached(doneBytes(), totalBytes());
         listener.accept(this);
     }
 

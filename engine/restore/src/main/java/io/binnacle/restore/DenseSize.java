@@ -1,0 +1,31 @@
+package io.binnacle.restore;
+
+/** Estimates the room that records take in a new database, where a leaf holds two or as many as fit in a page. */
+final class DenseSize {
+    private static final int LEAF_HEADER_BYTES = 16;
+    private static final int RECORD_HEADER_BYTES = 16;
+
+    private final int pageSize;
+    private long closedBytes;
+    private long leafBytes = LEAF_HEADER_BYTES;
+    private int leafRecords;
+
+    DenseSize(int pageSize) {
+        this.pageSize = pageSize;
+    }
+
+    /** Adds the next record, by the length of its key and value together. */
+    void add(int length) {
+        if (leafRecords >= 2 && leafBytes + RECORD_HEADER_BYTES + length > pageSize) {
+            closedBytes = bytes();
+            leafBytes = LEAF_HEADER_BYTES;
+            leafRecords = 0;
+        }
+        leafBytes += RECORD_HEADER_BYTES + length;
+        leafRecords++;
+    }
+
+    long bytes() {
+        return closedBytes + Math.ceilDiv(leafBytes, pageSize) * pageSize;
+    }
+}
