@@ -8,6 +8,7 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
@@ -17,6 +18,8 @@ import java.util.stream.IntStream;
 public final class Request {
 
     private static final int DIGITS = 10;
+    private static final int LINE_BYTES = 64;
+    private static final int FIELD_BYTES = 16;
     private static final int COMPARE_GREATER = 1;
     private static final int COMPARE_VERSION = 0;
     private static final int VERSION_OPERAND = 4;
@@ -26,7 +29,15 @@ public final class Request {
     /** The offset of the digits in each numbered key. */
     private final int[] digitsAt;
 
+    /** How many bytes at the end of the message are a value that differs from key to key. */
+    private final int varyingBytes;
+
     private Request(Method method, Bytes message, int... digitsAt) {
+        this(method, 0, message, digitsAt);
+    }
+
+    private Request(Method method, int varyingBytes, Bytes message, int... digitsAt) {
+        this.varyingBytes = varyingBytes;
         this.method = method;
         this.message = message.toByteArray();
         this.digitsAt = digitsAt;
@@ -35,6 +46,14 @@ public final class Request {
     /** A put of a value of this size to the prefix's key 0. */
     public static Request put(String prefix, int valueBytes) {
         return withNumber(Method.PUT, new Put(key(prefix, 0), value(valueBytes), 0, false, false, false), prefix);
+    }
+
+    /** The same with a text in which each key has some fields of its own, so that a store compresses six times. */
+    public static Request putObject(String prefix, int valueBytes) {
+        byte[] text = value(valueBytes).toByteArray();
+        for (int at = 0; at < text.length; at++) text[at] = (byte) ('a' + Math.floorMod(text[at], 26));
+        Request put = withNumber(Method.PUT, new Put(key(prefix, 0), Bytes.of(text), 0, false, false, false), prefix);
+        return new Request(Method.PUT, valueBytes, Bytes.of(put.message), put.digitsAt);
     }
 
     /** A get of the prefix's key 0. */
@@ -118,7 +137,15 @@ public final class Request {
                 rest /= 10;
             }
         }
+        if (varyingBytes > 0) vary(copy, new SplittableRandom(number));
         return copy;
+    }
+
+    private void vary(byte[] copy, SplittableRandom random) {
+        for (int line = copy.length - varyingBytes; line + LINE_BYTES <= copy.length; line += LINE_BYTES) {
+            for (int at = 0; at < FIELD_BYTES; at++)
+                copy[line + at] = (byte) Character.forDigit(random.nextInt(16), 16);
+        }
     }
 
     /** The same request for the key with this number. */

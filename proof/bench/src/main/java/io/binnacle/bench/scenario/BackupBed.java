@@ -74,11 +74,7 @@ final class BackupBed {
 
     /** Replaces the stopped server's data with the newest backup, and checks that the server then has this hash. */
     void restore(long hash) throws IOException, InterruptedException {
-        try (Stream<Path> objects = Files.list(directory.resolve("store/v2"))) {
-            figures.less(
-                    "stored MB",
-                    objects.mapToLong(each -> each.toFile().length()).sum() / 1e6);
-        }
+        noteStored();
         try (WatchedProcess restore = start(NICE, "restore", "--data-dir=" + bed.emptyData())) {
             WatchedProcess.Usage usage = restore.awaitExit();
             noteTimes("restore", usage);
@@ -86,6 +82,37 @@ final class BackupBed {
         }
         try (MeasuredServer server = bed.again()) {
             figures.check(ServerState.hash(server) == hash, "the restored store has another HashKV");
+        }
+    }
+
+    /** Restores the newest backup into a directory that is then deleted, and checks what the summary says. */
+    WatchedProcess.Usage restore(String what, Path data, long keys, long revision)
+            throws IOException, InterruptedException {
+        WatchedProcess.Usage usage = measure(what, "restore", "--data-dir=" + data, "--output=json");
+        String summary = Files.readString(directory.resolve("restore.log"));
+        figures.check(
+                summary.contains("\"keys\":" + keys + ",") && summary.contains("\"revision\":" + revision + ","),
+                what + " brought back other keys or another revision");
+        Directories.delete(data);
+        return usage;
+    }
+
+    /** Runs a command to its end at normal priority, and notes its costs. */
+    WatchedProcess.Usage measure(String what, String command, String... flags)
+            throws IOException, InterruptedException {
+        try (WatchedProcess process = start(List.of(), command, flags)) {
+            WatchedProcess.Usage usage = process.awaitExit();
+            noteTimes(what, usage);
+            notePeak(what, usage);
+            return usage;
+        }
+    }
+
+    void noteStored() throws IOException {
+        try (Stream<Path> objects = Files.list(directory.resolve("store/v2"))) {
+            figures.less(
+                    "stored MB",
+                    objects.mapToLong(each -> each.toFile().length()).sum() / 1e6);
         }
     }
 

@@ -91,6 +91,7 @@ public final class Scenarios {
                 new Everyday(),
                 new Restarts(),
                 new BackupBeside(),
+                new Restores(),
                 new LargeCluster(),
                 new LargeMember(10),
                 new LargeMember(30));
