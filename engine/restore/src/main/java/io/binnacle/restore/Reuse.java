@@ -29,6 +29,7 @@ final class Reuse implements AutoCloseable {
     /** From a little more on, a restore compacts the history. */
     private static final double NEAR_QUOTA = 0.75;
 
+    private static final int SAMPLED_REVISIONS = 100;
     private static final Bytes RECORDS = Bucket.KEY.bucketName();
 
     private final Database source;
@@ -38,17 +39,26 @@ final class Reuse implements AutoCloseable {
     private final CRC32C fingerprint = new CRC32C();
 
     /** Begins to check the source's pages on another thread, unless the file is plainly of no use. */
-    Reuse(Database source, long revision, int pageSize, long quotaBytes) throws IOException {
+    Reuse(Database source, Rewrite.Goal goal, int pageSize, long quotaBytes) throws IOException {
         this.source = source;
         this.quotaBytes = quotaBytes;
         dense = new DenseSize(pageSize);
         BoltFile file = source.file();
         if (!Loan.isOpen(source)
-                && source.facts().revision() == revision
+                && source.facts().revision() == goal.revision()
                 && file.pageSize() == pageSize
-                && isSmall(file.liveBytes())) {
+                && isSmall(file.liveBytes())
+                && !replacesRecord(goal.bump() > 0 ? goal.revision() : goal.compactRevision())) {
             check.submit(source::checkQuietly);
         }
+    }
+
+    /** Whether one of the last changes up to a new compact revision replaces a record, as is usual in Kubernetes. */
+    private boolean replacesRecord(long compactRevision) throws IOException {
+        long first = Math.max(Math.max(source.facts().compactRevision(), compactRevision - SAMPLED_REVISIONS), 0) + 1;
+        boolean[] found = {false};
+        source.changes(first, compactRevision, (delete, pair) -> found[0] |= delete || pair.version() > 1);
+        return found[0];
     }
 
     private boolean isSmall(long neededBytes) {

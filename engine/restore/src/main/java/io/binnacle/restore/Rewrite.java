@@ -104,7 +104,7 @@ public final class Rewrite {
     public static Result writeOrReuse(
             Database source, Goal goal, InitialCluster cluster, Path target, LongConsumer progress, long quotaBytes)
             throws IOException {
-        try (Reuse reuse = new Reuse(source, goal.revision(), OPTIONS.pageSize(), quotaBytes)) {
+        try (Reuse reuse = new Reuse(source, goal, OPTIONS.pageSize(), quotaBytes)) {
             return write(source, goal, cluster, target, progress, reuse);
         }
     }
