@@ -17,7 +17,6 @@ import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -354,18 +353,14 @@ public final class Database implements Closeable {
 
     /** Visits the records up to a revision, oldest first. */
     void records(long revision, RecordVisitor visitor) throws IOException {
+        LongConsumer progress = BoltAccess.pass(file, "reading the records", notes);
         BoltAccess.run(path, () -> {
-            BoltCursor cursor = BoltAccess.bucket(state, Bucket.KEY).pass();
-            LongConsumer progress = BoltAccess.pass(file, "reading the records", notes);
-            int ordinal = 0;
-            for (boolean more = cursor.first(); more; more = cursor.next()) {
-                Bytes key = cursor.key();
-                if (BoltAccess.revision(key) > revision) return;
-                if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
-                visitor.record(ordinal, key, cursor.value());
-                ordinal = Math.incrementExact(ordinal);
-                progress.accept(key.length() + cursor.valueLength());
-            }
+            RecordFeed feed =
+                    new RecordFeed(BoltAccess.bucket(state, Bucket.KEY).cursor(), revision);
+            feed.visit((ordinal, key, record) -> {
+                visitor.record(ordinal, key, record);
+                progress.accept(key.length() + record.length());
+            });
         });
     }
 

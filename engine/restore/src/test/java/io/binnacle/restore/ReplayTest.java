@@ -105,6 +105,29 @@ final class ReplayTest {
     }
 
     @Test
+    void recordsOfEverySizeAreVisitedInOrderAndAFailedPassLeavesTheFileOpen() throws IOException {
+        Random random = Seed.random();
+        KeyValue[] puts = new KeyValue[4000];
+        for (int at = 0; at < puts.length; at++) {
+            byte[] value = new byte[at % 1500 < 3 ? 300_000 : at < 2000 ? random.nextInt(10) : random.nextInt(3000)];
+            random.nextBytes(value);
+            puts[at] = new KeyValue(Bytes.utf8("k" + at), at + 2, at + 2, 1, Bytes.of(value), 0);
+        }
+        try (Database database = replayed(base, puts)) {
+            assertThatThrownBy(() -> database.records(Long.MAX_VALUE, (ordinal, key, record) -> {
+                        if (ordinal == 2500) throw new IOException("enough");
+                    }))
+                    .hasMessage("enough");
+            List<Integer> visited = new ArrayList<>();
+            database.records(3901, (ordinal, key, record) -> {
+                assertThat(record).isEqualTo(puts[visited.size()].encoded());
+                visited.add(ordinal);
+            });
+            assertThat(visited).hasSize(3900).endsWith(3899);
+        }
+    }
+
+    @Test
     void gapsDisorderAndOtherHistoriesAreRefused() throws IOException {
         replayed(base, put("a", 2, 0)).close();
         assertThatThrownBy(() -> replayed(base, put("a", 5, 0))).hasMessage("revisions 3 to 4 are missing");

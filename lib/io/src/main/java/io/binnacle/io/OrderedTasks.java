@@ -53,6 +53,13 @@ public final class OrderedTasks<T> implements AutoCloseable {
         }
     }
 
+    /** Like {@link #close}, but lets all tasks run to their end, even if the owner has been interrupted. */
+    public void drain() {
+        boolean interrupted = Thread.interrupted();
+        threads.close();
+        if (interrupted) Thread.currentThread().interrupt();
+    }
+
     /** Drops the waiting tasks, interrupts the running ones and waits for their end. */
     @Override
     public void close() {
