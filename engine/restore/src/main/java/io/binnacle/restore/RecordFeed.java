@@ -20,7 +20,7 @@ final class RecordFeed {
     private static final int AHEAD_BATCHES_MAX = 3;
 
     /** Records whose values lie in {@code memory}, unless one is {@code large} and has its own. */
-    private record Batch(byte[] memory, List<Bytes> keys, List<Bytes> values, boolean large, boolean last) {}
+    private record Batch(Bytes memory, List<Bytes> keys, List<Bytes> values, boolean large, boolean last) {}
 
     private final BoltCursor cursor;
     private final long revision;
@@ -51,7 +51,7 @@ final class RecordFeed {
                     ordinal = Math.incrementExact(ordinal);
                 }
                 if (batch.last) return;
-                spare.add(batch.memory);
+                spare.add(batch.memory.array());
             }
         } finally {
             ahead.drain(); // an interrupt would close the database's file
@@ -68,7 +68,7 @@ final class RecordFeed {
             int length = cursor.valueLength();
             if (used > 0 && used + length > memory.length) break;
             Bytes key = cursor.key();
-            if (BoltAccess.revision(key) > revision) return new Batch(memory, keys, values, false, true);
+            if (BoltAccess.revision(key) > revision) return new Batch(Bytes.of(memory), keys, values, false, true);
             keys.add(key);
             if (length > memory.length) {
                 values.add(cursor.value());
@@ -79,6 +79,6 @@ final class RecordFeed {
             used += length;
         }
         more = onRecord;
-        return new Batch(memory, keys, values, used > memory.length, !onRecord);
+        return new Batch(Bytes.of(memory), keys, values, used > memory.length, !onRecord);
     }
 }

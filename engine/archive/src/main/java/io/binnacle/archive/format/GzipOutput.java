@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.io.OrderedTasks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class GzipOutput extends OutputStream {
     private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
 
     /** The input array is handed back for another piece. */
-    private record Packed(ByteArrayOutputStream output, byte[] input) {}
+    private record Packed(ByteArrayOutputStream output, Bytes input) {}
 
     private final OutputStream out;
     private final OrderedTasks<Packed> packing = new OrderedTasks<>("gzip", THREADS);
@@ -80,7 +81,7 @@ final class GzipOutput extends OutputStream {
     private byte[] writeOldest() throws IOException {
         Packed oldest = packing.next();
         oldest.output.writeTo(out);
-        return oldest.input;
+        return oldest.input.array();
     }
 
     private static Packed pack(byte[] input, int start, int end, boolean last) {
@@ -99,7 +100,7 @@ final class GzipOutput extends OutputStream {
         } finally {
             deflater.end();
         }
-        return new Packed(output, input);
+        return new Packed(output, Bytes.of(input));
     }
 
     /** Completes the member and closes the target. */

@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.io.OrderedTasks;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,12 +22,10 @@ final class Stage extends BlockInput {
         int fill(byte[] block) throws IOException;
     }
 
-    private record Block(byte[] bytes, int length) {}
-
     private final Source source;
     private final Closeable owned;
-    private final OrderedTasks<Block> ahead;
-    private Block current = new Block(new byte[0], 0);
+    private final OrderedTasks<Bytes> ahead;
+    private Bytes current = Bytes.EMPTY;
     private int at;
     private int blocks;
 
@@ -45,10 +44,10 @@ final class Stage extends BlockInput {
 
     @Override
     int readSome(byte[] to, int offset, int length) throws IOException {
-        if (at == current.length && current.length == current.bytes.length) advance();
-        if (at == current.length) return -1;
-        int count = Math.min(length, current.length - at);
-        System.arraycopy(current.bytes, at, to, offset, count);
+        if (at == current.length() && (blocks == 0 || at == BLOCK_BYTES)) advance();
+        if (at == current.length()) return -1;
+        int count = Math.min(length, current.length() - at);
+        System.arraycopy(current.array(), at, to, offset, count);
         at += count;
         return count;
     }
@@ -60,7 +59,7 @@ final class Stage extends BlockInput {
                 current = fill(new byte[BLOCK_BYTES]);
                 blocks = 1;
             } else {
-                refill(current.bytes);
+                refill(current.array());
                 // The window widens with each block, so that its memory is in proportion to the source.
                 if (blocks < BLOCKS) {
                     blocks++;
@@ -79,12 +78,12 @@ final class Stage extends BlockInput {
         ahead.submit(() -> fill(bytes));
     }
 
-    private Block fill(byte[] bytes) throws IOException {
-        if (spent) return new Block(bytes, 0);
+    private Bytes fill(byte[] bytes) throws IOException {
+        if (spent) return Bytes.EMPTY;
         spent = true;
         int length = source.fill(bytes);
         spent = length < bytes.length;
-        return new Block(bytes, length);
+        return Bytes.of(bytes, 0, length);
     }
 
     @Override
