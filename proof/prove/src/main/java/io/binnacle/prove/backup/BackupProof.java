@@ -89,7 +89,8 @@ public final class BackupProof {
     private Path restoreDespiteKill(long revision) throws IOException, InterruptedException {
         Path parent = Files.createDirectory(folder.directory().resolve("restored"));
         Path data = parent.resolve("data");
-        List<String> flags = folder.flags("--data-dir=" + data, "--to-revision=" + revision);
+        // The member comes back at another address, where it might be a drill.
+        List<String> flags = folder.flags("--data-dir=" + data, "--to-revision=" + revision, "--accept");
         Process process = folder.start("restore", flags);
         try {
             Waiting.until(
