@@ -33,8 +33,8 @@ import java.util.concurrent.Executors;
  */
 public final class Prove {
     private static final String USAGE = """
-        usage: bin/prove [--ordinary-network] [NAME] [--server ours|slow|etcd] [--count N] [--seed N] [--part N]
-                         [--parallel N] [--keep-going] [--resume COMMIT] [--no-record] [--rows ROW,…]
+        usage: bin/prove [--ordinary-network] [NAME] [--server ours|slow|etcd|standby] [--count N] [--seed N]
+                         [--part N] [--parallel N] [--keep-going] [--resume COMMIT] [--no-record] [--rows ROW,…]
                          [--processors N] [--minutes N]
           NAME is one of the proofs below; docs/proof.md says what each claims and counts. Without it, all run that
             have no verdict for this commit in docs/proof.md. "node SCENARIO…" plays only those, and records nothing
@@ -42,6 +42,7 @@ public final class Prove {
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
           --server slow delays the syncs of each of our members by 0 to 60 ms, anew every second
+          --server standby makes twins compare only etcd with a standby and etcd without one
           --processors N gives our members that many. Otherwise a part's seed decides, as it does the memory limit
           --rows 1,5a plays only these incidents. With it or with --server, incidents records nothing
           --rows CLONE,ROLLBACK makes twins play one script of these mishaps, and record nothing
@@ -146,8 +147,9 @@ public final class Prove {
                                 .orElseThrow(Prove::usage));
                 }
             }
-            List<String> known = proofs.equals(List.of(Proof.TWINS)) ? TwinsProof.mishaps() : IncidentsProof.rows();
-            if (!known.containsAll(rows)) throw usage();
+            boolean twins = proofs.equals(List.of(Proof.TWINS));
+            List<String> known = twins ? TwinsProof.mishaps() : IncidentsProof.rows();
+            if (!known.containsAll(rows) || (server.equals("standby") && !twins)) throw usage();
             return new Options(
                     proofs, server, rows, record, seed, count, part, parallel, processors, keepGoing, begunOn, until);
         }
@@ -162,6 +164,7 @@ public final class Prove {
         Optional<ServerCommand> server = switch (options.server) {
             case "", "ours" -> OurServer.find();
             case "slow" -> Optional.of(OurServer.onSlowDisks());
+            case "standby" -> OurServer.onlyAsStandby();
             case "etcd" -> RealEtcd.v37().map(RealEtcd::server);
             default -> throw usage();
         };

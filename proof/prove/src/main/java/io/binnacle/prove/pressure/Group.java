@@ -3,6 +3,8 @@ package io.binnacle.prove.pressure;
 import com.google.protobuf.ByteString;
 import io.binnacle.prove.pressure.Role.Access;
 import io.binnacle.prove.pressure.Role.Pace;
+import io.binnacle.prove.process.SlowLink;
+import io.binnacle.prove.process.SlowLink.Speed;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,13 +38,19 @@ final class Group implements AutoCloseable {
         paused = access.pace() == Pace.PAUSED;
         readsFromNanos = System.nanoTime() + (paused ? PAUSE.toNanos() : 0);
         boolean slow = access.pace() == Pace.SLOW || access.pace() == Pace.LASTINGLY_SLOW;
-        link = slow ? new SlowLink(server, Duration.ofSeconds(access.pace() == Pace.SLOW ? 4 : 14)) : null;
+        link = slow ? slowLink(server, Duration.ofSeconds(access.pace() == Pace.SLOW ? 4 : 14)) : null;
         InetSocketAddress address = link == null ? server : link.address();
         if (access.json()) connections.add(new JsonConnection(address));
         while (!access.json() && connections.size() < access.connections()) {
             connections.add(new GrpcConnection(
                     address, grpc -> slow ? grpc.flowControlWindow(SLOW_WINDOW_BYTES) : grpc, tally::loseConnection));
         }
+    }
+
+    private static SlowLink slowLink(InetSocketAddress server, Duration slow) throws IOException {
+        long fastFromNanos = System.nanoTime() + slow.toNanos();
+        InetSocketAddress anyPort = new InetSocketAddress(server.getAddress(), 0);
+        return new SlowLink(anyPort, server, () -> System.nanoTime() < fastFromNanos ? Speed.SLOW : Speed.FULL);
     }
 
     Connection connection(int client) {

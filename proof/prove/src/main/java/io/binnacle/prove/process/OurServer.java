@@ -15,11 +15,19 @@ public final class OurServer {
     /** The name of {@link #onSlowDisks}. */
     public static final String ON_SLOW_DISKS = "binnacle on slow disks";
 
+    /** The name of {@link #onlyAsStandby}. */
+    public static final String ONLY_AS_STANDBY = "binnacle as a standby";
+
     private static final Duration TRAINING_MAX = Duration.ofMinutes(10);
 
     private static boolean trained; // guarded by the class
 
     private OurServer() {}
+
+    /** The server, for a run of {@code twins} in which it has no cluster of its own. */
+    public static Optional<ServerCommand> onlyAsStandby() {
+        return find().map(server -> new ServerCommand(ONLY_AS_STANDBY, server.version(), server.command()));
+    }
 
     /** The server on a disk whose speed keeps changing. */
     public static ServerCommand onSlowDisks() {

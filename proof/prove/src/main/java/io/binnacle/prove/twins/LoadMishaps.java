@@ -107,7 +107,8 @@ final class LoadMishaps {
     }
 
     /** The store lives at 85 to 99% of its quota, through a restart, until the operator follows etcd's runbook. */
-    static void fill(TwinSite site, List<TwinHost> order, SplittableRandom random) throws TwinSite.Failed {
+    static void fill(TwinSite site, List<TwinHost> order, SplittableRandom random) throws IOException, TwinSite.Failed {
+        site.withStandby("the operator heeds the status", TwinStandby::heedStatus);
         TwinHost host = order.getFirst();
         String prefix = TwinSite.PREFIX + "large";
         long wantedBytes = TwinHost.QUOTA_BYTES / 100L * random.nextInt(85, 100);

@@ -133,6 +133,7 @@ final class MemberMishaps {
                         .anyMatch(host -> site.put(host)
                                 && host.client.members() instanceof CallResult.Done<MemberListResponse>(var list)
                                 && listed.addAll(list.getMembersList())));
+        listed.removeIf(site::isStandby);
         return listed;
     }
 

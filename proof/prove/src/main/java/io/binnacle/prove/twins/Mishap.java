@@ -26,7 +26,7 @@ enum Mishap {
     PROMOTION_AMONG_OTHERS(MemberMishaps::promoteAmongOthers);
 
     /**
-     * Both sites get the same order of hosts and the same random numbers. How many numbers a mishap draws must
+     * All sites get the same order of hosts and the same random numbers. How many numbers a mishap draws must
      * therefore not depend on what the servers do.
      */
     interface Play {
@@ -43,7 +43,14 @@ enum Mishap {
     void play(TwinSite site, SplittableRandom random) throws IOException, TwinSite.Failed {
         List<TwinHost> order = new ArrayList<>(site.hosts);
         Collections.shuffle(order, random);
+        site.withStandby("before " + this, TwinStandby::beginTrouble);
         play.on(site, order, random);
         site.observe("after " + this, site.hosts);
+        site.withStandby("the standby is back after " + this, standby -> standby.endTrouble(undoesWrites()));
+    }
+
+    /** Whether the voters may end up without entries that a standby has. */
+    private boolean undoesWrites() {
+        return this == RESTORE || this == OLD_MEMBER_RETURNS || this == ROLLBACK || this == FORCED_CLUSTER;
     }
 }

@@ -36,17 +36,20 @@ final class TwinHost implements AutoCloseable {
     private final SlowSync disk;
     private final ServerCommand server;
     private final int clientPort = ServerSetup.freePort();
-    private final int peerPort = ServerSetup.freePort();
+    private final String peerHost;
+    final int peerPort = ServerSetup.freePort();
     final EtcdClient client = EtcdClient.impatient(address(), Duration.ofSeconds(1));
     private List<String> identity = List.of();
     private @Nullable ServerProcess process;
     private long launchedNanos;
 
-    TwinHost(String name, Path directory, ServerCommand server) throws IOException {
+    /** The member listens on loopback, and tells its peers that it is at {@code peerHost}. */
+    TwinHost(String name, String peerHost, Path directory, ServerCommand server) throws IOException {
         this.name = name;
+        this.peerHost = peerHost;
         this.directory = Files.createDirectories(directory);
         this.disk = new SlowSync(Repository.root(), directory.resolve("delay"));
-        this.server = disk.wrap(server);
+        this.server = disk.wrap(server).under("env", "ETCD_QUOTA_BACKEND_BYTES=" + QUOTA_BYTES);
     }
 
     String address() {
@@ -54,7 +57,7 @@ final class TwinHost implements AutoCloseable {
     }
 
     String peerUrl() {
-        return "http://" + ServerSetup.LOOPBACK + ":" + peerPort;
+        return "http://" + peerHost + ":" + peerPort;
     }
 
     boolean is(Member member) {
@@ -82,8 +85,7 @@ final class TwinHost implements AutoCloseable {
 
     /** Starts the member. The flags override its usual ones, until it is killed. */
     void start(String... flags) {
-        List<String> all = new ArrayList<>(
-                List.of("--advertise-client-urls=http://" + address(), "--quota-backend-bytes=" + QUOTA_BYTES));
+        List<String> all = new ArrayList<>(List.of("--advertise-client-urls=http://" + address()));
         all.addAll(List.of(flags));
         launch(new ServerSetup(data(), ServerSetup.LOOPBACK, clientPort, peerPort, identity, all));
     }
@@ -98,6 +100,11 @@ final class TwinHost implements AutoCloseable {
         if (process != null && process.exit() != null && System.nanoTime() - launchedNanos > RESTART_NANOS) {
             launch(process.setup());
         }
+    }
+
+    /** The member's latest run, which must not have been killed. */
+    ServerProcess process() {
+        return Check.present(process);
     }
 
     boolean hasStartedSince(long nanos) {
@@ -120,7 +127,7 @@ final class TwinHost implements AutoCloseable {
      * @param ofDisk whether the guard file keeps its creation time, as in a disk snapshot; a hard link imitates that
      */
     void takeImage(boolean ofDisk) throws IOException {
-        ServerProcess member = Check.present(process);
+        ServerProcess member = process();
         Path image = directory.resolve("image");
         member.pause();
         try {

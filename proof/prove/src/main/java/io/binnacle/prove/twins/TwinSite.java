@@ -1,5 +1,6 @@
 package io.binnacle.prove.twins;
 
+import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
@@ -21,6 +22,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Three hosts that run one kind of server, their operator, and a client that knows what it wrote. Not thread-safe. */
 final class TwinSite implements AutoCloseable {
@@ -45,6 +48,11 @@ final class TwinSite implements AutoCloseable {
         void run() throws IOException, Failed;
     }
 
+    /** A part of a script that only a site with a standby plays. */
+    interface StandbySteps {
+        void run(TwinStandby standby) throws IOException, Failed;
+    }
+
     final List<TwinHost> hosts = new ArrayList<>();
     /** A fourth machine, which is no member. */
     final TwinHost spare;
@@ -59,6 +67,7 @@ final class TwinSite implements AutoCloseable {
 
     private final Path directory;
     private final RealEtcd tools;
+    private @Nullable TwinStandby standby;
     /** Who has answered with another cluster's id; empty if nobody has. */
     private String stranger = "";
 
@@ -67,11 +76,29 @@ final class TwinSite implements AutoCloseable {
     /** When the members that started last will have served for the health interval. */
     private long healthyNanos = observedNanos;
 
-    TwinSite(ServerCommand server, RealEtcd tools, Path directory) throws IOException {
+    TwinSite(ServerCommand server, String peerHost, RealEtcd tools, Path directory) throws IOException {
         this.directory = directory;
         this.tools = tools;
-        for (String name : List.of("m1", "m2", "m3")) hosts.add(new TwinHost(name, directory.resolve(name), server));
-        this.spare = new TwinHost("spare", directory.resolve("spare"), server);
+        for (String name : List.of("m1", "m2", "m3")) {
+            hosts.add(new TwinHost(name, peerHost, directory.resolve(name), server));
+        }
+        this.spare = new TwinHost("spare", peerHost, directory.resolve("spare"), server);
+    }
+
+    /** Provides a host for a standby, whose troubles the seed draws. */
+    void provideStandby(ServerCommand server, long seed) throws IOException {
+        standby = new TwinStandby(this, server, directory.resolve("far"), seed);
+    }
+
+    /** Runs the steps if this site has a standby. Every site records the point, so that the lists stay aligned. */
+    void withStandby(String claim, StandbySteps steps) throws IOException, Failed {
+        asOnePoint(claim, () -> {
+            if (standby != null) steps.run(standby);
+        });
+    }
+
+    boolean isStandby(Member member) {
+        return standby != null && standby.host.is(member);
     }
 
     /** Founds the cluster with its first hosts, and adds the others one by one. */
@@ -96,7 +123,7 @@ final class TwinSite implements AutoCloseable {
     /** Adds the last of these hosts to the cluster of the others. */
     void join(List<TwinHost> cluster) throws IOException, Failed {
         add(cluster, false);
-        observe(cluster.getLast().name + " has joined", cluster);
+        observe(cluster.getLast().name + " has joined", cluster, standby == null ? Duration.ZERO : standby.joinDelay());
     }
 
     /** Adds the last of these hosts as a learner, and waits until it serves reads. */
@@ -112,7 +139,7 @@ final class TwinSite implements AutoCloseable {
     private void add(List<TwinHost> cluster, boolean learner) throws IOException, Failed {
         TwinHost host = cluster.getLast();
         host.wipe();
-        etcdctl(
+        String printed = etcdctl(
                 cluster.getFirst(),
                 "member",
                 "add",
@@ -120,7 +147,8 @@ final class TwinSite implements AutoCloseable {
                 "--peer-urls=" + host.peerUrl(),
                 "--learner=" + learner);
         host.configure(cluster, token);
-        host.start("--initial-cluster-state=existing");
+        String members = printed.replaceAll("(?s).*ETCD_INITIAL_CLUSTER=\"(.*?)\".*", "$1"); // a standby is among them
+        host.start("--initial-cluster-state=existing", "--initial-cluster=" + members);
     }
 
     /** Runs steps that may differ between the sites. They leave one observation: their failure, or else the claim. */
@@ -160,23 +188,33 @@ final class TwinSite implements AutoCloseable {
     }
 
     /**
-     * Repeats a command until it succeeds. Refusals as "unhealthy cluster" are not timed before {@link #healthyNanos},
-     * since a slow join uses up the health interval and a fast one does not.
+     * Repeats a command until it succeeds, and returns its output. Refusals as "unhealthy cluster" are not timed before
+     * {@link #healthyNanos}, since a slow join uses up the health interval and a fast one does not.
      */
-    void etcdctl(TwinHost at, String... words) throws Failed {
-        List<String> line =
-                new ArrayList<>(List.of(tools.ctl(), "--endpoints=" + at.address(), "--command-timeout=20s"));
+    String run(String tool, TwinHost at, String... words) throws Failed {
+        List<String> line = new ArrayList<>(List.of(tool, "--endpoints=" + at.address(), "--command-timeout=20s"));
         line.addAll(List.of(words));
         AtomicLong began = new AtomicLong(System.nanoTime());
+        List<ToolRun> runs = new ArrayList<>();
         boolean done = within(SERVE_MAX, () -> {
             ToolRun run = ToolRun.of(line);
+            runs.add(run);
             if (run.exit() == 0) return true;
             boolean tooEarly = run.stderr().contains("unhealthy cluster") && System.nanoTime() - healthyNanos < 0;
             Waiting.pause(Duration.ofSeconds(1));
             if (tooEarly) began.set(System.nanoTime());
             return false;
         });
-        observeSince(began.get(), "etcdctl " + words[0], done);
+        String claim = Path.of(tool).getFileName() + " " + words[0];
+        observeSince(
+                began.get(),
+                done ? claim : claim + " (" + runs.getLast().stderr().strip() + ")",
+                done);
+        return runs.getLast().stdout();
+    }
+
+    String etcdctl(TwinHost at, String... words) throws Failed {
+        return run(tools.ctl(), at, words);
     }
 
     /** Waits for a leader among these hosts. */
@@ -187,6 +225,11 @@ final class TwinSite implements AutoCloseable {
                 () -> found.addAll(among.stream().filter(TwinHost::leads).toList());
         observeSince(began, "somebody leads", within(SERVE_MAX, led));
         return found.getFirst();
+    }
+
+    /** The three hosts and the spare. */
+    List<TwinHost> machines() {
+        return Stream.concat(hosts.stream(), Stream.of(spare)).toList();
     }
 
     List<TwinHost> except(TwinHost host) {
@@ -206,11 +249,13 @@ final class TwinSite implements AutoCloseable {
         });
     }
 
-    private boolean within(Duration time, BooleanSupplier condition) {
+    /** Waits for a condition, while the supervisors work. Returns whether it has come true. */
+    boolean within(Duration time, BooleanSupplier condition) {
         for (long end = System.nanoTime() + time.toNanos();
                 System.nanoTime() - end < 0;
                 Waiting.pause(BETWEEN_WRITES)) {
             hosts.forEach(TwinHost::supervise);
+            if (standby != null) standby.supervise();
             if (condition.getAsBoolean()) return true;
         }
         return false;
@@ -234,6 +279,10 @@ final class TwinSite implements AutoCloseable {
 
     /** Records how soon these hosts accept writes, and how many of the keys that must survive they lack. */
     void observe(String point, List<TwinHost> expected) throws Failed {
+        observe(point, expected, Duration.ZERO);
+    }
+
+    private void observe(String point, List<TwinHost> expected, Duration allowance) throws Failed {
         long began = System.nanoTime();
         Set<String> lost = new HashSet<>();
         List<TwinHost> waiting = new ArrayList<>(expected);
@@ -247,7 +296,7 @@ final class TwinSite implements AutoCloseable {
                 failure,
                 lost.size(),
                 Duration.ofNanos(observedNanos - began),
-                started ? SLACK_AFTER_START : SLACK);
+                allowance.plus(started ? SLACK_AFTER_START : SLACK));
     }
 
     /** Records whether a claim has come true, and how long that took. */
@@ -266,7 +315,8 @@ final class TwinSite implements AutoCloseable {
     }
 
     private void record(String point, String failure, int lost, Duration took, Duration slack) throws Failed {
-        String logs = hosts.stream()
+        String logs = Stream.concat(
+                        machines().stream(), Stream.ofNullable(standby).map(far -> far.host))
                 .map(host -> "\n" + host.name + ":\n" + host.log())
                 .collect(Collectors.joining());
         TwinObservation observation =
@@ -290,8 +340,9 @@ final class TwinSite implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         hosts.forEach(TwinHost::close);
         spare.close();
+        if (standby != null) standby.close();
     }
 }

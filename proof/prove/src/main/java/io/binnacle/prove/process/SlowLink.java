@@ -1,35 +1,45 @@
-package io.binnacle.prove.pressure;
+package io.binnacle.prove.process;
 
-import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /**
- * A relay on loopback that passes 128 kB/s each way on each connection, for its first seconds. gRPC's own flow
- * control takes whole messages, so a client that used it to be slow would look like one that has stopped reading.
+ * A relay on loopback that can be slow or cut. gRPC's own flow control takes whole messages, so a client that used it
+ * to be slow would look like one that has stopped reading. Thread-safe.
  */
-final class SlowLink implements AutoCloseable {
+public final class SlowLink implements AutoCloseable {
+    /** What the link passes. */
+    public enum Speed {
+        FULL,
+        /** 128 kB/s each way on each connection. */
+        SLOW,
+        /** New connections fail. What is sent on the others arrives after the cut, as TCP would repeat it. */
+        CUT
+    }
+
     private static final Duration PER_PIECE = Duration.ofMillis(125);
     private static final int PIECE_BYTES = 16_000;
     private static final int BACKLOG = 2048;
 
     private final InetSocketAddress server;
     private final ServerSocket listener;
-    private final long fastFromNanos;
+    private final Supplier<Speed> speed;
 
-    SlowLink(InetSocketAddress server, Duration slow) throws IOException {
-        this.fastFromNanos = System.nanoTime() + slow.toNanos();
+    /** Listens at {@code entrance}. Many threads ask for the speed. */
+    public SlowLink(InetSocketAddress entrance, InetSocketAddress server, Supplier<Speed> speed) throws IOException {
+        this.speed = speed;
         this.server = server;
-        listener = new ServerSocket(0, BACKLOG, server.getAddress());
+        listener = new ServerSocket(entrance.getPort(), BACKLOG, entrance.getAddress());
         Thread.startVirtualThread(this::accept);
     }
 
-    InetSocketAddress address() {
-        return new InetSocketAddress(server.getAddress(), listener.getLocalPort());
+    public InetSocketAddress address() {
+        return new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort());
     }
 
     private void accept() {
@@ -46,6 +56,7 @@ final class SlowLink implements AutoCloseable {
     private void relay(Socket client) {
         try (client;
                 Socket onward = new Socket(Proxy.NO_PROXY)) {
+            if (speed.get() == Speed.CUT) return;
             onward.setReceiveBufferSize(1 << 16); // or the kernel would read megabytes ahead
             onward.connect(server);
             Thread.startVirtualThread(() -> copy(client, onward));
@@ -60,8 +71,9 @@ final class SlowLink implements AutoCloseable {
         try (to) {
             to.setTcpNoDelay(true);
             while (true) {
-                boolean slow = System.nanoTime() < fastFromNanos;
+                boolean slow = speed.get() != Speed.FULL;
                 int length = from.getInputStream().read(piece, 0, slow ? PIECE_BYTES : piece.length);
+                while (speed.get() == Speed.CUT && !listener.isClosed()) Waiting.pause(PER_PIECE);
                 if (length < 0) return;
                 to.getOutputStream().write(piece, 0, length);
                 if (slow) Waiting.pause(PER_PIECE.multipliedBy(length).dividedBy(PIECE_BYTES));
