@@ -36,6 +36,12 @@ final class DataMishaps {
         order.getLast().start();
         site.during(2 * NOTICED_SECONDS, () -> {});
         site.observe("an old member runs", restored);
+        // By chance, etcd's leader holds an acknowledgement of the old member's, on which that panics once it is
+        // restored. Two sites of etcd can be compared only without that chance.
+        if (site.runsEtcd) {
+            order.getLast().kill();
+            restored.forEach(TwinHost::start);
+        }
         site.restore(order.getLast());
     }
 
