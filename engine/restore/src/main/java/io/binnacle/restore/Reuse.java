@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
  * <ul>
  *   <li>Its pages pass {@code bbolt check}, and have the usual size.
  *   <li>It is at most 5% larger, and not so near the quota that the difference could count.
- *   <li>Its free pages are overwritten, since they hold what the cluster has deleted.
+ *   <li>Its free pages are overwritten and its unused end is cut off, since they hold what the cluster has deleted.
  * </ul>
  */
 final class Reuse implements AutoCloseable {
@@ -96,6 +96,7 @@ final class Reuse implements AutoCloseable {
     DatabaseFacts takeOver(BoltSnapshot rest) throws IOException {
         BoltFile file = source.file();
         file.wipeFreePages();
+        file.shrink(Long.MAX_VALUE);
         Batches batches = new Batches(file);
         for (Bytes name : rest.bucketNames()) {
             if (!name.equals(RECORDS)) {

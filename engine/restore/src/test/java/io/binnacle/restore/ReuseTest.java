@@ -20,6 +20,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -218,5 +219,35 @@ final class ReuseTest {
         Files.delete(target);
         Loan.recall(base);
         assertThat(contents(base)).isEqualTo(before);
+    }
+
+    @Test
+    void aLentFileThatAMemberHasWrittenToDoesNotComeBack() throws IOException {
+        assertThat(reuses(goal(LAST, -1, 0), QUOTA_BYTES)).isTrue();
+        try (BoltFile member = BoltAccess.open(target, BoltOptions.defaults())) {
+            BoltWriter writer = member.begin();
+            writer.put(Bucket.AUTH_USERS.bucketName(), Bytes.utf8("later"), Bytes.utf8("user"));
+            writer.commit();
+        }
+        Files.delete(target);
+
+        Loan.recall(base);
+        assertThat(base).doesNotExist();
+    }
+
+    @Test
+    void aFileThatHasAnotherNameIsCopied() throws IOException {
+        Files.createLink(temp.resolve("set-aside"), base);
+
+        assertThat(reuses(goal(LAST, -1, 0), QUOTA_BYTES)).isFalse();
+    }
+
+    @Test
+    void whatLayBeyondTheLastPageIsNotInTheReusedFile() throws IOException {
+        Files.writeString(base, "hunter2!".repeat(8192), StandardOpenOption.APPEND);
+
+        assertThat(reuses(goal(LAST, -1, 0), QUOTA_BYTES)).isTrue();
+        assertThat(Files.readString(target, StandardCharsets.ISO_8859_1).indexOf("hunter2"))
+                .isNegative();
     }
 }
