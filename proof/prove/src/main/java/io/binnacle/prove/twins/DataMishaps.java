@@ -33,15 +33,10 @@ final class DataMishaps {
         List<TwinHost> restored = order.subList(0, 2);
         for (TwinHost host : restored) site.restore(host);
         site.observe("two are restored", restored);
-        order.getLast().start();
+        // Whether etcd survives the old member is chance, so two sites of etcd cannot be compared on that.
+        if (!site.hasStandby()) order.getLast().start();
         site.during(2 * NOTICED_SECONDS, () -> {});
         site.observe("an old member runs", restored);
-        // By chance, etcd's leader holds an acknowledgement of the old member's, on which that panics once it is
-        // restored. Two sites of etcd can be compared only without that chance.
-        if (site.runsEtcd) {
-            order.getLast().kill();
-            restored.forEach(TwinHost::start);
-        }
         site.restore(order.getLast());
     }
 

@@ -65,9 +65,6 @@ final class TwinSite implements AutoCloseable {
     /** The id that every answer to the site's writes and reads must have. */
     long clusterId;
 
-    /** Whether the voters are real etcd. */
-    final boolean runsEtcd;
-
     private final Path directory;
     private final RealEtcd tools;
     private @Nullable TwinStandby standby;
@@ -82,7 +79,6 @@ final class TwinSite implements AutoCloseable {
     TwinSite(ServerCommand server, String peerHost, RealEtcd tools, Path directory) throws IOException {
         this.directory = directory;
         this.tools = tools;
-        this.runsEtcd = server.isEtcd();
         for (String name : List.of("m1", "m2", "m3")) {
             hosts.add(new TwinHost(name, peerHost, directory.resolve(name), server));
         }
@@ -99,6 +95,10 @@ final class TwinSite implements AutoCloseable {
         asOnePoint(claim, () -> {
             if (standby != null) steps.run(standby);
         });
+    }
+
+    boolean hasStandby() {
+        return standby != null;
     }
 
     boolean isStandby(Member member) {
