@@ -40,7 +40,7 @@ class ThreadRuleTest {
 
     /** These hand every failure to their owner by other means, and each has its own test of that. */
     private static final String SELF_REPORTING =
-            "AgentThread|ThreadReadAhead|VirtualThreadOffload|RpcLoops|client.Alarm";
+            "AgentThread|ThreadReadAhead|VirtualThreadOffload|OrderedTasks|RpcLoops|client.Alarm";
 
     private static boolean makesThreads(JavaAccess<?> access) {
         String name = access.getName();

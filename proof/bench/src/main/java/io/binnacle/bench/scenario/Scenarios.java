@@ -24,7 +24,7 @@ public final class Scenarios {
 
     /** Returns all scenarios. */
     public static List<Scenario> all() {
-        return Stream.of(List.<Scenario>of(new KubernetesLoad()), throughput(), etcdBenchmark(), others())
+        return Stream.of(throughput(), etcdBenchmark(), others())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -88,6 +88,7 @@ public final class Scenarios {
                 new Lists(),
                 new ClusterStart(),
                 new Disks(),
+                new KubernetesLoad(),
                 new Everyday(),
                 new Restarts(),
                 new BackupBeside(),
