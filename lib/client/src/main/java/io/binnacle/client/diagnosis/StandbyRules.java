@@ -65,8 +65,8 @@ record StandbyRules(ClusterStatus status) {
     /** What would make its take-over fail, or refuse writes that the voters take. */
     private List<String> obstacles(MemberStatus standby) {
         MemberReport own = standby.sample();
-        if (own == null) return List.of();
         List<String> all = new ArrayList<>();
+        if (own == null) return all;
         long quota = status.quotaBytes();
         if (own.quotaBytes() != 0 && own.quotaBytes() < quota) {
             all.add("its quota of " + HumanBytes.format(own.quotaBytes()) + " is below the voters', and "
