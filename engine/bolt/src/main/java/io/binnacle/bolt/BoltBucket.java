@@ -1,6 +1,7 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.io.PageSource;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,14 @@ public final class BoltBucket {
 
     Page load(long id) {
         return pages.load(id, hwm);
+    }
+
+    PageSource.Reader passing() {
+        return pages.passing();
+    }
+
+    Page loadPassing(PageSource.Reader reader, long id) {
+        return pages.loadPassing(reader, id, hwm);
     }
 
     /** The bucket whose value is at an index of a leaf page. */

@@ -1,7 +1,7 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
-import java.nio.ByteBuffer;
+import io.binnacle.io.PageSource;
 import java.util.Arrays;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +25,7 @@ public final class BoltCursor {
     private int index;
     private final Copies copies;
     private final @Nullable Prefetch prefetch;
+    private final PageSource.@Nullable Reader passing;
     private @Nullable Page imaged;
     private @Nullable LeafImage image; // that page's image, if any
 
@@ -42,6 +43,7 @@ public final class BoltCursor {
         this.bucket = bucket;
         this.copies = copies;
         this.prefetch = prefetch;
+        this.passing = copies == Copies.PASSING ? bucket.passing() : null;
     }
 
     public boolean first() {
@@ -128,12 +130,6 @@ public final class BoltCursor {
         if (prefetch != null) prefetch.finish();
     }
 
-    /** The value, without copying; valid while the snapshot is pinned. */
-    public ByteBuffer valueInPlace() {
-        Page page = here();
-        return page.memory.slice(page.valueAt(index), page.valueLength(index));
-    }
-
     /** The length of the value, in bytes. */
     public int valueLength() {
         return here().valueLength(index);
@@ -177,7 +173,8 @@ public final class BoltCursor {
             if (at < 0 || at >= branch.count) continue;
             push(branch, at);
             if (prefetch != null && forward && depth == leafDepth) prefetch.before(branch, at, of.span);
-            return descend(bucket.load(branch.child(at)), forward);
+            long id = branch.child(at);
+            return descend(passing == null ? bucket.load(id) : bucket.loadPassing(passing, id), forward);
         }
         return null;
     }

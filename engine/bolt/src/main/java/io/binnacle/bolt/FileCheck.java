@@ -1,5 +1,6 @@
 package io.binnacle.bolt;
 
+import io.binnacle.io.PageSource;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -37,7 +38,7 @@ final class FileCheck {
     List<String> findings() {
         boolean stored = meta.freelist() != Meta.NO_FREELIST;
         if (stored) readFreelist();
-        tree(meta.root(), UNBOUNDED, 0);
+        tree(meta.root(), pages.passing(), UNBOUNDED, 0);
         if (stored) {
             for (int id = 2; id < meta.hwm(); id++) {
                 if (!reached.get(id) && !free.get(id)) found(id, "unreachable unfreed");
@@ -56,7 +57,7 @@ final class FileCheck {
         }
     }
 
-    private void tree(long id, Bounds bounds, int depth) {
+    private void tree(long id, PageSource.Reader reader, Bounds bounds, int depth) {
         if (findings.size() >= FINDINGS_MAX) return;
         if (depth > BoltCursor.DEPTH_MAX) {
             found(id, "is too deep in the tree");
@@ -64,7 +65,7 @@ final class FileCheck {
         }
         Page page;
         try {
-            page = pages.load(id, meta.hwm());
+            page = pages.loadPassing(reader, id, meta.hwm());
             pages.check(page, meta.hwm()); // recheck: it may have been corrupted since it was first read
         } catch (BoltException e) {
             foundDamage(e);
@@ -80,6 +81,7 @@ final class FileCheck {
                 boolean last = index == page.count - 1;
                 tree(
                         page.child(index),
+                        reader,
                         new Bounds(page, index, last ? bounds.to() : page, last ? bounds.toIndex() : index + 1),
                         depth + 1);
             } else if (page.isBucket(index)) {
@@ -91,7 +93,7 @@ final class FileCheck {
     private void bucket(Page page, int index, int depth) {
         long root = page.memory.getLong(page.valueAt(index));
         if (root != 0) {
-            tree(root, UNBOUNDED, depth + 1);
+            tree(root, pages.passing(), UNBOUNDED, depth + 1);
             return;
         }
         try {

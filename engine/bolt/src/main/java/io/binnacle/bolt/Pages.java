@@ -18,6 +18,7 @@ final class Pages {
 
     final int pageSize;
     private final PageSource source;
+    private final PageSource.Reader lasting;
     /**
      * One bit per page ID, set once the page is validated. Reallocated as the file grows; a lost bit only costs an
      * extra check.
@@ -31,6 +32,7 @@ final class Pages {
 
     Pages(PageSource source, int pageSize) {
         this.source = source;
+        this.lasting = source::read;
         this.pageSize = pageSize;
     }
 
@@ -41,14 +43,29 @@ final class Pages {
      * @throws BoltException if it is not a valid branch or leaf page, or the disk failed
      */
     Page load(long id, long hwm) {
+        return load(lasting, id, hwm);
+    }
+
+    /** A reader for the leaves of one tree, in one pass. */
+    PageSource.Reader passing() {
+        return source.passing();
+    }
+
+    /** Like {@link #load}, but a leaf is valid only until the reader's next page. */
+    Page loadPassing(PageSource.Reader reader, long id, long hwm) {
+        Page page = load(reader, id, hwm);
+        return page.leaf ? page : load(id, hwm);
+    }
+
+    private Page load(PageSource.Reader reader, long id, long hwm) {
         if (id < 2 || id >= hwm) throw BoltException.corrupt(id, "is referenced but lies outside 2.." + hwm);
-        ByteBuffer memory = bytes(id * pageSize, pageSize);
+        ByteBuffer memory = bytes(reader, id * pageSize, pageSize);
         long header = memory.getLong(8); // flags, count and overflow
         int overflow = (int) (header >>> 32);
         boolean sound = isChecked(id);
         checkHeader(memory.getLong(0), header, id, hwm);
         int span = 1 + overflow;
-        if (overflow != 0) memory = bytes(id * pageSize, (long) span * pageSize);
+        if (overflow != 0) memory = bytes(reader, id * pageSize, (long) span * pageSize);
         Page page = new Page(memory, 0, id, (header & 0xffff) == Page.LEAF, (int) header >>> 16, span);
         if (!sound || Page.HEADER_BYTES + (long) page.count * Page.ELEMENT_BYTES > memory.capacity()) {
             check(page, hwm);
@@ -70,8 +87,12 @@ final class Pages {
 
     /** Raw bytes of the file within the committed length. */
     ByteBuffer bytes(long offset, long length) {
+        return bytes(lasting, offset, length);
+    }
+
+    private ByteBuffer bytes(PageSource.Reader reader, long offset, long length) {
         try {
-            return source.read(offset, length);
+            return reader.read(offset, length);
         } catch (IOException e) {
             throw BoltException.disk("read of page " + offset / pageSize, e);
         }

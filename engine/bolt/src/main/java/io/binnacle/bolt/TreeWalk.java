@@ -1,6 +1,7 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.io.PageSource;
 import java.util.BitSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TreeWalk {
 
-    /** Called once per page. */
+    /** Called once per page, which it must not keep. */
     @FunctionalInterface
     interface Visitor {
         void page(Page page);
@@ -36,7 +37,7 @@ final class TreeWalk {
     }
 
     void visit(long root, Visitor visitor) {
-        visit(root, visitor, 0);
+        visit(root, pages.passing(), visitor, 0);
     }
 
     /** Walks one bucket ahead of the others, and passes its pairs on in order. Their memory is reused. */
@@ -63,19 +64,19 @@ final class TreeWalk {
         }
     }
 
-    private Page visit(long root, Visitor visitor, int depth) {
+    private Page visit(long root, PageSource.Reader reader, Visitor visitor, int depth) {
         if (depth > BoltCursor.DEPTH_MAX) throw BoltException.corrupt(root, "is too deep in the tree");
-        Page page = pages.load(root, hwm);
+        Page page = pages.loadPassing(reader, root, hwm);
         for (int at = (int) root; at < root + page.span; at++) {
             if (reached.get(at)) throw BoltException.corrupt(at, "multiple references");
             reached.set(at);
         }
         visitor.page(page);
         if (!page.leaf) {
-            Page child = visit(page.child(0), visitor, depth + 1);
+            Page child = visit(page.child(0), reader, visitor, depth + 1);
             for (int index = 1; index < page.count; index++) {
                 if (child.leaf) prefetch.before(page, index, child.span);
-                child = visit(page.child(index), visitor, depth + 1);
+                child = visit(page.child(index), reader, visitor, depth + 1);
             }
         } else if (!page.plain) {
             visitBuckets(page, visitor, depth);
@@ -94,7 +95,7 @@ final class TreeWalk {
             if (below == walked) {
                 walked = 0;
             } else if (below != 0) {
-                visit(below, visitor, depth + 1);
+                visit(below, pages.passing(), visitor, depth + 1);
             }
         }
     }

@@ -49,7 +49,7 @@ class LateDamageTest {
                     for (int key = 0; key < KEYS; key++) bucket.get(Bytes.utf8("k" + key));
                 },
                 () -> {
-                    for (boolean more = cursor.first(); more; more = cursor.next()) cursor.valueInPlace();
+                    for (boolean more = cursor.first(); more; more = cursor.next()) cursor.value();
                 },
                 () -> {
                     if (cursor.first()) cursor.rest(null, (key, value) -> true);

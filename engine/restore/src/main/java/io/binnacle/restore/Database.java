@@ -17,6 +17,7 @@ import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -355,12 +356,17 @@ public final class Database implements Closeable {
     void records(long revision, RecordVisitor visitor) throws IOException {
         LongConsumer progress = BoltAccess.pass(file, "reading the records", notes);
         BoltAccess.run(path, () -> {
-            RecordFeed feed =
-                    new RecordFeed(BoltAccess.bucket(state, Bucket.KEY).cursor(), revision);
-            feed.visit((ordinal, key, record) -> {
+            BoltCursor cursor = BoltAccess.bucket(state, Bucket.KEY).pass();
+            int ordinal = 0;
+            for (boolean more = cursor.first(); more; more = cursor.next()) {
+                if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("interrupted");
+                Bytes key = cursor.key();
+                if (BoltAccess.revision(key) > revision) return;
+                Bytes record = cursor.value();
                 visitor.record(ordinal, key, record);
+                ordinal = Math.incrementExact(ordinal);
                 progress.accept(key.length() + record.length());
-            });
+            }
         });
     }
 

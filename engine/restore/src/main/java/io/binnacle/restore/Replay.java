@@ -70,6 +70,7 @@ public final class Replay implements Closeable {
             BoltAccess.run(path, replay::resume);
             return replay;
         } catch (IOException e) {
+            replay.batches.close();
             replay.file.close();
             throw e;
         }
@@ -153,6 +154,7 @@ public final class Replay implements Closeable {
     /** Hands the file over for reading, with the confirmed changes. */
     public Database finish() throws IOException {
         discard();
+        batches.close();
         finished = true;
         return new Database(path, file);
     }
@@ -162,7 +164,8 @@ public final class Replay implements Closeable {
     public void close() throws IOException {
         if (finished) return;
         BoltAccess.run(path, () -> {
-            try (file) {
+            try (file;
+                    batches) {
                 batches.commit();
             }
         });

@@ -97,18 +97,19 @@ final class Reuse implements AutoCloseable {
         BoltFile file = source.file();
         file.wipeFreePages();
         file.shrink(Long.MAX_VALUE);
-        Batches batches = new Batches(file);
-        for (Bytes name : rest.bucketNames()) {
-            if (!name.equals(RECORDS)) {
-                batches.writer().deleteBucket(name);
-                batches.writer().createBucket(name);
+        try (Batches batches = new Batches(file)) {
+            for (Bytes name : rest.bucketNames()) {
+                if (!name.equals(RECORDS)) {
+                    batches.writer().deleteBucket(name);
+                    batches.writer().createBucket(name);
+                }
+                BoltCursor cursor = Check.present(rest.bucket(name)).pass();
+                for (boolean more = cursor.first(); more; more = cursor.next()) {
+                    batches.put(name, cursor.key(), cursor.value());
+                }
             }
-            BoltCursor cursor = Check.present(rest.bucket(name)).pass();
-            for (boolean more = cursor.first(); more; more = cursor.next()) {
-                batches.put(name, cursor.key(), cursor.value());
-            }
+            batches.commit();
         }
-        batches.commit();
         try (BoltSnapshot state = file.snapshot()) {
             return DatabaseFacts.of(state);
         }

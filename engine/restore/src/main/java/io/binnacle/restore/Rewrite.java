@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,13 +74,13 @@ public final class Rewrite {
     private CRC32C fingerprint = new CRC32C();
     private long guessedLeases;
 
-    private Rewrite(Database source, Goal goal, Path scratch, BoltFile file, LongConsumer progress) {
+    private Rewrite(Database source, Goal goal, Path scratch, BoltFile file, Batches batches, LongConsumer progress) {
         this.progress = progress;
         this.source = source;
         this.goal = goal;
         this.scratch = scratch;
         this.file = file;
-        this.batches = new Batches(file);
+        this.batches = batches;
     }
 
     /**
@@ -122,8 +123,9 @@ public final class Rewrite {
         Files.deleteIfExists(target);
         Path scratch = Check.present(target.toAbsolutePath().getParent());
         return BoltAccess.get(target, () -> {
-            try (BoltFile file = BoltAccess.open(target, OPTIONS)) {
-                return new Rewrite(source, goal, scratch, file, progress).run(cluster, target, reuse);
+            try (BoltFile file = BoltAccess.open(target, OPTIONS);
+                    Batches batches = new Batches(file)) {
+                return new Rewrite(source, goal, scratch, file, batches, progress).run(cluster, target, reuse);
             }
         });
     }
@@ -161,7 +163,7 @@ public final class Rewrite {
         }
     }
 
-    private void copyOtherBuckets() {
+    private void copyOtherBuckets() throws IOException {
         for (Bytes name : source.state().bucketNames()) {
             batches.writer().createBucket(name);
             if (NOT_COPIED.contains(name)) continue;
@@ -175,14 +177,15 @@ public final class Rewrite {
 
     private void copyLeases() throws IOException {
         if (!goal.leases().complete()) source.leases(this::putLeaseUnlessEnded);
-        new TreeMap<>(goal.leases().granted()).forEach(this::putLease);
+        for (Map.Entry<Long, Long> lease : new TreeMap<>(goal.leases().granted()).entrySet())
+            putLease(lease.getKey(), lease.getValue());
     }
 
-    private void putLeaseUnlessEnded(long id, long ttlSeconds) {
+    private void putLeaseUnlessEnded(long id, long ttlSeconds) throws IOException {
         if (!goal.leases().ended().contains(id)) putLease(id, ttlSeconds);
     }
 
-    private void putLease(long id, long ttlSeconds) {
+    private void putLease(long id, long ttlSeconds) throws IOException {
         Lease lease = Lease.newBuilder().setID(id).setTTL(ttlSeconds).build();
         batches.put(LEASES, MetaKeys.number(id), Bytes.of(lease.toByteArray()));
     }
@@ -242,7 +245,7 @@ public final class Rewrite {
         });
     }
 
-    private void replaceMembers(RestoredMember member) {
+    private void replaceMembers(RestoredMember member) throws IOException {
         RestoredMember.removeMembers(batches.writer());
         member.addMembers(batches.writer());
         member.setIndex(batches.writer());

@@ -39,10 +39,21 @@ public final class OrderedTasks<T> implements AutoCloseable {
         return pending.size();
     }
 
-    /** Waits for the oldest task, and returns or throws what it did. */
+    /** Waits for the oldest task, and returns or throws what it did. If the wait is interrupted, it stays pending. */
     public T next() throws IOException {
+        Future<T> oldest = pending.remove();
         try {
-            return pending.remove().get();
+            return await(oldest);
+        } catch (InterruptedIOException interrupted) {
+            if (oldest.state() != Future.State.FAILED) pending.addFirst(oldest);
+            throw interrupted;
+        }
+    }
+
+    /** Waits for any task, and returns or throws what it did. An interrupt ends the wait, and stays set. */
+    public static <T> T await(Future<T> task) throws IOException {
+        try {
+            return task.get();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");

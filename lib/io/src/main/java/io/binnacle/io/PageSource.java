@@ -26,6 +26,18 @@ public interface PageSource extends AutoCloseable {
     /** Sets the committed length; the file must be at least that long. Called by the file's single writer. */
     void committedLength(long length) throws IOException;
 
+    /** Reads for one thread, under one pin. */
+    @FunctionalInterface
+    interface Reader {
+        /** See {@link PageSource#read}. */
+        ByteBuffer read(long offset, long length) throws IOException;
+    }
+
+    /** A reader for a pass over much of the file. Each of its buffers is valid only until its next read. */
+    default Reader passing() {
+        return this::read;
+    }
+
     /** Fills the buffer from {@code offset} on. For a caller that reads much of the file once, in order. */
     default void copy(long offset, ByteBuffer target) throws IOException {
         int length = target.remaining();

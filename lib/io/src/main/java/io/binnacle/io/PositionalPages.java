@@ -43,12 +43,7 @@ final class PositionalPages implements PageSource {
 
     @Override
     public ByteBuffer read(long offset, long length) throws IOException {
-        if (closed) throw new IOException("read " + file.path() + ": pages are closed");
-        long end = committed;
-        if (offset < 0 || length < 0 || offset > end - length) {
-            throw new IOException("read " + file.path() + ": " + length + " bytes at " + offset
-                    + " extend past the committed length " + end);
-        }
+        checkInside(offset, length);
         long block = offset / blockBytes;
         if (length == 0 || (offset + length - 1) / blockBytes != block) return load(offset, length, length);
         Stripe stripe = stripes[(int) (block % STRIPES)];
@@ -62,6 +57,20 @@ final class PositionalPages implements PageSource {
         return cached.slice(within, (int) length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
+    private void checkInside(long offset, long length) throws IOException {
+        if (closed) throw new IOException("read " + file.path() + ": pages are closed");
+        long end = committed;
+        if (offset < 0 || length < 0 || offset > end - length) {
+            throw new IOException("read " + file.path() + ": " + length + " bytes at " + offset
+                    + " extend past the committed length " + end);
+        }
+    }
+
+    @Override
+    public Reader passing() {
+        return new Window();
+    }
+
     /**
      * Reads up to {@code length} bytes and requires at least {@code needed}, since the last block of the file may be
      * partial.
@@ -70,8 +79,11 @@ final class PositionalPages implements PageSource {
         if (length > Integer.MAX_VALUE - 8) {
             throw new IOException("read " + file.path() + ": " + length + " bytes is too large for one read");
         }
-        byte[] bytes = new byte[(int) length];
-        int read = file.read(offset, ByteBuffer.wrap(bytes));
+        return load(offset, new byte[(int) length], (int) length, needed);
+    }
+
+    private ByteBuffer load(long offset, byte[] bytes, int length, long needed) throws IOException {
+        int read = file.read(offset, ByteBuffer.wrap(bytes, 0, length));
         if (read < needed) {
             throw new IOException("read " + file.path() + ": the file ends at " + (offset + read)
                     + ", within the committed length " + committed);
@@ -113,6 +125,34 @@ final class PositionalPages implements PageSource {
         closed = true;
         onClose.accept(this);
         changed(0, Long.MAX_VALUE);
+    }
+
+    /**
+     * Reads past the cache into one array, which stays in the processor's cache and costs the collector nothing. It
+     * takes twice as much each time while the reads go forward, and one block after a jump.
+     */
+    private final class Window implements Reader {
+        private static final int BYTES_MAX = 128 << 10;
+
+        private byte[] bytes = {};
+        private ByteBuffer held = ByteBuffer.wrap(bytes);
+        private long start;
+
+        @Override
+        public ByteBuffer read(long offset, long length) throws IOException {
+            checkInside(offset, length);
+            if (length > BYTES_MAX) return load(offset, length, length);
+            long within = offset - start;
+            if (within < 0 || within + length > held.capacity()) {
+                boolean forward = within >= 0 && within <= held.capacity() + blockBytes;
+                int wanted = Math.clamp(forward ? 2L * held.capacity() : blockBytes, (int) length, BYTES_MAX);
+                if (bytes.length < wanted) bytes = new byte[wanted];
+                held = ByteBuffer.allocate(0); // stays so if the read fails
+                held = load(offset, bytes, wanted, length);
+                start = offset;
+            }
+            return held.slice((int) (offset - start), (int) length).order(ByteOrder.LITTLE_ENDIAN);
+        }
     }
 
     /**

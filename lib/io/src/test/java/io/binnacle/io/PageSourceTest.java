@@ -75,6 +75,26 @@ class PageSourceTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"mapped", "positional"})
+    void aPassSeesTheFileWhetherItGoesOnOrJumps(String name) throws IOException {
+        Random random = Seed.random();
+        byte[] model = new byte[2_000_000];
+        random.nextBytes(model);
+        Path path = Files.write(directory.resolve("f"), model);
+        try (DiskFile file = new SystemDisk(access(name)).open(path, Disk.Open.READ);
+                PageSource pages = file.pages()) {
+            PageSource.Reader pass = pages.passing();
+            for (int read = 0, at = 0; read < 5000; read++) {
+                if (at == model.length || random.nextInt(30) == 0) at = random.nextInt(model.length);
+                int length = Math.min(random.nextInt(random.nextInt(50) == 0 ? 200_000 : 9000), model.length - at);
+                assertThat(pass.read(at, length)).isEqualTo(ByteBuffer.wrap(model, at, length));
+                if (random.nextBoolean()) at += length;
+            }
+            assertThatThrownBy(() -> pass.read(model.length - 1, 2)).hasMessageContaining("past the committed length");
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"mapped", "mapped without reserve", "positional"})
     void showsTheFileAsItWasLastCommittedWhileItGrowsAndShrinks(String name) throws IOException {
         long seed = Seed.value();

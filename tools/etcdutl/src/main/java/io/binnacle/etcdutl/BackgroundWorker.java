@@ -1,8 +1,7 @@
 package io.binnacle.etcdutl;
 
+import io.binnacle.io.OrderedTasks;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -45,15 +44,7 @@ final class BackgroundWorker implements AutoCloseable {
         Future<?> begun = last;
         if (begun == null) return;
         last = null;
-        try {
-            begun.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while copying");
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException failed) throw failed;
-            throw new IllegalStateException(e.getCause());
-        }
+        OrderedTasks.await(begun);
     }
 
     /** Waits as {@link #await} does. */

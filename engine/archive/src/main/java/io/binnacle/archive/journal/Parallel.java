@@ -1,11 +1,10 @@
 package io.binnacle.archive.journal;
 
+import io.binnacle.io.OrderedTasks;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -38,23 +37,10 @@ public final class Parallel {
                     return input;
                 }));
             }
-            for (Future<T> result : results) await(result);
+            for (Future<T> result : results) OrderedTasks.await(result);
         } finally {
             pool.shutdownNow();
             pool.close();
-        }
-    }
-
-    /** Waits for a request to the store, and throws its {@link IOException} on this thread. */
-    private static <T> T await(Future<T> request) throws IOException {
-        try {
-            return request.get();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the store");
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof IOException cause) throw cause;
-            throw new IllegalStateException(failed.getCause());
         }
     }
 }
