@@ -65,7 +65,7 @@ public final class ArchiveReader {
                             reader.stored(item),
                             unreported::addAndGet);
                     FileChannel file = replace(database);
-                    WriteBehind disk = new WriteBehind(() -> file.force(false), stepBytes)) {
+                    WriteBehind disk = new WriteBehind(database, file, stepBytes)) {
                 OutputStream out = Channels.newOutputStream(file);
                 unpack(in, skipHashCheck, (block, length) -> {
                     out.write(block, 0, length);

@@ -3,6 +3,8 @@ package io.binnacle.io;
 import java.io.Closeable;
 import java.io.Flushable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 
 /**
  * Syncs a growing file step by step on another thread, so that the disk works while its one writer goes on. At most two
@@ -16,6 +18,19 @@ public final class WriteBehind implements Closeable {
     private final int stepBytes;
     private final OrderedTasks<Flushable> syncs = new OrderedTasks<>("sync", 1);
     private long unsyncedBytes;
+
+    /** The path names the file in a failure. */
+    public WriteBehind(Path path, FileChannel file, int stepBytes) {
+        this(
+                () -> {
+                    try {
+                        file.force(false);
+                    } catch (IOException failed) {
+                        throw SystemDisk.named("fdatasync", path, failed);
+                    }
+                },
+                stepBytes);
+    }
 
     public WriteBehind(Flushable sync, int stepBytes) {
         this.sync = sync;

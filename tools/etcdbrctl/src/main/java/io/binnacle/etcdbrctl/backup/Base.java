@@ -89,7 +89,7 @@ final class Base implements Closeable {
                 new LongWork(context::nanoTime, text -> context.progress("still fetching the snapshot: " + text));
         AtomicLong fetchedBytes = new AtomicLong();
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE);
-                WriteBehind disk = new WriteBehind(() -> file.force(false), GradualOutput.STEP_BYTES)) {
+                WriteBehind disk = new WriteBehind(path, file, GradualOutput.STEP_BYTES)) {
             member.snapshot((part, remainingBytes) -> {
                 taken.compareAndSet(null, context.now());
                 context.settings().baseLimit().await(part.remaining());
