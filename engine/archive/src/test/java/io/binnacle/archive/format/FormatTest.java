@@ -99,8 +99,8 @@ class FormatTest {
         for (int length : new int[] {0, 1, piece - 1, piece, piece + 1, 12 * piece + random.nextInt(piece)}) {
             byte[] plain = new byte[length];
             random.nextBytes(plain);
-            // The first half does not compress, and the second refers back across the pieces' borders.
-            for (int at = Math.max(length / 2, 30_000); at < length; at++) plain[at] = plain[at - 30_000];
+            // The first half does not compress, and the second refers back across the spans' borders.
+            for (int at = Math.max(length / 2, 8000); at < length; at++) plain[at] = plain[at - 8000];
             ByteArrayOutputStream stored = new ByteArrayOutputStream();
             try (OutputStream out = Codec.GZIP.compress(stored)) {
                 for (int at = 0, count; at < length; at += count) {
