@@ -22,6 +22,8 @@ public final class HeapSizer {
     private static final String FREE_MIN = "MinHeapFreeRatio";
     private static final String FREE_MAX = "MaxHeapFreeRatio";
 
+    private static final String IDLE_CYCLE_MILLIS = "G1PeriodicGCInterval";
+
     private static volatile LongSupplier indexBytes = () -> 0;
 
     private final HotSpotDiagnosticMXBean jvm = MemoryLimit.jvm();
@@ -59,6 +61,7 @@ public final class HeapSizer {
 
     private void run() throws InterruptedException {
         long heapBytesMin = Long.parseLong(jvm.getVMOption("MinHeapSize").getValue());
+        long idleCycleMillis = Long.parseLong(jvm.getVMOption(IDLE_CYCLE_MILLIS).getValue());
         HeapTarget target = new HeapTarget(MemoryLimit.ofProcess().heapBytes());
         long allocated = 0;
         while (true) {
@@ -72,6 +75,10 @@ public final class HeapSizer {
             jvm.setVMOption(FREE_MIN, "0"); // it must never exceed the maximum
             jvm.setVMOption(FREE_MAX, percent(target.freeBytes(keptBytes), keptBytes));
             jvm.setVMOption(FREE_MIN, percent(target.freeBytesMin(keptBytes), keptBytes));
+            if (idleCycleMillis > 0) {
+                long millis = Math.max(idleCycleMillis, TimeUnit.SECONDS.toMillis(target.idleSeconds()) / 2);
+                jvm.setVMOption(IDLE_CYCLE_MILLIS, Long.toString(millis));
+            }
             long heapBytes = Runtime.getRuntime().totalMemory();
             if (heapBytes > heapBytesMin && target.shrinks(keptBytes, heapBytes)) System.gc();
         }

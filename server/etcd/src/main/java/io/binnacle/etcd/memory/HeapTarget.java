@@ -18,6 +18,10 @@ final class HeapTarget {
     private static final int SECONDS_REMEMBERED = 20;
     /** A marking cycle cancels the collections that free what the last one has found, so they get this long. */
     private static final int REST_SECONDS = 10;
+    /** Cycles that find nothing grow rarer, down to one in this time. Each marks every kept object. */
+    private static final int REST_SECONDS_MAX = 600;
+    /** An idle member allocates a quarter of this in a second, and one with 100 writes a second far more. */
+    private static final long IDLE_BYTES_MAX = 2L << 20;
     /** G1 counts in whole regions, and never meets the target exactly. */
     private static final long ROUNDING_BYTES = 4L << 20;
 
@@ -25,7 +29,10 @@ final class HeapTarget {
     private final long[] rates = new long[SECONDS_REMEMBERED];
     private long indexBytes;
     private long seconds;
-    private long restsUntilSecond;
+    private long busySecond;
+    private long cycleSecond = -REST_SECONDS;
+    private long restSeconds = REST_SECONDS;
+    private long heapBytesAtCycle;
 
     /** The start counts as a burst. */
     HeapTarget(long heapBytesMax) {
@@ -36,6 +43,12 @@ final class HeapTarget {
     /** Records what was allocated in the last second. */
     void allocated(long bytes) {
         rates[Math.floorMod(seconds++, rates.length)] = bytes;
+        if (bytes > IDLE_BYTES_MAX) busySecond = seconds;
+    }
+
+    /** For how long the member has been idle, counted up to the longest rest. */
+    long idleSeconds() {
+        return Math.min(seconds - busySecond, REST_SECONDS_MAX);
     }
 
     /** Records what the key index and the leases take. Unlike the kept objects, that includes no garbage. */
@@ -71,8 +84,12 @@ final class HeapTarget {
         long freeBytes = freeBytes(keptBytes);
         long excessBytes = heapBytes - keptBytes - freeBytes;
         boolean urgent = heapBytes > heapBytesMax && excessBytes > ROUNDING_BYTES;
-        if (!urgent && (excessBytes <= freeBytes / 2 || seconds < restsUntilSecond)) return false;
-        restsUntilSecond = seconds + REST_SECONDS;
+        boolean inVain = heapBytes == heapBytesAtCycle; // G1 may find every region partly in use
+        boolean rests = seconds < cycleSecond + (inVain ? restSeconds : REST_SECONDS);
+        if (!urgent && (excessBytes <= freeBytes / 2 || rests)) return false;
+        restSeconds = Math.min(2 * (inVain ? restSeconds : REST_SECONDS), REST_SECONDS_MAX);
+        cycleSecond = seconds;
+        heapBytesAtCycle = heapBytes;
         return true;
     }
 }

@@ -2,6 +2,7 @@ package io.binnacle.etcd.net;
 
 import io.binnacle.api.status.Certificate;
 import io.binnacle.api.status.Certificate.Age;
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Threads;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.tls.Authorities;
@@ -44,6 +45,7 @@ public final class CertificateWatch implements Series.Family, AutoCloseable {
         final @Nullable Authorities authorities;
         volatile List<X509Certificate> certificates = List.of();
         final Map<X509Certificate, Logged> logged = new HashMap<>(); // guarded by the watch
+        Bytes parsed = Bytes.EMPTY; // likewise
 
         Watched(Path file, @Nullable Authorities authorities) {
             this.file = file;
@@ -158,7 +160,10 @@ public final class CertificateWatch implements Series.Family, AutoCloseable {
             return watched.authorities.current();
         }
         try {
-            List<X509Certificate> found = PemFile.certificates(CertifiedKey.read(watched.file));
+            Bytes text = CertifiedKey.read(watched.file);
+            if (text.equals(watched.parsed)) return watched.certificates;
+            List<X509Certificate> found = PemFile.certificates(text);
+            watched.parsed = text;
             return found.isEmpty() ? watched.certificates : found;
         } catch (IOException | CertificateException unusable) {
             return watched.certificates; // whoever needs the file for a handshake reports this

@@ -2,6 +2,8 @@ package io.binnacle.etcd.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HeapTargetTest {
@@ -55,5 +57,27 @@ class HeapTargetTest {
         assertThat(target.shrinks(10 * MIB, 64 * MIB)).isTrue();
         assertThat(target.shrinks(10 * MIB, 64 * MIB)).isFalse();
         assertThat(target.shrinks(10 * MIB, 101 * MIB)).isTrue();
+    }
+
+    @Test
+    void cyclesThatGiveNothingBackGrowRarerUntilTheHeapChanges() {
+        HeapTarget target = new HeapTarget(1024 * MIB);
+        for (int second = 0; second < 20; second++) target.allocated(0);
+        List<Integer> cycles = new ArrayList<>();
+        for (int second = 0; second < 1900; second++) {
+            if (target.shrinks(22 * MIB, (second < 1850 ? 44 : 80) * MIB)) cycles.add(second);
+            target.allocated(0);
+        }
+        assertThat(cycles).containsExactly(0, 20, 60, 140, 300, 620, 1220, 1820, 1850, 1870);
+    }
+
+    @Test
+    void aMemberIsIdleSinceItsLastBusySecond() {
+        HeapTarget target = new HeapTarget(1024 * MIB);
+        for (int second = 0; second < 1000; second++) target.allocated(MIB / 2);
+        assertThat(target.idleSeconds()).isEqualTo(600);
+        target.allocated(5 * MIB);
+        target.allocated(0);
+        assertThat(target.idleSeconds()).isOne();
     }
 }
