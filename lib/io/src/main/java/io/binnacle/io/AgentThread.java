@@ -73,10 +73,7 @@ public final class AgentThread implements Waker, AutoCloseable {
 
     private void run() {
         try {
-            while (!stopping) {
-                state.getAndSet(RUNNING); // before polling the queues, so later wake-ups are not lost
-                if (agent.doWork() == 0) idle();
-            }
+            while (!stopping) cycle();
         } catch (Throwable failed) { // an agent must never fail silently
             fatalHandler.fatal(agent, failed);
         } finally {
@@ -86,6 +83,12 @@ public final class AgentThread implements Waker, AutoCloseable {
                 fatalHandler.fatal(agent, failed);
             }
         }
+    }
+
+    /** Apart from the loop, which runs in the interpreter for minutes since it is called only once. */
+    private void cycle() throws Exception {
+        state.getAndSet(RUNNING); // before polling the queues, so later wake-ups are not lost
+        if (agent.doWork() == 0) idle();
     }
 
     private void idle() {

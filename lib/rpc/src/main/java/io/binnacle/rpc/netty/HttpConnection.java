@@ -102,6 +102,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         return peer;
     }
 
+    /** Writes past the encoder, in order with what goes through it. */
+    void writeEncoded(ByteBuf bytes) {
+        codec.writeEncoded(bytes);
+    }
+
     ChannelHandlerContext context() {
         ChannelHandlerContext present = context;
         if (present == null) throw new Check.BrokenInvariant("connection is not in a pipeline");

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 /** One request on an HTTP/1.x connection. Owned by the connection's loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
 final class NettyExchange implements HttpExchange, CallLoop.Owner {
+    /** A longer chunk is not worth copying. */
+    private static final int FRAMED_BYTES_MAX = 8 << 10;
 
     private static final int CONTINUE = 100;
     private static final int BAD_REQUEST = 400;
@@ -55,6 +57,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     private Metadata always = Metadata.EMPTY;
     private boolean started;
     private boolean chunked;
+    private boolean streams; // chunked, with a status that has a body
     private boolean ended;
     private boolean left; // the client has disconnected
     private boolean upgraded;
@@ -274,6 +277,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
             }
         }
         fill(answer, fields);
+        streams = chunked && status == 200;
         if (chunked) answer.headers().set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         connection.context().write(answer);
         connection.touch();
@@ -319,12 +323,28 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         } else {
             Check.that(started, "the response has not started");
             if (headRequest) return;
-            connection
-                    .context()
-                    .write(new DefaultHttpContent(
-                            Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length())));
+            if (streams && bytes.length() <= FRAMED_BYTES_MAX) {
+                connection.writeEncoded(chunk(bytes));
+            } else {
+                connection
+                        .context()
+                        .write(new DefaultHttpContent(
+                                Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length())));
+            }
         }
         connection.touch();
+    }
+
+    /** Frames a chunk in one buffer. Netty's encoder would make three, each with its own way through the pipeline. */
+    private static ByteBuf chunk(Bytes bytes) {
+        String size = Integer.toHexString(bytes.length());
+        byte[] chunk = new byte[size.length() + bytes.length() + 4];
+        int at = 0;
+        for (; at < size.length(); at++) chunk[at] = (byte) size.charAt(at);
+        chunk[at] = chunk[chunk.length - 2] = '\r';
+        chunk[at + 1] = chunk[chunk.length - 1] = '\n';
+        System.arraycopy(bytes.array(), bytes.offset(), chunk, at + 2, bytes.length());
+        return Unpooled.wrappedBuffer(chunk);
     }
 
     @Override
