@@ -42,7 +42,8 @@ final class KubernetesLoad implements Scenario {
             + " of 2 KB to 10,000 keys, and a compaction every minute. The first minute has 100 updates and 100"
             + " linearizable gets a second. The young cluster then takes 500 updates a second for 30 s, and is"
             + " saturated by 200 writers. The mature one does the same after ten minutes at 500 a second, and is then"
-            + " idle for a minute. CPU is that of all three members";
+            + " left alone: for two minutes, in which the load's history is compacted, and for an idle one. CPU is"
+            + " that of all three members";
     }
 
     @Override
@@ -60,11 +61,12 @@ final class KubernetesLoad implements Scenario {
             Figures figures = new Figures();
             try {
                 cluster.serve(figures);
+                figures.add("after the load: ", cluster.idle(120));
+                figures.add("idle: ", cluster.idle(60));
                 figures.check(!compactions.isDone(), "a compaction has failed");
             } finally {
                 compactions.cancel(true);
             }
-            figures.add("idle: ", cluster.idle());
             figures.check(watches.stream().noneMatch(OpenWatch::hasEnded), "a watch has ended");
             return figures;
         } finally {
@@ -148,10 +150,10 @@ final class KubernetesLoad implements Scenario {
             figures.check(result.failed() == 0, result.failed() + " failed, " + result.firstFailure());
         }
 
-        Figures idle() throws IOException, InterruptedException {
+        Figures idle(int seconds) throws IOException, InterruptedException {
             long beganNanos = System.nanoTime();
             long cpuNanos = cpuNanos();
-            TimeUnit.MILLISECONDS.sleep(millis(60));
+            TimeUnit.MILLISECONDS.sleep(millis(seconds));
             Figures figures = new Figures();
             figures.less("CPU % of a core", 100.0 * (cpuNanos() - cpuNanos) / (System.nanoTime() - beganNanos));
             return figures;
