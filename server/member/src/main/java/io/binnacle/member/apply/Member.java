@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.StandbyNames;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.text.RawText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,21 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
 
     public Member promoted() {
         return new Member(id, peerUrls, false, name, clientUrls);
+    }
+
+    /** The member as clients get it. */
+    public io.binnacle.api.etcdserverpb.Member message() {
+        return io.binnacle.api.etcdserverpb.Member.newBuilder()
+                .setID(id)
+                .setName(RawText.shown(name))
+                .addAllPeerURLs(peerUrls)
+                .addAllClientURLs(clientUrls)
+                .setIsLearner(learner)
+                .build();
+    }
+
+    public static List<io.binnacle.api.etcdserverpb.Member> messages(List<Member> members) {
+        return members.stream().map(Member::message).toList();
     }
 
     /** Encodes the member as the JSON that etcd stores: same field names and order, with empty fields omitted. */

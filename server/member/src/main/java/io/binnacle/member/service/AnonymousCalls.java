@@ -12,6 +12,7 @@ import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.Call;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,18 +20,22 @@ import org.jspecify.annotations.Nullable;
  * to every member's disk only to be rejected on apply, so the same checks run here in the same order. Runs on the
  * call's event loop.
  */
-final class AnonymousCalls {
+public final class AnonymousCalls {
 
     private static final int USER_NAME_FIELD = 1;
 
     private final LocalMember member;
+    private final int maxRequestBytes;
+    private final BiConsumer<Call, Runnable> afterBarrier;
 
-    AnonymousCalls(LocalMember member) {
+    public AnonymousCalls(LocalMember member, int maxRequestBytes, BiConsumer<Call, Runnable> afterBarrier) {
         this.member = member;
+        this.maxRequestBytes = maxRequestBytes;
+        this.afterBarrier = afterBarrier;
     }
 
     /** Whether authentication is required and the caller has not authenticated. */
-    boolean isAnonymous(Identity who) {
+    public boolean isAnonymous(Identity who) {
         return who.authRevision() == 0
                 && who.user().isEmpty()
                 && member.published().auth().enabled();
@@ -40,19 +45,19 @@ final class AnonymousCalls {
      * Rejects an unauthenticated request or lets it proceed. Decides after a read barrier, since an entry not yet
      * applied here may have disabled authentication.
      */
-    void admit(Services services, Call call, Kind kind, Bytes request, Runnable then) {
-        Refusal unseen = member.proposals().refusal(kind, request, services.maxRequestBytes());
+    public void admit(Call call, Kind kind, Bytes request, Runnable then) {
+        Refusal unseen = member.proposals().refusal(kind, request, maxRequestBytes);
         if (unseen != null) {
-            Services.refuse(call, unseen);
+            call.finish(RefusalStatus.of(unseen));
             return;
         }
-        services.afterBarrier(call, () -> {
+        afterBarrier.accept(call, () -> {
             if (call.ended()) return;
             Refusal why = refusal(kind, request);
             if (why == null) {
                 then.run();
             } else {
-                Services.refuse(call, why);
+                call.finish(RefusalStatus.of(why));
             }
         });
     }

@@ -13,7 +13,6 @@ import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.text.RawText;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.Reconfiguration;
@@ -59,7 +58,7 @@ public final class ClusterService {
         changes.add(
                 newcomer,
                 deadline(call),
-                answering(call, MemberAddResponse.newBuilder().setMember(message(newcomer))::addAllMembers));
+                answering(call, MemberAddResponse.newBuilder().setMember(newcomer.message())::addAllMembers));
     }
 
     private void remove(UnaryCall call, MemberRemoveRequest request) {
@@ -100,7 +99,8 @@ public final class ClusterService {
         reply(
                 call,
                 MemberListResponse.newBuilder()
-                        .addAllMembers(messages(services.member().membership().members()))
+                        .addAllMembers(
+                                Member.messages(services.member().membership().members()))
                         .build());
     }
 
@@ -121,7 +121,7 @@ public final class ClusterService {
                 call.loop().execute(() -> {
                     switch (result) {
                         case Result.Changed(List<Member> members) ->
-                            reply(call, response.apply(messages(members)).build());
+                            reply(call, response.apply(Member.messages(members)).build());
                         case Result.Refused(Refusal why) -> Services.refuse(call, why);
                     }
                 });
@@ -139,20 +139,5 @@ public final class ClusterService {
         ResponseHeader full = services.header(0);
         ResponseHeader header = new ResponseHeader(full.clusterId(), full.memberId(), 0, full.raftTerm());
         call.reply(Services.headed(header, Bytes.of(response.toByteArray())));
-    }
-
-    /** The members as clients get them. */
-    public static List<io.binnacle.api.etcdserverpb.Member> messages(List<Member> members) {
-        return members.stream().map(ClusterService::message).toList();
-    }
-
-    private static io.binnacle.api.etcdserverpb.Member message(Member member) {
-        return io.binnacle.api.etcdserverpb.Member.newBuilder()
-                .setID(member.id())
-                .setName(RawText.shown(member.name()))
-                .addAllPeerURLs(member.peerUrls())
-                .addAllClientURLs(member.clientUrls())
-                .setIsLearner(member.learner())
-                .build();
     }
 }

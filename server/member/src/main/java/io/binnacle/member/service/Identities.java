@@ -45,7 +45,7 @@ public final class Identities {
         this.certificatesName = certificatesName;
     }
 
-    TokenScheme scheme() {
+    public TokenScheme scheme() {
         return scheme;
     }
 
@@ -59,8 +59,7 @@ public final class Identities {
     }
 
     /** The same for a request with these headers and this chain of certificates. */
-    @Nullable
-    Identity of(Metadata headers, List<X509Certificate> chain) {
+    public @Nullable Identity of(Metadata headers, List<X509Certificate> chain) {
         AuthView auth = member.published().auth();
         String token = auth.enabled() ? tokenOf(headers) : null;
         if (token != null) return of(token);
@@ -80,8 +79,7 @@ public final class Identities {
     }
 
     /** The identity for a token, which may be null if there is none. Returns null if the token is invalid. */
-    @Nullable
-    Identity of(@Nullable String token) {
+    public @Nullable Identity of(@Nullable String token) {
         AuthView auth = member.published().auth();
         if (!auth.enabled() || token == null) return Identity.NONE;
         return scheme.identify(
@@ -105,7 +103,7 @@ public final class Identities {
      * A token from before a restore can name an entry that is far ahead. A read barrier shows that there is none, so
      * the client is told to log in again before its deadline.
      */
-    void whenKnown(Call call, Runnable then) {
+    public void whenKnown(Call call, Runnable then) {
         if (isKnown(call)) {
             then.run();
         } else {
@@ -116,7 +114,7 @@ public final class Identities {
     }
 
     /** The wait of {@link #whenKnown}. The callback also runs if the call has ended meanwhile. */
-    void await(Call call, Runnable then) {
+    public void await(Call call, Runnable then) {
         long giveUpNanos = call.loop().nanoTime() + member.setup().timing().requestTimeoutNanos();
         member.raft()
                 .readBarrier(
@@ -125,7 +123,7 @@ public final class Identities {
     }
 
     /** Whether this member can validate the call's token now. */
-    boolean isKnown(Call call) {
+    public boolean isKnown(Call call) {
         Published now = member.published();
         if (!now.auth().enabled()) return true;
         String token = tokenOf(call);

@@ -28,7 +28,7 @@ import java.util.Optional;
  * Refuses writes, leases, users and alarms that the heap could not hold. That must happen before they are proposed:
  * once in the log, a write would end every member, and end it again at each start. Thread-safe.
  */
-final class IndexMemory {
+public final class IndexMemory {
 
     /** Deleting all keys takes less than this many times their index. */
     private static final int DELETION_FACTOR = 8;
@@ -53,19 +53,19 @@ final class IndexMemory {
     /** The compacted revision when the ceiling was set. */
     private long ceilingRevision;
 
-    IndexMemory(LocalMember member, SpaceGuard space, long bytesMax) {
+    public IndexMemory(LocalMember member, SpaceGuard space, long bytesMax) {
         this.member = member;
         this.space = space;
         this.bytes = new Allowance(bytesMax, () -> MemoryUse.heldBytes(member.published()));
     }
 
     /** The state, and what is reserved for writes that are not yet applied. */
-    Allowance bytes() {
+    public Allowance bytes() {
         return bytes;
     }
 
     /** Whether this write can be refused at present. */
-    boolean mayRefuse(Op write) {
+    public boolean mayRefuse(Op write) {
         if (bytes.used() * (1 + DELETION_FACTOR) >= bytes.max()) return true;
         return write instanceof Txn txn
                 ? anyKeepsValue(txn.success()) || anyKeepsValue(txn.failure())
@@ -104,7 +104,7 @@ final class IndexMemory {
      *
      * @return what to {@link Allowance#give} back when the write has ended; negative if it was rejected
      */
-    long reserve(UnaryCall call, Op write) {
+    public long reserve(Call call, Op write) {
         IndexView index = member.published().kv().index();
         MemoryUse use = use();
         long wanted = 0;
@@ -174,7 +174,7 @@ final class IndexMemory {
     }
 
     /** Rejects a grant unless it fits. A vital key may need a brief lease, and a grant does not say for which key. */
-    boolean admitsLease(Call call, long ttlSeconds) {
+    public boolean admitsLease(Call call, long ttlSeconds) {
         MemoryUse use = use();
         if (!use.isFull()) return true;
         if (ttlSeconds <= Leases.BRIEF_SECONDS && member.published().leases().briefBytes() < bytes.max() / BRIEF_PARTS)
@@ -185,7 +185,7 @@ final class IndexMemory {
     }
 
     /** Rejects a request that adds this much to the users, roles or alarms, unless it fits. */
-    boolean admitsRecord(Call call, long heapBytes) {
+    public boolean admitsRecord(Call call, long heapBytes) {
         MemoryUse use = use();
         MemoryUse after = new MemoryUse(
                 use.indexBytes(), use.leaseBytes(), use.adminBytes() + heapBytes, use.expiryBytes(), use.maxBytes());
@@ -196,7 +196,7 @@ final class IndexMemory {
     }
 
     /** The error that puts and grants get at present, if any. */
-    Optional<String> refusal() {
+    public Optional<String> refusal() {
         return Optional.of(use()).filter(MemoryUse::isFull).map(full -> error(full.advice()));
     }
 

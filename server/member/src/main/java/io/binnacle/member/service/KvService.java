@@ -57,12 +57,14 @@ public final class KvService {
 
     private final Services services;
     private final LongReads longReads;
+    private final WriteTurns turns;
     private final Writes writes;
 
     /** Creates the service for a member. Reads of more than {@code loopKeysMax} keys run off the event loops. */
     public KvService(Services services, Offload offload, int loopKeysMax) {
         this.services = services;
         this.longReads = new LongReads(offload, loopKeysMax);
+        this.turns = new WriteTurns(services.member(), services.space());
         this.writes = new Writes(services, longReads);
     }
 
@@ -83,7 +85,7 @@ public final class KvService {
     }
 
     private RpcMethod paced(String name, StrictWalk walk, Services.Unary handler) {
-        return new RpcMethod(NAME, name, CallKind.UNARY, call -> services.unary(call, walk, handler), writes.intake());
+        return new RpcMethod(NAME, name, CallKind.UNARY, call -> services.unary(call, walk, handler), turns.intake());
     }
 
     private void range(UnaryCall call, Bytes message) {
@@ -165,7 +167,7 @@ public final class KvService {
     private void put(UnaryCall call, Bytes message) {
         Put request = Put.decode(message);
         long cost = Quota.costOf(request);
-        writes.inTurn(call, request, cost, () -> {
+        turns.inTurn(call, request, cost, () -> {
             if (!writes.fits(call, request, cost) || refused(call, RequestCheck.put(request))) return;
             log(call, Kind.PUT, request);
         });
@@ -174,14 +176,14 @@ public final class KvService {
     private void deleteRange(UnaryCall call, Bytes message) {
         DeleteRange request = DeleteRange.decode(message);
         if (refused(call, RequestCheck.deleteRange(request))) return;
-        writes.inTurn(call, request, 0, () -> log(call, Kind.DELETE_RANGE, request));
+        turns.inTurn(call, request, 0, () -> log(call, Kind.DELETE_RANGE, request));
     }
 
     private void txn(UnaryCall call, Bytes message) {
         Txn request = Txn.decode(message);
         if (!RequestCheck.readOnly(request)) {
             long cost = Quota.costOf(request);
-            writes.inTurn(call, request, cost, () -> writeTxn(call, request, cost));
+            turns.inTurn(call, request, cost, () -> writeTxn(call, request, cost));
             return;
         }
         if (refused(call, RequestCheck.txn(request, services.maxTxnOps()))) return;

@@ -93,7 +93,7 @@ public final class Services {
         this.maxRequestBytes = maxRequestBytes;
         this.maxTxnOps = maxTxnOps;
         this.lastCheck = new LearnerCheck(null, false);
-        this.anonymous = new AnonymousCalls(member);
+        this.anonymous = new AnonymousCalls(member, maxRequestBytes, this::afterBarrier);
         this.space = new SpaceGuard(member);
         this.memory = new IndexMemory(member, space, indexBytes);
         this.ends = new CallEnds(member.clock(), slowNanos);
@@ -405,7 +405,7 @@ public final class Services {
     /** Proposes a request; {@code mapper} transforms the outcome before it is sent to the client. */
     void propose(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> mapper) {
         if (anonymous.isAnonymous(who)) {
-            anonymous.admit(this, call, kind, request, () -> enter(call, kind, request, who, mapper));
+            anonymous.admit(call, kind, request, () -> enter(call, kind, request, who, mapper));
         } else {
             enter(call, kind, request, who, mapper);
         }
@@ -417,7 +417,7 @@ public final class Services {
      */
     void ifAuthenticated(Call call, Kind kind, Bytes request, Identity who, Runnable then) {
         if (anonymous.isAnonymous(who)) {
-            anonymous.admit(this, call, kind, request, then);
+            anonymous.admit(call, kind, request, then);
         } else {
             then.run();
         }

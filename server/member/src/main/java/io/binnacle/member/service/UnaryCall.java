@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Wraps the transport's unary call: validates the message, passes it to the handler, and observes completion so that
  * slow calls can be logged. Runs on the call's event loop.
  */
-final class UnaryCall implements ForwardingCall {
+final class UnaryCall implements ForwardingCall, HeldCall {
 
     private final Services services;
     private final Call call;
@@ -47,12 +47,6 @@ final class UnaryCall implements ForwardingCall {
         TXN
     }
 
-    /** Hears how a call has ended. */
-    @FunctionalInterface
-    interface Ending {
-        void ended(boolean succeeded);
-    }
-
     UnaryCall(Services services, Call call, StrictWalk walk, Predicate<Bytes> onLearner, Services.Unary then) {
         this.services = services;
         this.call = call;
@@ -62,13 +56,13 @@ final class UnaryCall implements ForwardingCall {
         this.beganNanos = call.loop().nanoTime();
     }
 
-    /** When the call arrived, by its loop's clock. */
-    long beganNanos() {
+    @Override
+    public long beganNanos() {
         return beganNanos;
     }
 
-    /** Adds a listener that hears, once, that the call has finished or was cancelled. */
-    void onEnd(Ending listener) {
+    @Override
+    public void onEnd(Ending listener) {
         Ending earlier = ending;
         ending = earlier == null
                 ? listener
@@ -78,14 +72,15 @@ final class UnaryCall implements ForwardingCall {
                 };
     }
 
-    /** Tells those listeners now. */
-    void tellEnd(boolean succeeded) {
+    @Override
+    public void tellEnd(boolean succeeded) {
         Ending listener = ending;
         ending = null;
         if (listener != null) listener.ended(succeeded);
     }
 
-    Bytes requestMessage() {
+    @Override
+    public Bytes requestMessage() {
         return request;
     }
 

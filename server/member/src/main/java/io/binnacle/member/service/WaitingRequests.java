@@ -8,23 +8,23 @@ import io.binnacle.rpc.Call;
  * Bounds the large requests that wait for a read barrier or for their token's entry, which takes seconds on a member
  * without a leader. The transport has stopped counting them by then, and they are no proposals yet. Thread-safe.
  */
-final class WaitingRequests {
+public final class WaitingRequests {
 
     /** Ordinary reads are smaller, and are never refused here. */
     private static final int SMALL_BYTES = 32 << 10;
 
     private final Allowance bytes;
 
-    WaitingRequests(long bytesMax) {
+    public WaitingRequests(long bytesMax) {
         this.bytes = new Allowance(bytesMax);
     }
 
     /** Counts a call's request until {@link #end}, or rejects the call. Any one request fits. */
-    boolean begin(Call call) {
+    public boolean begin(Call call) {
         int counted = countedBytes(call);
         if (counted == 0) return true;
         if (!bytes.hasRoom()) {
-            Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
+            call.finish(RefusalStatus.of(Refusal.TOO_MANY_REQUESTS));
             return false;
         }
         bytes.take(counted);
@@ -32,13 +32,13 @@ final class WaitingRequests {
     }
 
     /** Call when the wait is over, which may be after the call has ended. */
-    void end(Call call) {
+    public void end(Call call) {
         int counted = countedBytes(call);
         if (counted > 0) bytes.give(counted);
     }
 
     private static int countedBytes(Call call) {
-        int length = call instanceof UnaryCall unary ? unary.requestMessage().length() : 0;
+        int length = call instanceof HeldCall held ? held.requestMessage().length() : 0;
         return length > SMALL_BYTES ? length : 0;
     }
 }

@@ -26,7 +26,7 @@ final class WriteLane {
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    private record Write(UnaryCall call, Op op, long costBytes, Runnable propose) {
+    private record Write(HeldCall call, Op op, long costBytes, Runnable propose) {
         int bytes() {
             return call.requestMessage().length();
         }
@@ -57,7 +57,7 @@ final class WriteLane {
     }
 
     /** Runs {@code propose} when it is the write's turn, usually at once, or else ends the call. */
-    void enter(UnaryCall call, Op op, long costBytes, Runnable propose) {
+    void enter(HeldCall call, Op op, long costBytes, Runnable propose) {
         if (call.beganNanos() - nextLookNanos >= 0) look(call.beganNanos());
         boolean free = !paces && waiting.isEmpty() && !space.holds(op, costBytes);
         if (free || (call.requestMessage().length() <= VITAL_BYTES_MAX && isVital(op))) {
@@ -71,7 +71,7 @@ final class WriteLane {
         }
         long room = HeapShares.PROCESS.proposalBytes() - member.proposals().pendingBytes();
         if (!waiting.isEmpty() && waitingBytes.get() + write.bytes() > room) {
-            Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
+            call.finish(RefusalStatus.of(Refusal.TOO_MANY_REQUESTS));
             return;
         }
         waiting.add(write);
@@ -151,7 +151,7 @@ final class WriteLane {
         advancing = true;
         try {
             for (Write next = waiting.peek(); next != null; next = waiting.peek()) {
-                UnaryCall call = next.call();
+                HeldCall call = next.call();
                 long waitedNanos = call.loop().nanoTime() - call.beganNanos();
                 boolean over =
                         call.ended() || waitedNanos >= member.setup().timing().requestTimeoutNanos();
@@ -161,7 +161,7 @@ final class WriteLane {
                 if (!over) {
                     begin(next);
                 } else if (!call.ended()) {
-                    Services.refuse(call, Refusal.TIMEOUT);
+                    call.finish(RefusalStatus.of(Refusal.TIMEOUT));
                 }
             }
         } finally {

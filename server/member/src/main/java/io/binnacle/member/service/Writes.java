@@ -12,22 +12,18 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Permissions;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.ReturnedValues;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when a client's write is proposed, and whether there is space for it. Runs on the call's event loop. */
+/** Proposes a client's write whose turn has come, if there is space for it. Runs on the call's event loop. */
 final class Writes {
 
     /** The trailer that explains a refusal, percent-encoded like the status message. */
@@ -39,52 +35,12 @@ final class Writes {
     private final Services services;
     private final LocalMember member;
     private final LongReads longReads;
-    /** By the index of their loops. */
-    private final Map<Integer, WriteLane> lanes = new ConcurrentHashMap<>();
-
-    private final Intake intake = new Intake(HeapShares.PROCESS.intakeBytes());
-
-    private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong loadingBytes = new AtomicLong();
 
     Writes(Services services, LongReads longReads) {
         this.services = services;
         this.member = services.member();
         this.longReads = longReads;
-    }
-
-    /** What makes large writes wait in their clients while earlier ones fill the room for proposals. */
-    Intake intake() {
-        return intake;
-    }
-
-    /** Runs {@code propose} when it is the write's turn, usually at once, or else ends the call. */
-    void inTurn(UnaryCall call, Op write, long costBytes, Runnable propose) {
-        int bytes = call.requestMessage().length();
-        if (bytes >= Call.LARGE_BYTES) {
-            if (hasWaitedInVain(call)) {
-                Services.refuse(call, Refusal.TIMEOUT);
-                return;
-            }
-            intake.hold(bytes);
-            call.onEnd(succeeded -> intake.release(bytes));
-        }
-        WriteLane lane = lanes.get(call.loop().index());
-        if (lane == null) {
-            lane = new WriteLane(member, services.space(), waitingBytes, call.beganNanos());
-            lanes.put(call.loop().index(), lane);
-        }
-        lane.enter(call, write, costBytes, propose);
-    }
-
-    /**
-     * Whether a write has waited for its turn behind others that have timed out for lack of a leader. With a timeout
-     * of its own it would keep the next ones waiting as long again.
-     */
-    private boolean hasWaitedInVain(UnaryCall call) {
-        if (!member.raft().missesLeader()) return false;
-        MemberSetup.Timing timing = member.setup().timing();
-        return call.loop().nanoTime() - call.beganNanos() > timing.requestTimeoutNanos() - timing.electionNanos();
     }
 
     /** Rejects the call unless its prefix and the database have space. A full prefix raises no alarm. */

@@ -10,7 +10,6 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.hashes.HashPoll;
 import io.binnacle.member.hashes.KeysHash;
 import io.binnacle.member.hashes.PeerHash;
-import io.binnacle.member.service.ClusterService;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.mvcc.CompactionHashes;
 import io.binnacle.rpc.HttpExchange;
@@ -140,7 +139,7 @@ public final class StandbyWatch extends Duty implements HttpHandler {
                 limits.exceeded(),
                 data.toString(),
                 wal.equals(data.resolve(DataLayout.WAL)) ? "" : wal.toString(),
-                ClusterService.messages(member.membership().members()));
+                Member.messages(member.membership().members()));
         exchange.respond(
                 200,
                 Metadata.of("Content-Type", "application/json"),
