@@ -1,6 +1,6 @@
 package io.binnacle.sim;
 
-import io.binnacle.member.setup.Pod;
+import io.binnacle.member.state.config.Pod;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;

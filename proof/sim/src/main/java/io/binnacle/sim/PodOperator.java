@@ -6,7 +6,7 @@ import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
-import io.binnacle.member.start.Remedy;
+import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package io.binnacle.sim;
 
-import io.binnacle.member.setup.Pod;
+import io.binnacle.member.state.config.Pod;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.fault.Cluster;
 import io.binnacle.sim.fault.FaultKind;

@@ -1,6 +1,6 @@
 package io.binnacle.sim;
 
-import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.state.actions.Mode;
 import io.binnacle.sim.world.World;
 import java.util.List;
 

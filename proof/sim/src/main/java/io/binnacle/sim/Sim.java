@@ -2,7 +2,7 @@ package io.binnacle.sim;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.state.actions.Mode;
 import io.binnacle.sim.core.Search;
 import io.binnacle.sim.fault.FaultKind;
 import io.binnacle.sim.fault.Faults;

@@ -7,10 +7,10 @@ import ch.qos.logback.classic.Level;
 import io.binnacle.base.Seed;
 import io.binnacle.io.Disk;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.logging.CapturedLog;
-import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.slowrequests.CapturedLog;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -297,7 +297,7 @@ class AmnesiaTest {
         script.damaged.add(b);
         script.wipe(b);
 
-        try (var lines = new CapturedLog("io.binnacle.member.guard.FormerPeers", Level.WARN)) {
+        try (var lines = new CapturedLog("io.binnacle.member.safety.guard.FormerPeers", Level.WARN)) {
             startAlone(b);
             script.put(b, "k", "own");
             script.run(10 * SECOND);

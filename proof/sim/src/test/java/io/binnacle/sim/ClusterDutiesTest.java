@@ -8,12 +8,12 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.apply.Outcome;
-import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.logging.CapturedLog;
-import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.commands.Outcome;
+import io.binnacle.member.state.commands.Refusal;
+import io.binnacle.member.state.slowrequests.CapturedLog;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.fault.Setups;
@@ -93,7 +93,7 @@ class ClusterDutiesTest {
     void eachMemberWarnsOnceOfAMemberWhosePatchReleaseIsTooOld() throws Exception {
         reportVersion(1, "3.6.13");
         reportVersion(2, "3.6.16");
-        var lines = new CapturedLog("io.binnacle.member.cluster.VersionSurvey", Level.WARN);
+        var lines = new CapturedLog("io.binnacle.member.replication.cluster.VersionSurvey", Level.WARN);
         try (lines) {
             found(false, false);
             script.run(60 * SECOND);

@@ -8,7 +8,7 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.base.Seed;
-import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;

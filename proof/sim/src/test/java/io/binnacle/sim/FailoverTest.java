@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
-import io.binnacle.member.apply.Outcome;
-import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.state.commands.Outcome;
+import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.confchange.ConfChangeType;

@@ -9,9 +9,9 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.io.Disk;
 import io.binnacle.io.WaitSignal;
-import io.binnacle.member.logging.CapturedLog;
-import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.setup.MemberSetup.Timing;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
+import io.binnacle.member.state.config.MemberSetup.Timing;
+import io.binnacle.member.state.slowrequests.CapturedLog;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
@@ -96,7 +96,7 @@ class GuardWaitTest {
             b.disk().renewFiles();
         }
 
-        try (var lines = new CapturedLog("io.binnacle.member.guard.WaitNotice", Level.WARN)) {
+        try (var lines = new CapturedLog("io.binnacle.member.safety.guard.WaitNotice", Level.WARN)) {
             script.start(b);
             assertWaits();
             assertThat(lines.list.getFirst().getMessage()).contains("ignoring a signal");
@@ -111,7 +111,7 @@ class GuardWaitTest {
         c.kill(false);
         electionTimeout(electionSeconds);
 
-        try (var lines = new CapturedLog("io.binnacle.member.guard.Quarantine", Level.WARN)) {
+        try (var lines = new CapturedLog("io.binnacle.member.safety.guard.Quarantine", Level.WARN)) {
             script.start(c);
             script.start(b);
             script.run(11 * SECOND);

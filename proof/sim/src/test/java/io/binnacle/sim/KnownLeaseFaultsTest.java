@@ -15,7 +15,7 @@ import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Check;
-import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;

@@ -6,7 +6,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;

@@ -8,7 +8,7 @@ import io.binnacle.api.etcdserverpb.MemberPromoteResponse;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
-import io.binnacle.member.apply.Member;
+import io.binnacle.member.state.commands.Member;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

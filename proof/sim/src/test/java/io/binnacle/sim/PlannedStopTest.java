@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.base.Seed;
-import io.binnacle.member.cluster.LeadershipHandover;
+import io.binnacle.member.replication.cluster.LeadershipHandover;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;

@@ -3,11 +3,11 @@ package io.binnacle.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.autopilot.AutopilotSettings;
-import io.binnacle.member.autopilot.Mode;
-import io.binnacle.member.setup.MemberSetup;
-import io.binnacle.member.setup.Pod;
+import io.binnacle.member.state.actions.AutopilotSettings;
+import io.binnacle.member.state.actions.Mode;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.config.MemberSetup;
+import io.binnacle.member.state.config.Pod;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Bounds;

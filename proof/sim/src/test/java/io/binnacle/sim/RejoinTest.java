@@ -4,9 +4,9 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.autopilot.Action;
-import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.state.actions.Action;
+import io.binnacle.member.state.actions.AutopilotSettings;
+import io.binnacle.member.state.commands.Member;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.backend.StoreDamage;
 import io.binnacle.base.Seed;
-import io.binnacle.member.autopilot.AutopilotSettings;
-import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.state.actions.AutopilotSettings;
+import io.binnacle.member.state.actions.Mode;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;

@@ -3,7 +3,7 @@ package io.binnacle.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
-import io.binnacle.member.health.DatabaseMark;
+import io.binnacle.member.state.health.DatabaseMark;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;

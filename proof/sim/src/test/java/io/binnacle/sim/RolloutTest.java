@@ -4,7 +4,7 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
-import io.binnacle.member.start.Remedy;
+import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;

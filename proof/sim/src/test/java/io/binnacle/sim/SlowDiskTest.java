@@ -8,10 +8,10 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
-import io.binnacle.member.autopilot.AutopilotSettings;
-import io.binnacle.member.autopilot.Mode;
-import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.world.MemberLimits;
+import io.binnacle.member.state.actions.AutopilotSettings;
+import io.binnacle.member.state.actions.Mode;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.autopilot.membership.MembershipRoute;
-import io.binnacle.member.cluster.PeerCalls;
-import io.binnacle.member.cluster.PeerGuard;
-import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.replication.cluster.PeerCalls;
+import io.binnacle.member.replication.cluster.PeerGuard;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
+import io.binnacle.member.safety.autopilot.membership.MembershipRoute;
+import io.binnacle.member.state.commands.Member;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.fault.Setups;

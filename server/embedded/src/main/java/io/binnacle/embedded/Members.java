@@ -1,9 +1,9 @@
 package io.binnacle.embedded;
 
 import io.binnacle.base.Check;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.HttpTarget;
 import java.util.List;
 import java.util.Set;

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.state.commands.SemVer;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;

@@ -3,7 +3,7 @@ package io.binnacle.etcd;
 import io.binnacle.base.FileFault;
 import io.binnacle.base.Volumes;
 import io.binnacle.etcd.log.Markers;
-import io.binnacle.member.start.DirectoryKind;
+import io.binnacle.member.replication.startup.DirectoryKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -5,7 +5,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemClock;
-import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.safety.guard.AmnesiaGuard;
 import io.binnacle.rpc.HttpClient;
 import io.binnacle.rpc.netty.RpcLoops;
 import java.util.function.Consumer;

@@ -4,7 +4,7 @@ import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.config.StorageFlags;
-import io.binnacle.member.auth.TokenScheme;
+import io.binnacle.member.state.credentials.TokenScheme;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -52,7 +52,7 @@ class ArrowsTest {
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
     private static final String[] DETERMINISTIC = {
-        "io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.apply..", "io.binnacle.member.logging.."
+        "io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.state.commands..", "io.binnacle.member.state.slowrequests.."
     };
 
     /** Sources of time, randomness and ordering that a seed cannot reproduce. */

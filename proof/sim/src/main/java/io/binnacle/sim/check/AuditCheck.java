@@ -6,7 +6,7 @@ import io.binnacle.api.audit.AuditSearch;
 import io.binnacle.api.audit.KeyChange;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.member.audit.AuditLog;
+import io.binnacle.member.serving.audit.AuditLog;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;

@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.autopilot.Action;
-import io.binnacle.member.autopilot.Autopilot;
+import io.binnacle.member.state.actions.Action;
+import io.binnacle.member.state.actions.Autopilot;
 import io.binnacle.sim.fault.FaultKind;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;

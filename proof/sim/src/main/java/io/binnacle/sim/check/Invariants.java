@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.applyloop.Published;
-import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.replication.applyloop.Published;
+import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.mvcc.Event;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.sim.world.Life;

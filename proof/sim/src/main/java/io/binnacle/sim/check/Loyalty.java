@@ -1,6 +1,6 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.raft.Message;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;

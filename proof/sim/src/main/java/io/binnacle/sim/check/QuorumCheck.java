@@ -1,8 +1,8 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.apply.Membership;
-import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.snapshots.StartState;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.snapshots.StartState;
+import io.binnacle.member.state.commands.Membership;
 import io.binnacle.raft.ConfState;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;

@@ -2,7 +2,7 @@ package io.binnacle.sim.check;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.base.Check;
-import io.binnacle.member.cluster.CompactionPolicy;
+import io.binnacle.member.replication.cluster.CompactionPolicy;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.Records;

@@ -1,11 +1,11 @@
 package io.binnacle.sim.check;
 
 import ch.qos.logback.classic.Level;
-import io.binnacle.member.apply.Membership;
-import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.guard.Amnesia;
-import io.binnacle.member.health.LogEnd;
-import io.binnacle.member.health.MemberState;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.safety.guard.Amnesia;
+import io.binnacle.member.state.commands.Membership;
+import io.binnacle.member.state.health.LogEnd;
+import io.binnacle.member.state.health.MemberState;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;

@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.health.LogEnd;
-import io.binnacle.member.health.MemberState;
+import io.binnacle.member.state.health.LogEnd;
+import io.binnacle.member.state.health.MemberState;
 import io.binnacle.raft.Message;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.Violation;

@@ -1,10 +1,10 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.apply.Alarms;
-import io.binnacle.member.apply.Lease;
-import io.binnacle.member.apply.Membership;
-import io.binnacle.member.applyloop.Published;
-import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.replication.applyloop.Published;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.state.commands.Alarms;
+import io.binnacle.member.state.commands.Lease;
+import io.binnacle.member.state.commands.Membership;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.SnapshotStage;

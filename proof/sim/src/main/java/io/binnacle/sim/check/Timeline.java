@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.member.cluster.CompactionPolicy;
+import io.binnacle.member.replication.cluster.CompactionPolicy;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;

@@ -1,6 +1,6 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.health.LogEnd;
+import io.binnacle.member.state.health.LogEnd;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.Snapshot;

@@ -1,6 +1,6 @@
 package io.binnacle.sim.core;
 
-import io.binnacle.member.log.ChangeCommits;
+import io.binnacle.member.replication.raftlog.ChangeCommits;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.HardState;

@@ -2,10 +2,10 @@ package io.binnacle.sim.core;
 
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.consensus.Outbound;
-import io.binnacle.member.log.ChangeCommits;
-import io.binnacle.member.log.KeptLog;
-import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.replication.consensus.Outbound;
+import io.binnacle.member.replication.raftlog.ChangeCommits;
+import io.binnacle.member.replication.raftlog.KeptLog;
+import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.HardState;

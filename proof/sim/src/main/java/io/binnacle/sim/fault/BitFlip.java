@@ -4,7 +4,7 @@ import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalReading;

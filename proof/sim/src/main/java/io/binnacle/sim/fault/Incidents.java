@@ -1,7 +1,7 @@
 package io.binnacle.sim.fault;
 
 import io.binnacle.base.Check;
-import io.binnacle.member.apply.Member;
+import io.binnacle.member.state.commands.Member;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;

@@ -1,7 +1,7 @@
 package io.binnacle.sim.fault;
 
-import io.binnacle.member.guard.Amnesia;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
+import io.binnacle.member.safety.guard.Amnesia;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;

@@ -2,8 +2,8 @@ package io.binnacle.sim.fault;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.base.MemberIds;
-import io.binnacle.member.setup.MemberSetup;
-import io.binnacle.member.setup.Pod;
+import io.binnacle.member.state.config.MemberSetup;
+import io.binnacle.member.state.config.Pod;
 import io.binnacle.sim.world.Host;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.binnacle.sim.world;
 
-import io.binnacle.member.peer.PeerLimits;
-import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.replication.transport.http.PeerLimits;
+import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.raft.RaftLimits;
 import java.util.SplittableRandom;

@@ -1,6 +1,6 @@
 package io.binnacle.sim.world;
 
-import io.binnacle.member.audit.AuditLog;
+import io.binnacle.member.serving.audit.AuditLog;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.RaftLogger;

@@ -1,7 +1,7 @@
 package io.binnacle.sim.world;
 
-import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.transport.SnapshotSource;
+import io.binnacle.member.replication.transport.SnapshotSource;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.raft.Message;
 import java.util.ArrayList;
 import java.util.List;

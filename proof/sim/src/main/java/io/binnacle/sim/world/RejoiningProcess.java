@@ -1,11 +1,11 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.io.sim.PowerLost;
-import io.binnacle.member.autopilot.membership.AddressProof;
-import io.binnacle.member.autopilot.membership.Placement;
-import io.binnacle.member.setup.MemberSetup;
-import io.binnacle.member.start.Loss;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.Loss;
+import io.binnacle.member.replication.startup.StartError;
+import io.binnacle.member.safety.autopilot.membership.AddressProof;
+import io.binnacle.member.safety.autopilot.membership.Placement;
+import io.binnacle.member.state.config.MemberSetup;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

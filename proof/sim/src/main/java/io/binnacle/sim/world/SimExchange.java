@@ -2,7 +2,7 @@ package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;

@@ -2,10 +2,10 @@ package io.binnacle.sim.world;
 
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.peer.BadFrame;
-import io.binnacle.member.peer.StreamDecoder;
-import io.binnacle.member.peer.StreamEncoder;
-import io.binnacle.member.peer.StreamKind;
+import io.binnacle.member.replication.transport.http.BadFrame;
+import io.binnacle.member.replication.transport.http.StreamDecoder;
+import io.binnacle.member.replication.transport.http.StreamEncoder;
+import io.binnacle.member.replication.transport.http.StreamKind;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import java.util.ArrayDeque;

@@ -7,7 +7,7 @@ import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.log.AuditWriter;
 import io.binnacle.etcd.log.LogRotation;
 import io.binnacle.io.Clock;
-import io.binnacle.member.audit.AuditLog;
+import io.binnacle.member.serving.audit.AuditLog;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;

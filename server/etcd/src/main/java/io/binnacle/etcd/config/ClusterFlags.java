@@ -4,7 +4,7 @@ import io.binnacle.base.MemberIds;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
-import io.binnacle.member.setup.Pod;
+import io.binnacle.member.state.config.Pod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.Flags;
-import io.binnacle.member.service.Services;
+import io.binnacle.member.serving.service.Services;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.FlagValue;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

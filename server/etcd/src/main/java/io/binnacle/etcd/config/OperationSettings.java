@@ -3,8 +3,8 @@ package io.binnacle.etcd.config;
 import io.binnacle.base.text.GoNumbers.Malformed;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
-import io.binnacle.member.cluster.CompactionPolicy;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.cluster.CompactionPolicy;
+import io.binnacle.member.replication.startup.StartError;
 import java.util.concurrent.TimeUnit;
 
 /**

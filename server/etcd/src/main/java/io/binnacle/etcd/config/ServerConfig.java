@@ -4,7 +4,7 @@ import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.FeatureGates;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.log.LogSettings;
-import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.state.actions.AutopilotSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,7 +8,7 @@ import io.binnacle.etcd.config.DiscoveryFlags;
 import io.binnacle.etcd.discovery.Registry.Unanswered;
 import io.binnacle.etcd.discovery.ServiceFounders.Refused;
 import io.binnacle.etcd.net.ClientFiles;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.concurrent.TimeUnit;

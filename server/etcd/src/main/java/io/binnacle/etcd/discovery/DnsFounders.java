@@ -4,7 +4,7 @@ import io.binnacle.base.url.MemberUrl;
 import io.binnacle.client.dns.LookupFailure;
 import io.binnacle.client.dns.SrvRecord;
 import io.binnacle.client.dns.SrvRecords;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.binnacle.etcd.http;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.state.commands.Member;
 import io.binnacle.raft.core.Status;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;

@@ -2,7 +2,7 @@ package io.binnacle.etcd.log;
 
 import io.binnacle.base.FileFault;
 import io.binnacle.base.Threads;
-import io.binnacle.member.audit.AuditLog;
+import io.binnacle.member.serving.audit.AuditLog;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;

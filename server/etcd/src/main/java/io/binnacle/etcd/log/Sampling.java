@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
-import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**

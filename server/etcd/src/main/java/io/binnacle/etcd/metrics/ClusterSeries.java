@@ -1,10 +1,10 @@
 package io.binnacle.etcd.metrics;
 
 import io.binnacle.base.metrics.Series;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.apply.Membership;
-import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.commands.Membership;
+import io.binnacle.member.state.commands.SemVer;
 import java.util.Map;
 import java.util.TreeMap;
 

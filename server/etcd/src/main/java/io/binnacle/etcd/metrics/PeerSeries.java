@@ -2,8 +2,8 @@ package io.binnacle.etcd.metrics;
 
 import io.binnacle.base.Histogram;
 import io.binnacle.base.metrics.Series;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.peer.PeerEvents;
+import io.binnacle.member.replication.transport.http.PeerEvents;
+import io.binnacle.member.state.commands.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

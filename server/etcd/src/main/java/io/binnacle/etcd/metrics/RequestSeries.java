@@ -3,9 +3,9 @@ package io.binnacle.etcd.metrics;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Histogram;
 import io.binnacle.base.metrics.Series;
-import io.binnacle.member.apply.KindDurations;
-import io.binnacle.member.apply.MemberCounts;
-import io.binnacle.member.service.ClientRequests;
+import io.binnacle.member.serving.service.ClientRequests;
+import io.binnacle.member.state.commands.KindDurations;
+import io.binnacle.member.state.commands.MemberCounts;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -2,7 +2,7 @@ package io.binnacle.etcd.net;
 
 import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.MemberUrl;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

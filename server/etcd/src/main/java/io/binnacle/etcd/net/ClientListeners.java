@@ -1,7 +1,7 @@
 package io.binnacle.etcd.net;
 
 import io.binnacle.base.Check;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.rpc.netty.RpcServer;
 import io.binnacle.rpc.netty.TlsEncryption;
 import io.netty.channel.ChannelPipeline;

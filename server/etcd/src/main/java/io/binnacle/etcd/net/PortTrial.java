@@ -1,7 +1,7 @@
 package io.binnacle.etcd.net;
 
 import io.binnacle.etcd.config.ServerConfig;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
 import java.io.IOException;

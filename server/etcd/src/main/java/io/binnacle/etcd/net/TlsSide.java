@@ -4,7 +4,7 @@ import io.binnacle.base.url.Lookups;
 import io.binnacle.client.dns.ReverseResolver;
 import io.binnacle.etcd.config.TlsFlags;
 import io.binnacle.io.FileModes;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;

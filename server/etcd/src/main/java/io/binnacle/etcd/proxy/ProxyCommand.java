@@ -12,7 +12,7 @@ import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.proxy.tcp.SubCommands;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -25,7 +25,7 @@ import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Offload;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.VirtualThreadOffload;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.proxy.grpc.GrpcProxy;
 import io.binnacle.proxy.grpc.ProxySettings;
 import io.binnacle.proxy.grpc.Upstream;

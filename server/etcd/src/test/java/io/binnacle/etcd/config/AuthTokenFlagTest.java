@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.LongTest;
-import io.binnacle.member.auth.TokenScheme;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
+import io.binnacle.member.state.credentials.TokenScheme;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;

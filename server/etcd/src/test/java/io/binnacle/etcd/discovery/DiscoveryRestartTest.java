@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.binnacle.base.Ports;
 import io.binnacle.etcd.MemberUnderTest;
-import io.binnacle.member.logging.CapturedLog;
+import io.binnacle.member.state.slowrequests.CapturedLog;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.client.dns.LookupFailure;
 import io.binnacle.client.dns.SrvRecord;
-import io.binnacle.member.start.StartError;
+import io.binnacle.member.replication.startup.StartError;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.binnacle.etcd.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.member.autopilot.membership.Scale;
+import io.binnacle.member.safety.autopilot.membership.Scale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

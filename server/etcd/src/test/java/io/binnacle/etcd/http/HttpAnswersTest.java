@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.state.commands.SemVer;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;

@@ -7,7 +7,7 @@ import io.binnacle.base.Allowance;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.logging.CapturedLog;
+import io.binnacle.member.state.slowrequests.CapturedLog;
 import io.binnacle.rpc.netty.BufferBudget;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

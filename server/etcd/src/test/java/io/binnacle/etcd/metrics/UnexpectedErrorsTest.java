@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.logging.CapturedLog;
+import io.binnacle.member.state.slowrequests.CapturedLog;
 import io.binnacle.rpc.RequestFailure;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;

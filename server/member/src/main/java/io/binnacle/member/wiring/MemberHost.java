@@ -1,12 +1,12 @@
 package io.binnacle.member.wiring;
 
 import io.binnacle.io.WatchedDisk;
-import io.binnacle.member.audit.AuditLog;
-import io.binnacle.member.autopilot.membership.Scale;
-import io.binnacle.member.cluster.PeerCalls;
-import io.binnacle.member.guard.AmnesiaGuard;
-import io.binnacle.member.setup.MemberListener;
-import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.replication.cluster.PeerCalls;
+import io.binnacle.member.replication.world.MemberListener;
+import io.binnacle.member.replication.world.MemberWorld;
+import io.binnacle.member.safety.autopilot.membership.Scale;
+import io.binnacle.member.safety.guard.AmnesiaGuard;
+import io.binnacle.member.serving.audit.AuditLog;
 import io.binnacle.rpc.Loop;
 import java.security.SecureRandom;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.binnacle.member.wiring;
 
-import io.binnacle.member.auth.TokenScheme;
-import io.binnacle.member.cluster.CompactionPolicy;
-import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.replication.cluster.CompactionPolicy;
+import io.binnacle.member.state.config.MemberSetup;
+import io.binnacle.member.state.credentials.TokenScheme;
 import io.binnacle.mvcc.watch.WatchLimits;
 
 /** Everything that can be set on a member. As in {@link MemberSetup}, adjacent components never have one type. */

@@ -5,7 +5,7 @@ import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.status.Surveyor;
 import io.binnacle.command.CommandFailure;
-import io.binnacle.member.apply.Member;
+import io.binnacle.member.state.commands.Member;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -18,7 +18,7 @@ import io.binnacle.command.Invocation;
 import io.binnacle.command.UrlCheck;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.DataPart;
-import io.binnacle.member.apply.Member;
+import io.binnacle.member.state.commands.Member;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Once;
 import java.io.IOException;

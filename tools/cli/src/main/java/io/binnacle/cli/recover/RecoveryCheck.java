@@ -6,8 +6,8 @@ import static io.binnacle.cli.recover.Survivor.label;
 
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.TextTable;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.health.LogEnd;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.health.LogEnd;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

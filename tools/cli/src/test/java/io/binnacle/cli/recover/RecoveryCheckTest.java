@@ -3,8 +3,8 @@ package io.binnacle.cli.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.command.CommandFailure;
-import io.binnacle.member.apply.Member;
-import io.binnacle.member.health.LogEnd;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.health.LogEnd;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

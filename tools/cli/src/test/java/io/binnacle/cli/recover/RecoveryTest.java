@@ -18,7 +18,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
-import io.binnacle.member.apply.Member;
+import io.binnacle.member.state.commands.Member;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;

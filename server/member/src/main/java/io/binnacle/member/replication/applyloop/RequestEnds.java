@@ -1,0 +1,47 @@
+package io.binnacle.member.replication.applyloop;
+
+import io.binnacle.api.kv.RaftRequest;
+import io.binnacle.member.state.commands.MemberCounts;
+import io.binnacle.member.state.commands.Outcome;
+import io.binnacle.member.state.slowrequests.SlowRequests;
+
+/** Records the outcomes and latencies of this member's requests. Shared by the consensus and apply agents. */
+public final class RequestEnds {
+
+    private final MemberCounts counts;
+    private final SlowRequests slow;
+    private final long timeoutNanos;
+
+    /** {@code timeoutNanos} is the time from a proposal's start to its deadline. */
+    public RequestEnds(MemberCounts counts, SlowRequests slow, long timeoutNanos) {
+        this.counts = counts;
+        this.slow = slow;
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    public MemberCounts counts() {
+        return counts;
+    }
+
+    void applied(RaftRequest request, Outcome outcome, long nanos) {
+        slow.applied(request, outcome, nanos);
+    }
+
+    void answered(Proposal proposal, RaftRequest.Kind kind, long nowNanos) {
+        if (proposal.deadlineNanos() == Proposal.PATIENT) return;
+        counts.proposed.observe(kind, true, nowNanos - (proposal.deadlineNanos() - timeoutNanos));
+    }
+
+    /**
+     * Records an abandoned proposal. As in etcd, the latency metric labels it as failed only if the core never accepted
+     * it.
+     */
+    public void gaveUp(Proposal proposal, boolean taken, long nowNanos) {
+        counts.failedProposals.increment();
+        if (proposal.deadlineNanos() == Proposal.PATIENT) return;
+        counts.proposed.observe(
+                RaftRequest.decode(proposal.entry()).kind(),
+                taken,
+                nowNanos - (proposal.deadlineNanos() - timeoutNanos));
+    }
+}

@@ -1,0 +1,81 @@
+package io.binnacle.member.replication.consensus;
+
+import io.binnacle.api.kv.RaftRequest;
+import io.binnacle.io.Waker;
+import io.binnacle.member.replication.applyloop.AppliedWait;
+import io.binnacle.member.replication.applyloop.ApplyLoop;
+import io.binnacle.member.state.commands.EntryObserver;
+import io.binnacle.member.state.slowrequests.SlowRequests;
+import java.util.function.Consumer;
+
+/** Lets other threads wait for the apply loop or run tasks on it. Thread-safe unless noted otherwise. */
+public final class ApplyAccess {
+
+    private final MemberParts parts;
+    private final ApplyLoop apply;
+    private final Waker waker;
+    private final long timeoutNanos;
+
+    ApplyAccess(MemberParts parts, Waker waker, long timeoutNanos) {
+        this.parts = parts;
+        this.apply = parts.apply();
+        this.waker = waker;
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    /**
+     * Runs a task on the apply agent and publishes its changes. Returns false, without running the task, if the queue
+     * is full.
+     */
+    public boolean onApply(Runnable task) {
+        if (!apply.execute(task)) return false;
+        waker.wake();
+        return true;
+    }
+
+    /** Whether a local snapshot has yet to be written to the log. Call only from a task run by {@link #onApply}. */
+    public boolean snapshotPending() {
+        return apply.snapshotPending();
+    }
+
+    /** Whether every entry this member knows to be committed is applied and readable. */
+    public boolean isCaughtUp() {
+        return apply.published().appliedIndex() >= parts.consensus().committed();
+    }
+
+    /**
+     * Runs a task on the apply agent once every entry committed so far is applied and published, unless the request
+     * timeout expires first. Returns false, without running the task, if the queue is full.
+     */
+    public boolean whenCaughtUp(Runnable then) {
+        long deadline = parts.clock().nanoTime() + timeoutNanos;
+        if (!apply.whenApplied(new AppliedWait(parts.consensus().committed(), deadline, then, late -> {})))
+            return false;
+        waker.wake();
+        return true;
+    }
+
+    /** The last entry that is both applied and in the log on disk. Peers may hold the member to no more than this. */
+    public long durableIndex() {
+        return Math.min(apply.published().appliedIndex(), parts.logWriter().durableIndex());
+    }
+
+    /** Sets whether the log must keep its entries for a database that is being fetched. A stand-in's always does. */
+    public void holdSnapshots(boolean now) {
+        parts.snapshots().hold(now || parts.health().standsIn());
+    }
+
+    public SlowRequests slow() {
+        return parts.slow();
+    }
+
+    /** Sets who sees the entries. Call before the agents run. */
+    public void observe(EntryObserver observer) {
+        apply.observe(observer);
+    }
+
+    /** Sets who sees each request that is applied, on the apply agent. Call before the agents run. */
+    public void inspect(Consumer<RaftRequest> inspector) {
+        apply.inspect(inspector);
+    }
+}

@@ -1,0 +1,13 @@
+package io.binnacle.member.replication.consensus;
+
+import io.binnacle.member.state.commands.Refusal;
+
+/** A reader waiting for the published state to be recent enough. Called back once, on any thread. */
+public interface LinearizableRead {
+
+    /** The latest published state includes every write acknowledged before the read was requested. */
+    void ready();
+
+    /** The read cannot be served in time. */
+    void refused(Refusal why);
+}

@@ -1,0 +1,287 @@
+package io.binnacle.member.replication.raftlog;
+
+import io.binnacle.api.raftpb.ConfState;
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.HardState;
+import io.binnacle.api.raftpb.SnapshotMetadata;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.backend.Backend;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Clock;
+import io.binnacle.member.state.commands.MemberCounts;
+import io.binnacle.raft.EntrySlice;
+import io.binnacle.raft.EntryType;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.Snapshot;
+import io.binnacle.wal.SnapFiles;
+import io.binnacle.wal.Wal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
+import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes log records durable. All queued batches share one write and one sync, and the core and the database are
+ * notified only afterwards (thesis §10.2.1). Runs on the thread that {@link LogHandoff} chooses.
+ */
+public final class LogWriter {
+
+    /** Maximum queued reads of entry ranges. */
+    static final int READS_MAX = 16;
+
+    /** A snapshot whose database is already durable. */
+    public record SnapshotTask(
+            long index, long term, io.binnacle.raft.ConfState members, Bytes document, Runnable done) {}
+
+    /** The consensus agent, as the writer's thread may use it. */
+    public interface Owner {
+        /** Takes a batch that has become durable. */
+        void stored(Message batch);
+
+        /** The first entry that another member may still need. */
+        long firstKeptIndex();
+    }
+
+    /** Entries to be read back. */
+    record ReadTask(long low, long high, long maxBytes, Consumer<EntrySlice> then) {}
+
+    private final Wal wal;
+    private final SnapFiles snapFiles;
+    private final MemberCounts counts;
+    private final Clock clock;
+    private final Backend backend;
+    private final Queue<Message> batches;
+    private final Queue<SnapshotTask> snapshots = new MpscVarHandleArrayQueue<>(16);
+    private final Queue<ReadTask> reads = new SpscVarHandleArrayQueue<>(READS_MAX);
+    private final List<Message> turn = new ArrayList<>();
+    private final Owner owner;
+    private long newestSnapshot;
+    /** Stays set if a turn throws. Nothing may be written or acknowledged after that. */
+    private boolean interrupted;
+
+    private volatile long syncs;
+    /** The committed entries up to this index are on disk. */
+    private volatile long durableIndex;
+    /** A commit index that must not stay buffered; -1 for none. Written by the consensus agent. */
+    private volatile long commitToSync = -1;
+
+    /** Takes the index of the log's latest snapshot, {@code newestSnapshot}, and the capacity of the batch queue. */
+    public LogWriter(
+            Wal wal,
+            Backend backend,
+            SnapFiles snapFiles,
+            long newestSnapshot,
+            MemberCounts counts,
+            Clock clock,
+            int batchesMax,
+            Owner owner) {
+        this.owner = owner;
+        this.backend = backend;
+        this.batches = new SpscVarHandleArrayQueue<>(batchesMax);
+        this.wal = wal;
+        this.counts = counts;
+        this.clock = clock;
+        this.newestSnapshot = newestSnapshot;
+        this.snapFiles = snapFiles;
+    }
+
+    /** Queues a batch. Returns false if the queue is full. Consensus agent only. */
+    boolean offer(Message batch) {
+        return batches.offer(batch);
+    }
+
+    /** Makes the next batch durable even if this commit index is all it has. Offer no other until it is stored. */
+    public void syncCommit(long commit) {
+        commitToSync = commit;
+    }
+
+    /** Whether anything is queued. Thread-safe. */
+    boolean hasWork() {
+        return !batches.isEmpty() || !snapshots.isEmpty() || !reads.isEmpty();
+    }
+
+    boolean hasBatches() {
+        return turn.isEmpty() && !batches.isEmpty();
+    }
+
+    /** Queues a snapshot. Returns false if the queue is full. Thread-safe. */
+    public boolean offer(SnapshotTask task) {
+        return snapshots.offer(task);
+    }
+
+    /** Queues a read of entries. Returns false if the queue is full. Consensus agent only. */
+    boolean offer(ReadTask task) {
+        return reads.offer(task);
+    }
+
+    /** The number of log syncs for entries, terms or votes. */
+    public long syncs() {
+        return syncs;
+    }
+
+    /** The index up to which the log on disk has the committed entries. Thread-safe. */
+    public long durableIndex() {
+        return durableIndex;
+    }
+
+    /** Records that the log on disk has the committed entries up to this index, so that the database may follow. */
+    public void reached(long commit) {
+        durableIndex = commit;
+        backend.commitUpTo(commit);
+    }
+
+    /** The first half of a turn: makes all queued batches durable. */
+    int write() throws IOException {
+        interrupted = true;
+        for (Message batch = batches.poll(); batch != null; batch = batches.poll()) {
+            if (batch.snapshot() != null) {
+                receive(batch, batch.snapshot());
+            } else {
+                wal.append(stateOf(batch), recordsOf(batch.entries()));
+            }
+            turn.add(batch);
+        }
+        if (wal.mustSync()) { // a commit index update alone usually stays buffered
+            wal.flush();
+            long done = syncs + 1; // there is one writer at a time
+            syncs = done;
+        }
+        if (turn.getLast().commit() == commitToSync) wal.persist();
+        interrupted = false;
+        return turn.size();
+    }
+
+    /** The second half: acknowledges those batches, then saves snapshots and reads entries back. */
+    int report() throws IOException {
+        int work = turn.size();
+        acknowledge();
+        interrupted = true;
+        for (SnapshotTask task = snapshots.poll(); task != null; task = snapshots.poll()) {
+            save(task);
+            work++;
+        }
+        for (ReadTask task = reads.poll(); task != null; task = reads.poll()) {
+            read(task);
+            work++;
+        }
+        interrupted = false;
+        return work;
+    }
+
+    /** A batch never commits an entry that a later batch brings. */
+    private void acknowledge() {
+        long commit = durableIndex;
+        for (Message batch : turn) {
+            commit = Math.max(commit, batch.commit());
+            owner.stored(batch);
+        }
+        turn.clear();
+        if (commit > durableIndex) reached(commit);
+    }
+
+    /** Writes what is queued, unless a turn has failed, so that the database can keep all that was applied. */
+    void close() throws IOException {
+        try (wal) {
+            if (interrupted) return;
+            acknowledge();
+            if (hasBatches()) write();
+            acknowledge();
+        }
+    }
+
+    /**
+     * Stores a snapshot from another member, whose database is already durable under its index. The snapshot record is
+     * written before the hard state that commits it: a log whose commit index exceeds its contents cannot be opened,
+     * whereas an uncommitted record is ignored.
+     */
+    private void receive(Message batch, Snapshot received) throws IOException {
+        wal.persist();
+        ConfState members = recordOf(received.meta().confState());
+        write(received.data(), new SnapshotMetadata(members, received.index(), received.term()));
+        wal.snapshot(new WalSnapshot(received.index(), received.term(), members));
+        wal.append(stateOf(batch), recordsOf(batch.entries()));
+        wal.persist();
+        newestSnapshot = received.index();
+        wal.release(received.index());
+        // Keep any older received database, since it may be about to be installed. The next local snapshot deletes it.
+    }
+
+    /**
+     * With the database durable, persists the hard state, the snapshot file and the log
+     * record in that order, then releases old segments.
+     */
+    private void save(SnapshotTask task) throws IOException {
+        // superseded by a received snapshot; the newest record must come last
+        if (task.index() <= newestSnapshot) {
+            task.done().run();
+            return;
+        }
+        newestSnapshot = task.index();
+        ConfState members = recordOf(task.members());
+        wal.persist();
+        write(task.document(), new SnapshotMetadata(members, task.index(), task.term()));
+        wal.snapshot(new WalSnapshot(task.index(), task.term(), members));
+        wal.release(Math.min(task.index(), owner.firstKeptIndex()));
+        snapFiles.deleteDatabasesBelow(task.index());
+        task.done().run();
+    }
+
+    private void write(@Nullable Bytes document, SnapshotMetadata metadata) throws IOException {
+        long began = clock.nanoTime();
+        Bytes content = SnapFiles.content(new io.binnacle.api.raftpb.Snapshot(document, metadata));
+        counts.snapEncodings.observeNanos(clock.nanoTime() - began);
+        snapFiles.write(metadata.term(), metadata.index(), content);
+        counts.snapSaves.observeNanos(clock.nanoTime() - began);
+    }
+
+    /**
+     * Reads back entries that are no longer in memory and passes them to consensus through {@code then}, on this
+     * agent's thread.
+     */
+    private void read(ReadTask task) throws IOException {
+        task.then().accept(entriesOf(wal.read(task.low(), task.high(), task.maxBytes())));
+    }
+
+    /** The message's own fields carry term, vote and commit; all are zero if none changed. */
+    private static @Nullable HardState stateOf(Message batch) {
+        if (batch.term() == 0 && batch.vote() == 0 && batch.commit() == 0) return null;
+        return new HardState(batch.term(), batch.vote(), batch.commit());
+    }
+
+    private static List<Entry> recordsOf(EntrySlice entries) {
+        if (entries.isEmpty()) return List.of();
+        List<Entry> records = new ArrayList<>(entries.size());
+        for (int at = 0; at < entries.size(); at++) {
+            io.binnacle.raft.Entry entry = entries.get(at);
+            records.add(new Entry(entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data()));
+        }
+        return Collections.unmodifiableList(records);
+    }
+
+    /** Converts WAL records to Raft entries. */
+    public static EntrySlice entriesOf(List<Entry> records) {
+        EntryType[] types = EntryType.values();
+        io.binnacle.raft.Entry[] entries = new io.binnacle.raft.Entry[records.size()];
+        for (int at = 0; at < entries.length; at++) {
+            Entry record = records.get(at);
+            entries[at] = new io.binnacle.raft.Entry(
+                    types[record.type()], record.typeSet(), record.term(), record.index(), record.data());
+        }
+        return EntrySlice.of(entries);
+    }
+
+    private static ConfState recordOf(io.binnacle.raft.ConfState members) {
+        return new ConfState(
+                members.voters(),
+                members.learners(),
+                members.votersOutgoing(),
+                members.learnersNext(),
+                members.autoLeave(),
+                members.autoLeaveSet());
+    }
+}

@@ -1,0 +1,64 @@
+package io.binnacle.member.replication.startup;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member cannot start with its configuration and directory contents. The message says what is wrong, where and why.
+ */
+public final class StartError extends Exception {
+    private static final long serialVersionUID = 1L;
+    private static final int REFUSED = 1;
+    private static final int PANIC = 2;
+
+    private final int exitCode;
+    private final String file;
+    private final transient @Nullable Loss loss;
+
+    public StartError(String message) {
+        super(message);
+        this.exitCode = REFUSED;
+        this.file = "";
+        this.loss = null;
+    }
+
+    /** Creates the error that a rejoin can cure. */
+    StartError(Loss loss) {
+        super(loss.evidence());
+        this.exitCode = REFUSED;
+        this.file = "";
+        this.loss = loss;
+    }
+
+    public StartError(String message, Throwable cause) {
+        this(message, cause, REFUSED, "");
+    }
+
+    private StartError(String message, Throwable cause, int exitCode, String file) {
+        super(message, cause);
+        this.exitCode = exitCode;
+        this.file = file;
+        this.loss = null;
+    }
+
+    /** Creates the error for a database that cannot be opened, a case in which etcd panics. */
+    static StartError database(Path file, Throwable cause) {
+        return new StartError(
+                "failed to open database " + file + ": " + cause.getMessage(), cause, PANIC, file.toString());
+    }
+
+    /** The file that could not be opened; empty for other errors. */
+    public String file() {
+        return file;
+    }
+
+    /** Not null if the member is to rejoin its cluster, and then be opened again. */
+    public @Nullable Loss loss() {
+        return loss;
+    }
+
+    /** The process exit code, matching etcd's. */
+    public int exitCode() {
+        return exitCode;
+    }
+}

@@ -1,0 +1,152 @@
+package io.binnacle.member.replication.transport.http;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.HttpClient;
+import io.binnacle.rpc.HttpClientCall;
+import io.binnacle.rpc.HttpClientReceiver;
+import io.binnacle.rpc.HttpTarget;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.Metadata;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Small requests to other members: versions, members, hashes and leases. Thread-safe. */
+public final class PeerRequests {
+
+    private static final int ANSWER_BYTES_MAX = 16 << 20;
+
+    private final HttpClient http;
+    private final List<Loop> loops;
+    private final AtomicInteger turn = new AtomicInteger();
+
+    /** Sends requests through this client, round-robin across these event loops. */
+    public PeerRequests(HttpClient http, List<Loop> loops) {
+        this.http = http;
+        this.loops = List.copyOf(loops);
+    }
+
+    /**
+     * Sends a request to one member, trying its URLs in turn until one responds. Returns immediately.
+     *
+     * @param urls the member's URLs; each gets an equal share of the remaining time
+     * @param headers additional headers
+     * @param timeoutNanos overall timeout
+     * @param then receives the outcome, once, on an event loop; must not block
+     */
+    public void call(
+            List<String> urls,
+            String method,
+            String pathAndQuery,
+            Metadata headers,
+            Bytes body,
+            long timeoutNanos,
+            Consumer<PeerAnswer> then) {
+        Loop loop = loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
+        loop.execute(() -> {
+            long deadlineNanos = loop.nanoTime() + timeoutNanos;
+            var request =
+                    new Request(loop, new ArrayDeque<>(urls), method, pathAndQuery, headers, body, deadlineNanos, then);
+            tryNext(request, "no URL to try");
+        });
+    }
+
+    /** One request, with the URLs that it has not tried yet. Confined to its event loop. */
+    private record Request(
+            Loop loop,
+            Queue<String> untried,
+            String method,
+            String path,
+            Metadata headers,
+            Bytes body,
+            long deadlineNanos,
+            Consumer<PeerAnswer> then) {}
+
+    private void tryNext(Request request, String lastFailure) {
+        String failure = lastFailure;
+        long left = request.deadlineNanos - request.loop.nanoTime();
+        while (!request.untried.isEmpty() && left > 0) {
+            String url = request.untried.remove();
+            HttpTarget target = UrlChoice.targetOf(url);
+            if (target != null) {
+                new Attempt(request).open(target, left / (request.untried.size() + 1));
+                return;
+            }
+            failure = "unsupported URL " + url;
+        }
+        request.then.accept(new PeerAnswer.Failed(failure));
+    }
+
+    /** One attempt against one URL. */
+    private final class Attempt implements HttpClientReceiver {
+        private final Request request;
+        private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
+        private @Nullable HttpClientCall call;
+        private Loop.@Nullable Timer timer;
+        private int status;
+        private Metadata headers = Metadata.EMPTY;
+        private boolean over;
+
+        Attempt(Request request) {
+            this.request = request;
+        }
+
+        void open(HttpTarget target, long nanos) {
+            HttpClientCall opened = http.open(
+                    request.loop,
+                    target,
+                    request.method,
+                    request.path,
+                    request.headers,
+                    request.body.length(),
+                    nanos,
+                    this);
+            call = opened;
+            opened.write(request.body);
+            opened.endBody();
+            timer = request.loop.schedule(() -> breakOff("context deadline exceeded"), nanos);
+        }
+
+        private void breakOff(String why) {
+            if (over) return;
+            if (call != null) call.abort();
+            failed(why);
+        }
+
+        @Override
+        public void head(int code, Metadata fields) {
+            status = code;
+            headers = fields;
+        }
+
+        @Override
+        public void chunk(Bytes bytes) {
+            if (collected.size() + bytes.length() > ANSWER_BYTES_MAX) {
+                breakOff("response too large");
+            } else {
+                collected.write(bytes.array(), bytes.offset(), bytes.length());
+            }
+        }
+
+        @Override
+        public void end() {
+            over();
+            request.then.accept(new PeerAnswer.Answered(status, headers, Bytes.of(collected.toByteArray())));
+        }
+
+        @Override
+        public void failed(String why) {
+            over();
+            tryNext(request, why);
+        }
+
+        private void over() {
+            over = true;
+            if (timer != null) timer.cancel();
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.binnacle.member.replication.transport.http;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.Json;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.rpc.HttpClientCall;
+import io.binnacle.rpc.HttpClientReceiver;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.Metadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Probes a peer and reports the round-trip time and any large clock drift. Informational only. Confined to
+ * the link's event loop.
+ */
+final class Prober {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Prober.class);
+
+    /** Shorter than a connection stays pooled. Otherwise each probe would cost a TLS handshake, and measure it. */
+    private static final long PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(2500);
+
+    /** How long a probe may stay unanswered, as in etcd. */
+    private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    /** etcd probes through two pools of connections, and logs each by its name. We have one pool. */
+    private static final List<String> NAMES = List.of("ROUND_TRIPPER_RAFT_MESSAGE", "ROUND_TRIPPER_SNAPSHOT");
+
+    private static final long HEALTHY_LOOK_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long UNHEALTHY_LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long DRIFT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final double SMOOTHING = 0.125; // weight of the newest round trip
+
+    private final PeerLink link;
+    private final Loop loop;
+    private @Nullable HttpClientCall call;
+    private long sentNanos;
+    private boolean healthy;
+    private String error = "";
+    private double smoothedNanos;
+    private long driftNanos;
+    private boolean stopped;
+
+    Prober(PeerLink link) {
+        this.link = link;
+        this.loop = link.loop();
+    }
+
+    void start() {
+        var unused = loop.schedule(this::probe, PROBE_NANOS);
+        lookLater(UNHEALTHY_LOOK_NANOS);
+    }
+
+    void stop() {
+        stopped = true;
+        if (call != null) call.abort();
+    }
+
+    private void probe() {
+        if (stopped) return;
+        var unused = loop.schedule(this::probe, PROBE_NANOS);
+        if (call != null) { // the previous probe is still pending
+            if (loop.nanoTime() - sentNanos < ANSWER_NANOS) return;
+            call.abort();
+            answered(0, "i/o timeout");
+        }
+        sentNanos = loop.nanoTime();
+        call = link.http()
+                .open(
+                        loop,
+                        link.urls().pick(),
+                        "GET",
+                        "/raft/probing",
+                        Metadata.EMPTY,
+                        0,
+                        link.limits().connectNanos(),
+                        new HttpClientReceiver() {
+                            private String text = "";
+
+                            @Override
+                            public void head(int status, Metadata headers) {}
+
+                            @Override
+                            public void chunk(Bytes bytes) {
+                                if (text.length() < 1024) text += bytes.toUtf8();
+                            }
+
+                            @Override
+                            public void end() {
+                                answered(loop.nanoTime() - sentNanos, understand(text, loop.nanoTime() - sentNanos));
+                            }
+
+                            @Override
+                            public void failed(String why) {
+                                answered(0, why);
+                            }
+                        });
+    }
+
+    /** Validates a probe response. Returns the error, or an empty string if there is none. */
+    private String understand(String text, long roundTripNanos) {
+        try {
+            Json answer = Json.parse(Bytes.utf8(text));
+            if (!answer.get("OK").isTrue()) return "unhealthy";
+            Instant theirs = Instant.parse(answer.get("Now").text());
+            long apartNanos = Duration.between(
+                            theirs, Instant.ofEpochMilli(link.clock().wallMillis()))
+                    .toNanos();
+            driftNanos = apartNanos - roundTripNanos / 2;
+            return "";
+        } catch (BadJson | DateTimeParseException | ArithmeticException strange) {
+            return "invalid probe response: " + strange.getMessage();
+        }
+    }
+
+    private void answered(long roundTripNanos, String problem) {
+        call = null;
+        healthy = problem.isEmpty();
+        error = problem;
+        if (healthy) smoothedNanos += (roundTripNanos - smoothedNanos) * (smoothedNanos == 0 ? 1 : SMOOTHING);
+    }
+
+    private void lookLater(long nanos) {
+        var unused = loop.schedule(this::look, nanos);
+    }
+
+    private void look() {
+        if (stopped) return;
+        NAMES.forEach(this::report);
+        lookLater(healthy ? HEALTHY_LOOK_NANOS : UNHEALTHY_LOOK_NANOS);
+    }
+
+    private void report(String name) {
+        if (!healthy) {
+            LOG.atWarn()
+                    .addKeyValue("round-tripper-name", name)
+                    .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                    .addKeyValue("rtt", millis(smoothedNanos))
+                    .addKeyValue("error", error)
+                    .log("prober detected unhealthy status");
+        } else if (Math.abs(driftNanos) > DRIFT_NANOS) {
+            LOG.atWarn()
+                    .addKeyValue("round-tripper-name", name)
+                    .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                    .addKeyValue("clock-drift", millis((double) driftNanos))
+                    .addKeyValue("rtt", millis(smoothedNanos))
+                    .log("prober found high clock drift");
+        }
+        link.events().roundTrip(link.id(), (long) smoothedNanos);
+    }
+
+    private static String millis(double nanos) {
+        return nanos == 0 ? "0s" : Math.round(nanos / 1000) / 1000.0 + "ms";
+    }
+}

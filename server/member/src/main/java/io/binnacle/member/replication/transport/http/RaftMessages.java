@@ -1,0 +1,164 @@
+package io.binnacle.member.replication.transport.http;
+
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.Message;
+import io.binnacle.api.raftpb.Snapshot;
+import io.binnacle.api.raftpb.SnapshotMetadata;
+import io.binnacle.api.wire.ProtoFormatException;
+import io.binnacle.api.wire.Wire;
+import io.binnacle.base.Bytes;
+import io.binnacle.raft.ConfState;
+import io.binnacle.raft.EntrySlice;
+import io.binnacle.raft.EntryType;
+import io.binnacle.raft.MessageType;
+import io.binnacle.raft.SnapshotMeta;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the core's messages and entries to and from the wire format. */
+final class RaftMessages {
+
+    /** A stream keep-alive with no sender or recipient. Never passed to Raft. */
+    static final io.binnacle.raft.Message LINK_HEARTBEAT =
+            io.binnacle.raft.Message.bare(MessageType.HEARTBEAT, 0, 0, 0);
+
+    private RaftMessages() {}
+
+    static boolean isLinkHeartbeat(io.binnacle.raft.Message message) {
+        return message.type() == MessageType.HEARTBEAT && message.from() == 0 && message.to() == 0;
+    }
+
+    /**
+     * Decodes a message.
+     *
+     * @return null for a type unknown to this version, which is ignored, as Raft would ignore it
+     * @throws BadFrame if the message is malformed
+     */
+    static io.binnacle.raft.@Nullable Message decode(Bytes bytes) throws BadFrame {
+        Message wire;
+        try {
+            wire = Message.decode(bytes);
+        } catch (ProtoFormatException broken) {
+            throw new BadFrame("malformed raft message: " + broken.getMessage());
+        }
+        MessageType type = MessageType.ofNumber(wire.type());
+        if (type == null) return null;
+        return new io.binnacle.raft.Message(
+                type,
+                wire.to(),
+                wire.from(),
+                wire.term(),
+                wire.logTerm(),
+                wire.index(),
+                entries(wire.entries()),
+                wire.commit(),
+                snapshot(wire.snapshot()),
+                wire.reject(),
+                wire.rejectHint(),
+                wire.context(),
+                wire.vote(),
+                List.of());
+    }
+
+    static io.binnacle.raft.Entry decodeEntry(Bytes bytes) throws BadFrame {
+        try {
+            return entry(Entry.decode(bytes));
+        } catch (ProtoFormatException broken) {
+            throw new BadFrame("no raft entry: " + broken.getMessage());
+        }
+    }
+
+    private static EntrySlice entries(List<Entry> wire) throws BadFrame {
+        if (wire.isEmpty()) return EntrySlice.EMPTY;
+        io.binnacle.raft.Entry[] entries = new io.binnacle.raft.Entry[wire.size()];
+        for (int at = 0; at < entries.length; at++) entries[at] = entry(wire.get(at));
+        return EntrySlice.of(entries);
+    }
+
+    private static io.binnacle.raft.Entry entry(Entry wire) throws BadFrame {
+        EntryType type = EntryType.ofNumber(wire.type());
+        if (type == null) throw new BadFrame("unknown entry type " + wire.type());
+        return new io.binnacle.raft.Entry(type, wire.typeSet(), wire.term(), wire.index(), wire.data());
+    }
+
+    private static io.binnacle.raft.@Nullable Snapshot snapshot(@Nullable Snapshot wire) {
+        if (wire == null) return null;
+        var members = wire.metadata().confState();
+        ConfState state = members == null
+                ? ConfState.EMPTY
+                : new ConfState(
+                        members.voters(),
+                        members.learners(),
+                        members.votersOutgoing(),
+                        members.learnersNext(),
+                        members.autoLeave(),
+                        members.autoLeaveSet());
+        return new io.binnacle.raft.Snapshot(
+                new SnapshotMeta(state, wire.metadata().index(), wire.metadata().term()), wire.data());
+    }
+
+    /** The message as a 3.7 member writes it. */
+    static Message toWire(io.binnacle.raft.Message message) {
+        return new Message(
+                message.type().number(),
+                message.to(),
+                message.from(),
+                message.term(),
+                message.logTerm(),
+                message.index(),
+                toWire(message.entries()),
+                message.commit(),
+                toWire(message.snapshot()),
+                message.reject(),
+                message.rejectHint(),
+                message.context(),
+                message.vote());
+    }
+
+    private static List<Entry> toWire(EntrySlice entries) {
+        if (entries.isEmpty()) return List.of();
+        List<Entry> wire = new ArrayList<>(entries.size());
+        for (int at = 0; at < entries.size(); at++) wire.add(toWire(entries.get(at)));
+        return Collections.unmodifiableList(wire);
+    }
+
+    static Entry toWire(io.binnacle.raft.Entry entry) {
+        return new Entry(entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data());
+    }
+
+    private static @Nullable Snapshot toWire(io.binnacle.raft.@Nullable Snapshot snapshot) {
+        if (snapshot == null) return null;
+        ConfState members = snapshot.meta().confState();
+        return new Snapshot(
+                snapshot.data(),
+                new SnapshotMetadata(
+                        new io.binnacle.api.raftpb.ConfState(
+                                members.voters(),
+                                members.learners(),
+                                members.votersOutgoing(),
+                                members.learnersNext(),
+                                members.autoLeave(),
+                                members.autoLeaveSet()),
+                        snapshot.index(),
+                        snapshot.term()));
+    }
+
+    /** The size of an append request's full encoding, which metrics use regardless of the encoding sent. */
+    static long appendBytes(io.binnacle.raft.Message append) {
+        long bytes = 2L
+                + Wire.sizeOfVarintField(2, append.to())
+                + Wire.sizeOfVarintField(3, append.from())
+                + Wire.sizeOfVarintField(4, append.term())
+                + Wire.sizeOfVarintField(5, append.logTerm())
+                + Wire.sizeOfVarintField(6, append.index())
+                + Wire.sizeOfVarintField(8, append.commit());
+        EntrySlice entries = append.entries();
+        for (int at = 0; at < entries.size(); at++) {
+            long entry = entries.get(at).encodedBytes();
+            bytes += 1 + Wire.sizeOfVarint(entry) + entry;
+        }
+        return bytes;
+    }
+}

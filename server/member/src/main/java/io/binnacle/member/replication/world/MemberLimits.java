@@ -1,0 +1,66 @@
+package io.binnacle.member.replication.world;
+
+import io.binnacle.base.Check;
+import io.binnacle.base.HeapShares;
+import io.binnacle.mvcc.StoreLimits;
+import io.binnacle.raft.RaftLimits;
+
+/**
+ * Limits that a member reaches only under heavy load; the simulator lowers them.
+ *
+ * @param store the store's limits
+ * @param raft the core's limits
+ * @param logBatches maximum batches queued for the log writer
+ * @param logBytes maximum bytes in those batches, which the last one may exceed
+ * @param inboxBytes maximum bytes of the appends that peers have sent and the core has not taken
+ * @param forwardedBytes the same for their proposals
+ * @param applyLag maximum entries by which apply may trail commit before new requests are rejected, as in etcd
+ * @param catchupBytes the log retained for a member receiving a snapshot is limited to this plus twice the database
+ *     size; beyond that, another snapshot is faster and the transfer is aborted
+ * @param indexBytes the most that the member's key index and that of a received database may take together
+ */
+public record MemberLimits(
+        StoreLimits store,
+        RaftLimits raft,
+        int logBatches,
+        long logBytes,
+        long inboxBytes,
+        long forwardedBytes,
+        long applyLag,
+        long catchupBytes,
+        long indexBytes) {
+
+    private static final long CATCHUP_BYTES = 1L << 30;
+    private static final RaftLimits RAFT = RaftLimits.etcd().withInflightBytes(HeapShares.PROCESS.inflightBytes());
+
+    /** The production limits. */
+    public static final MemberLimits DEFAULT = new MemberLimits(
+            StoreLimits.DEFAULT,
+            RAFT,
+            4096,
+            HeapShares.PROCESS.appendBytes(),
+            HeapShares.PROCESS.peerInboxBytes(),
+            HeapShares.PROCESS.peerBurstBytes(),
+            5000,
+            CATCHUP_BYTES,
+            HeapShares.PROCESS.indexBytes());
+
+    /** Checks that the limits allow progress. */
+    public MemberLimits {
+        Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
+    }
+
+    /** Allows 4 KiB a batch on average, and as much in the inbox. Uses the production limits for snapshots. */
+    public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
+        this(
+                store,
+                RAFT,
+                logBatches,
+                logBatches * 4096L,
+                logBatches * 4096L,
+                logBatches * 4096L,
+                applyLag,
+                CATCHUP_BYTES,
+                HeapShares.PROCESS.indexBytes());
+    }
+}

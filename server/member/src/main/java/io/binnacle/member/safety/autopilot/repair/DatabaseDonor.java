@@ -1,0 +1,217 @@
+package io.binnacle.member.safety.autopilot.repair;
+
+import io.binnacle.backend.Checkpoint;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Agent;
+import io.binnacle.io.Offload;
+import io.binnacle.member.replication.cluster.PeerGuard;
+import io.binnacle.member.replication.cluster.PeerHttp;
+import io.binnacle.member.replication.consensus.ClientCheckpoint;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.transport.SnapshotSource;
+import io.binnacle.member.safety.hashes.HashHttp;
+import io.binnacle.member.safety.hashes.HashPoll;
+import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.commands.Refusal;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpRoutes;
+import io.binnacle.rpc.Metadata;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives this member's database to a peer that repairs itself, one peer at a time: a {@link DatabaseOffer}, its parts,
+ * and the end. As an agent, it releases a transfer that was abandoned. Thread-safe.
+ */
+final class DatabaseDonor implements Agent {
+
+    static final String OFFER = "/binnacle/database/offer";
+    static final String PART = "/binnacle/database/part";
+    static final String END = "/binnacle/database/end";
+
+    /** The headers that name a transfer, the start of a part, and its checksum. */
+    static final String TRANSFER = "X-Binnacle-Transfer";
+
+    static final String OFFSET = "X-Binnacle-Offset";
+    static final String CHECKSUM = "X-Binnacle-Checksum";
+
+    private static final int PART_BYTES = 1 << 20;
+
+    /** A pinned database. */
+    private final class Transfer {
+        final long id = ids.incrementAndGet();
+        final long asker;
+        final SnapshotSource database;
+        volatile long usedNanos = member.clock().nanoTime();
+
+        Transfer(long asker, ClientCheckpoint checkpoint) {
+            this.asker = asker;
+            this.database = member.database().lend(checkpoint, Member.hex(asker));
+        }
+
+        Bytes read(long offset) throws IOException {
+            usedNanos = member.clock().nanoTime();
+            byte[] part = new byte[(int) Math.min(PART_BYTES, database.length() - offset)];
+            database.read(offset, ByteBuffer.wrap(part));
+            return Bytes.of(part);
+        }
+
+        /** The asker polls the others between the offer and the first part. */
+        long expiryNanos() {
+            return usedNanos
+                    + HashPoll.timeoutNanos(member, database.length())
+                    + member.setup().timing().electionNanos();
+        }
+    }
+
+    private final LocalMember member;
+    private final Offload offload;
+    private final AtomicLong ids;
+    private final AtomicReference<@Nullable Transfer> open = new AtomicReference<>();
+    private volatile boolean closed;
+
+    DatabaseDonor(LocalMember member, Offload offload) {
+        this.member = member;
+        this.offload = offload;
+        this.ids = new AtomicLong(Math.abs(member.clock().wallMillis())); // unlike those of an earlier run
+    }
+
+    /** Hashes leave out leases, users and members, so each part has a checksum. */
+    static String checksum(Bytes part) {
+        CRC32C crc = new CRC32C();
+        crc.update(part.asByteBuffer());
+        return Long.toString(crc.getValue());
+    }
+
+    void addTo(HttpRoutes.Builder routes, PeerGuard guard) {
+        routes.exact(OFFER, guard.guard("POST", this::offer))
+                .exact(PART, guard.guard("GET", this::part))
+                .exact(END, guard.guard("POST", this::end));
+    }
+
+    private void offer(HttpExchange exchange) {
+        Member asker = member.membership().members().stream()
+                .filter(each -> Member.hex(each.id()).equals(exchange.headers().get(HashHttp.MEMBER)))
+                .findFirst()
+                .orElse(null);
+        if (asker == null) {
+            PeerHttp.error(exchange, 403, "only a member gets the database");
+        } else if (isSound(exchange)) {
+            catchUp(exchange, asker.id());
+        }
+    }
+
+    private boolean isSound(HttpExchange exchange) {
+        if (!member.health().isSuspect()) return true;
+        PeerHttp.error(exchange, 503, Refusal.DAMAGED.text());
+        return false;
+    }
+
+    /** The database must not be older than the start of the asker's log. */
+    private void catchUp(HttpExchange exchange, long asker) {
+        member.raft()
+                .readBarrier(
+                        () -> {
+                            if (!member.database().checkpoint(pinned -> begin(exchange, asker, pinned))) {
+                                refuse(exchange, Refusal.TOO_MANY_REQUESTS.text());
+                            }
+                        },
+                        why -> refuse(exchange, why.text()));
+    }
+
+    private void begin(HttpExchange exchange, long asker, ClientCheckpoint pinned) {
+        Transfer before = open.get();
+        boolean free = before == null || before.asker == asker;
+        Transfer next =
+                free && pinned.database().state() == Checkpoint.State.READY ? new Transfer(asker, pinned) : null;
+        if (next == null || !open.compareAndSet(before, next)) {
+            if (next != null) next.database.close();
+            pinned.close();
+            refuse(exchange, "the database is busy");
+            return;
+        }
+        if (before != null) before.database.close();
+        if (closed) release(next);
+        DatabaseOffer offer = new DatabaseOffer(
+                next.id,
+                pinned.database().index(),
+                pinned.revision(),
+                next.database.length(),
+                member.membership().members());
+        exchange.loop()
+                .execute(() -> exchange.respond(200, Metadata.of("Content-Type", "application/json"), offer.toJson()));
+        member.agents().wakeCore();
+    }
+
+    private static void refuse(HttpExchange exchange, String why) {
+        exchange.loop().execute(() -> PeerHttp.error(exchange, 503, why));
+    }
+
+    private void part(HttpExchange exchange) {
+        Transfer transfer = named(exchange);
+        if (transfer == null || !isSound(exchange)) return;
+        String text = String.valueOf(exchange.headers().get(OFFSET));
+        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) >= transfer.database.length()) {
+            PeerHttp.error(exchange, 400, "the offset is not within the database");
+            return;
+        }
+        offload.run(exchange.loop().elsewhere(() -> {
+            try {
+                Bytes part = transfer.read(Long.parseLong(text));
+                Metadata headers = Metadata.of("Content-Type", "application/octet-stream", CHECKSUM, checksum(part));
+                exchange.loop().execute(() -> exchange.respond(200, headers, part));
+            } catch (IOException failed) {
+                refuse(exchange, String.valueOf(failed.getMessage()));
+            }
+        }));
+    }
+
+    private void end(HttpExchange exchange) {
+        Transfer transfer = named(exchange);
+        if (transfer == null) return;
+        release(transfer);
+        exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY);
+    }
+
+    /** The transfer that the request names. If that is not open, refuses the request and returns null. */
+    private @Nullable Transfer named(HttpExchange exchange) {
+        Transfer now = open.get();
+        if (now != null && Long.toString(now.id).equals(exchange.headers().get(TRANSFER))) return now;
+        PeerHttp.error(exchange, 410, "the transfer has ended");
+        return null;
+    }
+
+    private void release(Transfer transfer) {
+        if (open.compareAndSet(transfer, null)) transfer.database.close();
+    }
+
+    @Override
+    public String name() {
+        return "database-donor";
+    }
+
+    @Override
+    public int doWork() {
+        Transfer now = open.get();
+        if (now == null || member.clock().nanoTime() - now.expiryNanos() < 0) return 0;
+        release(now);
+        return 1;
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        Transfer now = open.get();
+        return now == null ? Long.MAX_VALUE : now.expiryNanos();
+    }
+
+    @Override
+    public void onClose() {
+        closed = true;
+        Transfer now = open.getAndSet(null);
+        if (now != null) now.database.close();
+    }
+}

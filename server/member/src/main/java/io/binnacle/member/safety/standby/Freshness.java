@@ -1,0 +1,84 @@
+package io.binnacle.member.safety.standby;
+
+import io.binnacle.member.replication.cluster.Duty;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.raft.core.Status;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out once a second whether the member has all that was acknowledged. That takes a linearizable read, since a
+ * leader tells a member of no commit beyond that member's own log.
+ */
+public final class Freshness extends Duty {
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CURRENT_NANOS_MAX = 3 * PERIOD_NANOS;
+
+    /** A read that began at this time and found the member at this index. */
+    private record Read(long nanos, long index) {}
+
+    /** A read whose entries are not on disk yet. */
+    private @Nullable Read pending;
+
+    private volatile long confirmedNanos;
+    private volatile boolean confirmed;
+
+    public Freshness(LocalMember member) {
+        super("freshness", member, PERIOD_NANOS);
+        this.confirmedNanos = member.clock().nanoTime();
+        repeatIn(0);
+    }
+
+    /** Takes over what an earlier run has found, unless the clock has gone back since. Call before the agents run. */
+    public void wasCurrentAt(long wallMillis) {
+        long ageMillis = member.clock().wallMillis() - wallMillis;
+        if (ageMillis < 0) return;
+        confirmedNanos = member.clock().nanoTime() - TimeUnit.MILLISECONDS.toNanos(ageMillis);
+        confirmed = true;
+    }
+
+    /** Whether the member is known to have been current at some time. Thread-safe. */
+    public boolean isConfirmed() {
+        return confirmed;
+    }
+
+    /** How long ago that was last so, or else how long ago it started. Thread-safe. */
+    public long lagNanos() {
+        long since = confirmedNanos;
+        return member.clock().nanoTime() - since;
+    }
+
+    /** Whether that was within the last few seconds. Thread-safe. */
+    public boolean isCurrent() {
+        return confirmed && lagNanos() < CURRENT_NANOS_MAX;
+    }
+
+    @Override
+    protected boolean isNeeded() {
+        return pending == null && member.health().isReady();
+    }
+
+    @Override
+    protected void round() {
+        member.raft().status(this.<@Nullable Status>await(this::read));
+    }
+
+    /** A learner never forgets its leader. If that was restored, it would answer with an index of another log. */
+    private void read(@Nullable Status status) {
+        if (status == null || !status.hearsLeader()) return;
+        long began = member.clock().nanoTime();
+        Consumer<Boolean> ended = await(served -> {
+            if (served) pending = new Read(began, member.published().appliedIndex());
+        });
+        member.raft().readBarrier(() -> ended.accept(true), why -> ended.accept(false));
+    }
+
+    @Override
+    protected void turn() {
+        if (pending == null || member.applying().durableIndex() < pending.index()) return;
+        confirmedNanos = pending.nanos();
+        confirmed = true;
+        pending = null;
+    }
+}

@@ -1,0 +1,57 @@
+package io.binnacle.member.serving.service;
+
+import io.binnacle.member.replication.applyloop.Published;
+import io.binnacle.mvcc.RangeBody;
+import io.binnacle.rpc.Call;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Manages a large response while the client reads it. Once a second the response moves to the latest view, so that it
+ * does not stop the database from reusing space freed since. If its revision has been compacted it keeps its old view,
+ * just as a sorted response keeps its memory, but only for a limited time. Runs on the call's event loop.
+ */
+final class LongAnswer {
+
+    private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** How long a client may tie up shared resources. */
+    static final long KEPT_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+
+    private final Supplier<Published> hold;
+    private final Call call;
+    private final RangeBody body;
+    private long keepsSinceNanos;
+
+    private LongAnswer(Supplier<Published> hold, Call call, RangeBody body) {
+        this.hold = hold;
+        this.call = call;
+        this.body = body;
+        this.keepsSinceNanos = call.loop().nanoTime();
+    }
+
+    /** Starts managing a response that was passed to the transport. */
+    static void attend(Supplier<Published> hold, Call call, RangeBody body) {
+        new LongAnswer(hold, call, body).later();
+    }
+
+    private void later() {
+        if (!body.closed()) call.loop().schedule(this::step, STEP_NANOS);
+    }
+
+    private void step() {
+        if (body.closed()) return;
+        long now = call.loop().nanoTime();
+        if (goesOnFromNewest()) keepsSinceNanos = now;
+        if (now - keepsSinceNanos > KEPT_NANOS_MAX) body.close(); // a client that resumes reading gets an error
+        later();
+    }
+
+    private boolean goesOnFromNewest() {
+        Published newest = hold.get();
+        try {
+            return body.moveTo(newest.kv());
+        } finally {
+            newest.kv().release();
+        }
+    }
+}

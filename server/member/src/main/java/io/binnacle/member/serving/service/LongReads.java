@@ -1,0 +1,78 @@
+package io.binnacle.member.serving.service;
+
+import io.binnacle.api.kv.Op;
+import io.binnacle.base.Check;
+import io.binnacle.io.Offload;
+import io.binnacle.mvcc.ColdValues;
+import io.binnacle.mvcc.MvccView;
+import io.binnacle.mvcc.Outcome;
+import io.binnacle.mvcc.RangeBody;
+import io.binnacle.rpc.Call;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Runs reads that are long or wait for the disk off the event loops, for as long as their clients keep waiting.
+ *
+ * @param offload runs the reads
+ * @param loopKeysMax reads of up to this many keys run on the event loop
+ */
+record LongReads(Offload offload, int loopKeysMax) {
+
+    /** Whether a read of about this many keys should run on its event loop, if {@link #loadsFirst} has seen it. */
+    boolean onLoop(MvccView view, long keys) {
+        return keys <= loopKeysMax
+                && (keys <= ColdValues.KEYS_MAX || !view.backend().isCold());
+    }
+
+    /**
+     * Brings the values that a request needs into memory, and then runs {@code then} on the call's event loop, even if
+     * the client has left. Returns false, and does neither, if they are there already.
+     */
+    boolean loadsFirst(UnaryCall call, MvccView view, Op request, Runnable then) {
+        if (!view.backend().isCold()) return false;
+        ColdValues cold = new ColdValues(view, request);
+        if (cold.isEmpty()) return false;
+        read(call, view, () -> true, unused -> cold.load(call::wanted), loaded -> then.run());
+        return true;
+    }
+
+    /** Like {@link #read}, and brings the values of a long response into memory before the loop sends them. */
+    void answer(UnaryCall call, MvccView view, Function<BooleanSupplier, Outcome> read, Consumer<Outcome> then) {
+        Function<BooleanSupplier, Outcome> preloading = read.andThen(outcome -> {
+            if (view.backend().isCold()
+                    && outcome instanceof Outcome.Done done
+                    && done.body() instanceof RangeBody body) {
+                body.preload(call::wanted);
+            }
+            return outcome;
+        });
+        read(call, view, call::wanted, preloading, then);
+    }
+
+    /**
+     * Reads from a view that the caller holds.
+     *
+     * @param wanted whether the client is still waiting; must be thread-safe
+     * @param read performs the read on another thread, polling its argument every few milliseconds and aborting if it
+     *     returns false
+     * @param then receives the result on the call's event loop, unless the client left before the read started
+     */
+    <T> void read(
+            Call call, MvccView view, BooleanSupplier wanted, Function<BooleanSupplier, T> read, Consumer<T> then) {
+        Check.that(view.acquire(), "read from a released view");
+        offload.run(call.loop().elsewhere(() -> {
+            try {
+                if (!wanted.getAsBoolean()) return;
+                T answer = read.apply(() -> {
+                    Offload.pause();
+                    return wanted.getAsBoolean();
+                });
+                call.loop().execute(() -> then.accept(answer));
+            } finally {
+                view.release();
+            }
+        }));
+    }
+}

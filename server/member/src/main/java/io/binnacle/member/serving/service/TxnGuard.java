@@ -1,0 +1,76 @@
+package io.binnacle.member.serving.service;
+
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Range;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.api.wire.Wire;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.state.commands.Outcome;
+import io.binnacle.member.state.commands.SemVer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps members consistent when a write transaction also reads at an explicit revision. Before 3.7, etcd skips such
+ * reads on members where no client awaits the response. If the revision is compacted or in the future, the member that
+ * received the request rejects the whole transaction while those members apply it, and their data diverges. Reads in
+ * nested transactions are not skipped. So while older members may be present, each such read is repeated in a nested
+ * transaction at the end of the entry, hidden from the client.
+ */
+final class TxnGuard {
+
+    private static final SemVer ALIKE_FROM = new SemVer(3, 7, 0);
+    private static final int SUCCEEDED = 2 << 3 | Wire.VARINT;
+
+    private TxnGuard() {}
+
+    /** Whether the transaction needs a guard at this cluster version. */
+    static boolean isNeeded(@Nullable SemVer clusterVersion, Txn request) {
+        boolean alike = clusterVersion != null && !clusterVersion.isBelow(ALIKE_FROM);
+        return !alike
+                && !(guard(request.success()).isEmpty()
+                        && guard(request.failure()).isEmpty());
+    }
+
+    /** The encoded request with its guards. */
+    static Bytes guarded(Bytes message, Txn request) {
+        Bytes guards = new Txn(List.of(), guard(request.success()), guard(request.failure())).encoded();
+        ProtoWriter guarded = new ProtoWriter(message.length() + guards.length());
+        guarded.raw(message);
+        guarded.raw(guards); // concatenating protobuf messages merges their repeated fields
+        return guarded.take();
+    }
+
+    private static List<Op> guard(List<Op> branch) {
+        List<Op> reads = branch.stream()
+                .filter(op -> op instanceof Range range && range.revision() != 0)
+                .map(op -> look((Range) op))
+                .toList();
+        return reads.isEmpty() ? List.of() : List.of(new Txn(List.of(), reads, List.of()));
+    }
+
+    /** The cheapest read that fails for the same revision. */
+    private static Op look(Range range) {
+        return new Range(range.key(), Bytes.EMPTY, 0, range.revision(), 0, 0, false, false, true, 0, 0, 0, 0);
+    }
+
+    /** Strips the guard's result from the outcome before it is sent to the client. */
+    static Outcome unguarded(Outcome outcome, Txn request) {
+        if (!(outcome instanceof Outcome.Done(long revision, Bytes body))) return outcome;
+        ProtoReader reader = new ProtoReader(body);
+        boolean succeeded = false;
+        int last = reader.position();
+        for (int from = last, tag; (tag = reader.next()) != 0; from = reader.position()) {
+            if (tag == SUCCEEDED) {
+                succeeded = reader.varint() != 0;
+            } else {
+                last = from;
+                reader.skip(tag);
+            }
+        }
+        if (guard(succeeded ? request.success() : request.failure()).isEmpty()) return outcome;
+        return new Outcome.Done(revision, body.slice(0, last - body.offset()));
+    }
+}

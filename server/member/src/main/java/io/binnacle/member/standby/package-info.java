@@ -1,9 +1,0 @@
-/**
- * What a standby knows about itself: how old its data is, and whether its hashes agree. Start at {@code StandbyWatch}.
- *
- * <p>The duties run on the core thread. They propose nothing.
- */
-@NullMarked
-package io.binnacle.member.standby;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,22 @@
+package io.binnacle.member.state.commands;
+
+import io.binnacle.mvcc.EventBatch;
+import io.binnacle.mvcc.MvccStore;
+
+/** Notifications from the applier to the rest of the member. Called by the apply agent in log order; must not block. */
+public interface ApplyEvents {
+
+    /** A transaction changed keys. The changes must not be visible to readers until the batch's view is published. */
+    void changed(EventBatch batch);
+
+    /** The store is about to be compacted. */
+    default void compacting(MvccStore store) {}
+
+    /** A write was applied while the database is over its quota, and no alarm has been raised yet. */
+    void quotaExceeded();
+
+    /** The cluster version was lowered: a snapshot on disk is needed before the members change. */
+    void snapshotNeeded();
+
+    void clusterVersionChanged(SemVer version);
+}

@@ -1,0 +1,47 @@
+package io.binnacle.member.state.commands;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.mvcc.KvRefusal;
+import io.binnacle.mvcc.ResponseBody;
+
+/** Converts the store's results to the member's types. */
+public final class KvRefusals {
+
+    private KvRefusals() {}
+
+    /**
+     * Maps a store rejection to the member's. The two range stream rejections have their own messages and must not be
+     * passed here.
+     */
+    public static Refusal of(KvRefusal why) {
+        return switch (why) {
+            case EMPTY_KEY -> Refusal.EMPTY_KEY;
+            case VALUE_PROVIDED -> Refusal.VALUE_PROVIDED;
+            case LEASE_PROVIDED -> Refusal.LEASE_PROVIDED;
+            case INVALID_SORT_OPTION -> Refusal.INVALID_SORT_OPTION;
+            case TOO_MANY_OPS -> Refusal.TOO_MANY_OPERATIONS;
+            case DUPLICATE_KEY -> Refusal.DUPLICATE_KEY;
+            case KEY_NOT_FOUND -> Refusal.KEY_NOT_FOUND;
+            case LEASE_NOT_FOUND -> Refusal.LEASE_NOT_FOUND;
+            case COMPACTED -> Refusal.COMPACTED;
+            case FUTURE_REVISION -> Refusal.FUTURE_REVISION;
+            case NO_SORT_MEMORY -> Refusal.NO_SORT_MEMORY;
+            case STREAM_SORT, STREAM_FILTER ->
+                throw new IllegalArgumentException(why + " must be handled by the service");
+        };
+    }
+
+    /** Reads a response body from the apply loop into a single buffer. */
+    static Bytes whole(ResponseBody body) {
+        try (body) {
+            if (body instanceof ResponseBody.Whole whole) return whole.bytes();
+            byte[] all = new byte[Math.toIntExact(body.lengthBytes())];
+            int at = 0;
+            for (Bytes piece = body.next(1 << 16); !piece.isEmpty(); piece = body.next(1 << 16)) {
+                piece.copyTo(all, at);
+                at += piece.length();
+            }
+            return Bytes.of(all);
+        }
+    }
+}

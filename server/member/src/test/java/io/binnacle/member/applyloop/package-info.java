@@ -1,7 +1,0 @@
-/**
- * Tests of the apply loop.
- */
-@NullMarked
-package io.binnacle.member.applyloop;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests for passwords and tokens. */
-@NullMarked
-package io.binnacle.member.auth;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The rules of membership, as tables of cases. */
-@NullMarked
-package io.binnacle.member.autopilot.membership;
-
-import org.jspecify.annotations.NullMarked;

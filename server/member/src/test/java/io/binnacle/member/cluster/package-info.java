@@ -1,5 +1,0 @@
-/** Tests for a member's cluster duties. */
-@NullMarked
-package io.binnacle.member.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests for the guard's file. The simulator tests the guard itself, on whole clusters. */
-@NullMarked
-package io.binnacle.member.guard;
-
-import org.jspecify.annotations.NullMarked;

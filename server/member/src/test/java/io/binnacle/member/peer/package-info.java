@@ -1,5 +1,0 @@
-/** Tests for the transport, over real loopback sockets and against recorded traffic. */
-@NullMarked
-package io.binnacle.member.peer;
-
-import org.jspecify.annotations.NullMarked;

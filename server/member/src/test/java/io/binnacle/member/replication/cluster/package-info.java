@@ -1,0 +1,5 @@
+/** Tests for a member's cluster duties. */
+@NullMarked
+package io.binnacle.member.replication.cluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+/**
+ * Tests of received snapshots.
+ */
+@NullMarked
+package io.binnacle.member.replication.snapshots;
+
+import org.jspecify.annotations.NullMarked;

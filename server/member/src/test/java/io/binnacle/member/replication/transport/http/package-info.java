@@ -1,0 +1,5 @@
+/** Tests for the transport, over real loopback sockets and against recorded traffic. */
+@NullMarked
+package io.binnacle.member.replication.transport.http;
+
+import org.jspecify.annotations.NullMarked;

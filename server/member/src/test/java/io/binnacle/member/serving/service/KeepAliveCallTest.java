@@ -1,0 +1,211 @@
+package io.binnacle.member.serving.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.LeaseCheckpoint;
+import io.binnacle.api.etcdserverpb.LeaseCheckpointRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.jsonapi.JsonApi;
+import io.binnacle.jsonapi.JsonMethods;
+import io.binnacle.member.replication.cluster.LeaderCalls;
+import io.binnacle.member.replication.cluster.LeaderLeases;
+import io.binnacle.member.replication.cluster.OtherMembers;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.member.replication.consensus.TurnLoop;
+import io.binnacle.member.replication.transport.http.PeerAnswer;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.FakeExchange;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.MessageBody;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.RpcObserver;
+import io.binnacle.rpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+/** A stream with several renewals under way. The renewal of {@link #SLOW} waits until the member runs. */
+class KeepAliveCallTest {
+
+    private static final long QUICK = 7;
+    private static final long SLOW = 8;
+
+    private final SimTime time = new SimTime();
+    private final SimMember sim = new SimMember(new Random(1), time);
+    private final TurnLoop loop = new TurnLoop(time);
+    private final AtomicInteger ofMember = new AtomicInteger();
+    private final LocalMember member;
+    private final Services services;
+    private final LeaderLeases leases;
+
+    KeepAliveCallTest() throws Exception {
+        member = sim.start();
+        services = TestCall.services(member, 4 << 20, 128, Long.MAX_VALUE);
+        OtherMembers nobody = new OtherMembers((urls, method, path, headers, body, timeout, then) ->
+                then.accept(new PeerAnswer.Failed("there is nobody")));
+        leases = new LeaderLeases(member, new LeaderCalls(member, nobody));
+        sim.commit(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(QUICK).setTTL(70));
+        sim.commit(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(SLOW).setTTL(80));
+        var checkpoint = LeaseCheckpoint.newBuilder().setID(SLOW).setRemainingTTL(30);
+        sim.commit(Kind.LEASE_CHECKPOINT, LeaseCheckpointRequest.newBuilder().addCheckpoints(checkpoint));
+    }
+
+    private final class Stream extends TestCall {
+        final List<Long> ttls = new ArrayList<>();
+        final KeepAliveCall receiver;
+        boolean reads = true;
+        int requested;
+
+        Stream() {
+            receiver = new KeepAliveCall(services, leases, ofMember, this);
+        }
+
+        /** Sends up to this many renewals, as long as the member takes them, and returns how many it took. */
+        int offer(long id, int most) {
+            int taken = 0;
+            for (; taken < most && requested > 0; taken++) {
+                requested--;
+                receiver.message(
+                        Services.encode(LeaseKeepAliveRequest.newBuilder().setID(id)));
+            }
+            return taken;
+        }
+
+        @Override
+        public void request(int messages) {
+            requested += messages;
+        }
+
+        @Override
+        public boolean writable() {
+            return reads;
+        }
+
+        @Override
+        public Loop loop() {
+            return loop;
+        }
+
+        @Override
+        public void send(Bytes message) {
+            try {
+                ttls.add(
+                        LeaseKeepAliveResponse.parseFrom(message.asByteBuffer()).getTTL());
+            } catch (InvalidProtocolBufferException malformed) {
+                throw new AssertionError(malformed);
+            }
+        }
+
+        @Override
+        public void send(long length, MessageBody body) {
+            throw new AssertionError("a response is small");
+        }
+    }
+
+    private void run(BooleanSupplier done) throws Exception {
+        sim.run(() -> {
+            loop.turn();
+            return done.getAsBoolean();
+        });
+    }
+
+    private long renewed() {
+        return member.counts().leasesRenewed.sum();
+    }
+
+    @Test
+    void leasesBehindOneThatWaitsAreRenewedAtOnceAndAnsweredInOrder() throws Exception {
+        Stream stream = new Stream();
+        stream.offer(SLOW, 1);
+        stream.offer(QUICK, 2);
+        stream.receiver.halfClose();
+        assertThat(renewed()).as("renewed behind the one that waits").isEqualTo(2);
+        assertThat(stream.ttls).isEmpty();
+
+        run(stream::ended);
+        assertThat(stream.ttls).containsExactly(80L, 70L, 70L);
+        assertThat(stream.status).isEqualTo(Status.OK);
+    }
+
+    @Test
+    void aMalformedRequestEndsTheStreamAfterTheEarlierResponses() throws Exception {
+        Stream stream = new Stream();
+        stream.offer(SLOW, 1);
+        stream.requested--;
+        stream.receiver.message(Bytes.of(new byte[] {8}));
+        assertThat(stream.offer(QUICK, 1)).isZero();
+
+        run(stream::ended);
+        assertThat(stream.ttls).containsExactly(80L);
+        assertThat(stream.status).isNotNull().extracting(Status::code).isEqualTo(Code.INTERNAL);
+    }
+
+    @Test
+    void aStreamHasABoundedNumberUnderWay() throws Exception {
+        Stream stream = new Stream();
+        stream.offer(SLOW, 1);
+        assertThat(stream.offer(QUICK, 5000)).isEqualTo(KeepAliveCall.STREAM_RENEWALS_MAX - 1);
+
+        run(() -> !stream.ttls.isEmpty());
+        assertThat(stream.offer(QUICK, 5000)).isEqualTo(5000);
+    }
+
+    @Test
+    void inAFullMemberEachStreamStillHasOneUnderWay() throws Exception {
+        ofMember.set(KeepAliveCall.MEMBER_RENEWALS_MAX);
+        Stream stream = new Stream();
+        assertThat(stream.offer(SLOW, 2)).isEqualTo(1);
+
+        run(() -> !stream.ttls.isEmpty());
+        assertThat(stream.offer(QUICK, 3)).isEqualTo(3);
+    }
+
+    @Test
+    void aStreamThatHasEndedGivesItsRoomBack() throws Exception {
+        Stream stream = new Stream();
+        stream.offer(SLOW, 1);
+        stream.offer(QUICK, 10);
+        stream.finish(new Status(Code.CANCELLED, "context canceled"));
+        assertThat(ofMember).hasValue(11);
+
+        run(() -> ofMember.get() == 0);
+        assertThat(stream.ttls).isEmpty();
+    }
+
+    @Test
+    void aClientThatDoesNotReadIsNotRead() {
+        Stream stream = new Stream();
+        stream.reads = false;
+        assertThat(stream.offer(QUICK, 5)).isEqualTo(1);
+
+        stream.reads = true;
+        stream.receiver.writable();
+        assertThat(stream.offer(QUICK, 5)).isEqualTo(5);
+    }
+
+    @Test
+    void renewalsInJsonAreUnderWayTogetherToo() throws Exception {
+        List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
+        methods.addAll(new LeaseService(services, leases).methods());
+        Bytes body = Bytes.utf8("{\"ID\":8}{\"ID\":7}{\"ID\":7}");
+        FakeExchange exchange = new FakeExchange("POST", "/v3/lease/keepalive", Metadata.EMPTY, body);
+        exchange.loop = loop;
+
+        new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0).handle(exchange, exchange.path());
+        assertThat(renewed()).isEqualTo(2);
+
+        run(exchange::ended);
+        assertThat(exchange.body.toUtf8()).containsSubsequence("\"TTL\":\"80\"", "\"TTL\":\"70\"", "\"TTL\":\"70\"");
+    }
+}

@@ -1,0 +1,206 @@
+package io.binnacle.member.serving.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.binnacle.api.etcdserverpb.CompactionRequest;
+import io.binnacle.api.etcdserverpb.Compare;
+import io.binnacle.api.etcdserverpb.HashKVRequest;
+import io.binnacle.api.etcdserverpb.HashRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.mvcc.MvccView;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Slow reads and slow clients do not block other requests. */
+class LongReadsTest {
+
+    private static final int LARGE_KEYS = 17;
+    private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+    private static final RangeRequest EVERYTHING =
+            RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();
+
+    private final SimMember sim = new SimMember();
+    private final LocalMember member;
+    private final ArrayDeque<Runnable> aside = new ArrayDeque<>();
+    private final List<RpcMethod> methods = new ArrayList<>();
+
+    LongReadsTest() throws Exception {
+        member = sim.start();
+        Services services = TestCall.services(member, 4 << 20, 20_000, Long.MAX_VALUE);
+        methods.addAll(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
+        methods.addAll(new MaintenanceService(services, aside::add, unused -> {}).methods());
+        for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);
+    }
+
+    private SlowClient begin(String method, Message request) {
+        RpcMethod called = methods.stream()
+                .filter(one -> one.method().equals(method))
+                .findFirst()
+                .orElseThrow();
+        return new SlowClient(called, Bytes.of(request.toByteArray()));
+    }
+
+    private SlowClient done(SlowClient client) throws SimMember.Failed {
+        sim.run(client::ended);
+        return client;
+    }
+
+    private void put(String key, byte[] value) throws SimMember.Failed {
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(value))
+                .build();
+        assertThat(done(begin("Put", put)).status).isEqualTo(Status.OK);
+    }
+
+    private static RequestOp read(RangeRequest range) {
+        return RequestOp.newBuilder().setRequestRange(range).build();
+    }
+
+    private static RequestOp write(String key) {
+        return RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)))
+                .build();
+    }
+
+    @Test
+    void aClientThatReadsNothingHoldsNoOldState() throws Exception {
+        MvccView asked = member.published().kv();
+        SlowClient slow = begin("Range", EVERYTHING);
+        slow.take(3 << 20);
+        for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1]);
+        assertThat(asked.acquire()).as("held by the answer").isTrue();
+        asked.release();
+
+        slow.pass(TimeUnit.SECONDS.toNanos(1));
+        assertThat(asked.acquire()).as("held by anybody").isFalse();
+
+        slow.take(Long.MAX_VALUE);
+        RangeResponse response = RangeResponse.parseFrom(slow.taken.toByteArray());
+        assertThat(response.getKvsList())
+                .hasSize(LARGE_KEYS)
+                .allMatch(pair -> pair.getValue().size() == 1 << 20);
+        slow.pass(TimeUnit.SECONDS.toNanos(1));
+        assertThat(slow.timers())
+                .as("an answer that is through is looked after no more")
+                .isZero();
+    }
+
+    @Test
+    void anAnswerThatIsCompactedMeanwhileIsGivenUpInTheEnd() throws Exception {
+        MvccView asked = member.published().kv();
+        SlowClient slow = begin("Range", EVERYTHING);
+        SlowClient stuck = begin("Range", EVERYTHING);
+        put("large1", new byte[1]);
+        done(begin(
+                "Compact",
+                CompactionRequest.newBuilder()
+                        .setRevision(member.published().kv().revision())
+                        .build()));
+
+        slow.pass(LongAnswer.KEPT_NANOS_MAX);
+        slow.take(Long.MAX_VALUE);
+        assertThat(RangeResponse.parseFrom(slow.taken.toByteArray()).getKvsCount())
+                .isEqualTo(LARGE_KEYS);
+
+        stuck.pass(LongAnswer.KEPT_NANOS_MAX + 1);
+        assertThat(asked.acquire()).as("held by anybody").isFalse();
+        assertThatThrownBy(() -> stuck.take(1 << 20))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("too long");
+    }
+
+    @Test
+    void answersThatNoMessageCanHoldAreRefused() throws Exception {
+        TxnRequest.Builder reads = TxnRequest.newBuilder();
+        for (int read = 0; read < 128; read++) reads.addSuccess(read(EVERYTHING));
+        Status refused = Check.present(done(begin("Txn", reads.build())).status);
+        assertThat(refused.code()).isEqualTo(Code.RESOURCE_EXHAUSTED);
+        assertThat(refused.message())
+                .matches("grpc: trying to send message larger than max \\(22817\\d{5} vs\\. 2147483647\\)");
+
+        int reaching = (int) ((Runtime.getRuntime().maxMemory() / 8 / LARGE_KEYS) >> 20) + 1;
+        TxnRequest.Builder writes = TxnRequest.newBuilder().addSuccess(write("written"));
+        for (int read = 0; read < reaching; read++) writes.addSuccess(read(EVERYTHING));
+        assertThat(done(begin("Txn", writes.build())).status)
+                .isEqualTo(new Status(Code.RESOURCE_EXHAUSTED, "grpc: trying to send message larger than max"));
+        SlowClient written = done(begin(
+                "Range",
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("written"))
+                        .build()));
+        assertThat(RangeResponse.parseFrom(written.taken.toByteArray()).getCount())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aTransactionThatVisitsManyKeysIsWorkedOutAside() throws Exception {
+        TxnRequest.Builder puts = TxnRequest.newBuilder();
+        for (int key = 0; key < 2_000; key++) puts.addSuccess(write("small" + key));
+        done(begin("Txn", puts.build()));
+        RangeRequest keys = EVERYTHING.toBuilder().setKeysOnly(true).build();
+        TxnRequest.Builder few = TxnRequest.newBuilder();
+        for (int read = 0; read < 4; read++) few.addFailure(read(keys));
+        SlowClient atOnce = begin(
+                "Txn",
+                few.addCompare(Compare.newBuilder().setKey(ALL).setVersion(1)).build());
+        assertThat(atOnce.answered()).isTrue();
+
+        TxnRequest many = few.addSuccess(read(keys)).addFailure(read(keys)).build();
+        SlowClient waiting = begin("Txn", many);
+        SlowClient gone = begin("Txn", many);
+        assertThat(waiting.answered()).isFalse();
+        assertThat(aside).hasSize(2);
+        gone.leave();
+        while (!aside.isEmpty()) aside.remove().run();
+
+        waiting.take(Long.MAX_VALUE);
+        assertThat(TxnResponse.parseFrom(waiting.taken.toByteArray()).getResponsesList())
+                .hasSize(5)
+                .allMatch(one -> one.getResponseRange().getKvsCount() == LARGE_KEYS + 2_000);
+        assertThat(gone.answered()).isFalse();
+    }
+
+    @Test
+    void hashesAreTakenOneAfterTheOtherAndOnlyForThoseWhoWait() throws Exception {
+        SlowClient first = begin("HashKV", HashKVRequest.getDefaultInstance());
+        SlowClient left = begin("HashKV", HashKVRequest.getDefaultInstance());
+        SlowClient second = begin("Hash", HashRequest.getDefaultInstance());
+        assertThat(aside).hasSize(1);
+        left.leave();
+
+        aside.remove().run();
+        assertThat(first.status).isEqualTo(Status.OK);
+        sim.run(() -> !aside.isEmpty());
+        assertThat(aside).hasSize(1);
+        aside.remove().run();
+        assertThat(second.status).isEqualTo(Status.OK);
+        assertThat(left.answered()).isFalse();
+
+        for (int waiting = 0; waiting <= 64; waiting++) {
+            assertThat(begin("HashKV", HashKVRequest.getDefaultInstance()).ended())
+                    .isFalse();
+        }
+        assertThat(begin("HashKV", HashKVRequest.getDefaultInstance()).status)
+                .extracting(Status::message)
+                .isEqualTo("etcdserver: too many requests");
+    }
+}

@@ -1,0 +1,134 @@
+package io.binnacle.member.serving.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.member.serving.admission.Identities;
+import io.binnacle.member.serving.admission.RefusalStatus;
+import io.binnacle.member.state.commands.Refusal;
+import io.binnacle.member.state.credentials.TokenScheme;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.MessageBody;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RpcMethod;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+class WaitingRequestsTest {
+    private static final int LARGE_BYTES = 100_000;
+
+    /** What ends each wait. */
+    private final Queue<Runnable> resumptions = new ArrayDeque<>();
+
+    /** A read that waits until the test resumes it. */
+    private final class Read extends TestCall implements Loop {
+        private final Metadata headers;
+
+        Read(Metadata headers) {
+            this.headers = headers;
+        }
+
+        @Override
+        public Metadata headers() {
+            return headers;
+        }
+
+        @Override
+        public Loop loop() {
+            return this;
+        }
+
+        @Override
+        public void send(Bytes message) {
+            throw new AssertionError("nobody has logged in");
+        }
+
+        @Override
+        public void send(long length, MessageBody body) {
+            throw new AssertionError("nobody has logged in");
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            resumptions.add(task);
+        }
+
+        @Override
+        public boolean inLoop() {
+            return false;
+        }
+
+        @Override
+        public Timer schedule(Runnable task, long delayNanos) {
+            throw new AssertionError("the barrier does not fail");
+        }
+
+        @Override
+        public int index() {
+            return 0;
+        }
+
+        @Override
+        public int count() {
+            return 1;
+        }
+
+        @Override
+        public long nanoTime() {
+            return 0;
+        }
+    }
+
+    @Test
+    void largeRequestsWaitForABarrierOnlyWithinTheirShare() throws Exception {
+        fillAndFree(Metadata.EMPTY);
+    }
+
+    @Test
+    void largeRequestsWaitForTheirTokenOnlyWithinTheirShare() throws Exception {
+        fillAndFree(Metadata.of("token", "ofALaterEntry.1000000"));
+    }
+
+    /** The share is freed even if the call has ended while it waited. */
+    private void fillAndFree(Metadata headers) throws Exception {
+        SimMember sim = new SimMember();
+        LocalMember member = sim.start();
+        sim.commit(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName("root"));
+        sim.commit(
+                Kind.AUTH_USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
+        sim.commit(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+        Identities identities = new Identities(member, new TokenScheme.Simple(new SecureRandom()), false);
+        Services services = new Services(member, identities, 1 << 20, 128, Long.MAX_VALUE, 1 << 30, LARGE_BYTES);
+        RpcMethod range =
+                new KvService(services, Runnable::run, 1_000).methods().getFirst();
+
+        Read first = read(range, headers, LARGE_BYTES);
+        assertThat(first.status).isNull();
+        assertThat(read(range, headers, LARGE_BYTES).status)
+                .as("the second large read")
+                .isEqualTo(RefusalStatus.of(Refusal.TOO_MANY_REQUESTS));
+        assertThat(read(range, headers, 10).status).isNull();
+
+        first.status = RefusalStatus.CONTEXT_CANCELED;
+        resumptions.remove().run();
+        assertThat(read(range, headers, LARGE_BYTES).status).isNull();
+    }
+
+    private Read read(RpcMethod range, Metadata headers, int keyBytes) {
+        Read call = new Read(headers);
+        RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[keyBytes]));
+        range.handler().start(call).message(Services.encode(request));
+        return call;
+    }
+}

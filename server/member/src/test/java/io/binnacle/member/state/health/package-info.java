@@ -1,0 +1,7 @@
+/**
+ * Tests of a member's states.
+ */
+@NullMarked
+package io.binnacle.member.state.health;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Tests for the text of logged requests. */
+@NullMarked
+package io.binnacle.member.state.slowrequests;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests for the transport, over real loopback sockets and against recorded traffic. */
-@NullMarked
-package io.binnacle.member.transport;
-
-import org.jspecify.annotations.NullMarked;
