@@ -44,6 +44,7 @@ class ArrowsTest {
                     "io.binnacle.mvcc");
 
     private static final String MEMBER = "io.binnacle.member.";
+    private static final String PEER_PROTOCOL = "member.replication.transport.http";
     private static final String MODULE = "<module>(?!packages/relocations/)(.+)</module>";
     /** A source's own package, and then those that it imports. */
     private static final Pattern PACKAGE =
@@ -52,7 +53,10 @@ class ArrowsTest {
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
     private static final String[] DETERMINISTIC = {
-        "io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.state.commands..", "io.binnacle.member.state.slowrequests.."
+        "io.binnacle.raft..",
+        "io.binnacle.mvcc..",
+        "io.binnacle.member.state.commands..",
+        "io.binnacle.member.state.slowrequests.."
     };
 
     /** Sources of time, randomness and ordering that a seed cannot reproduce. */
@@ -187,6 +191,18 @@ class ArrowsTest {
         }
     }
 
+    @Test
+    void aGroupOfAMemberUsesOnlyTheGroupsBelowIt() throws IOException {
+        List<String> groups = firstColumn("package").stream()
+                .filter(name -> !name.contains("."))
+                .map(name -> "member." + name + "..")
+                .toList();
+        assertThat(groups).as("the wiring and four groups").hasSize(5);
+        for (int row = 1; row < groups.size(); row++) {
+            usesNoneOf(groups.get(row), groups.subList(0, row).toArray(String[]::new));
+        }
+    }
+
     /** The names in the first column of the table in ARCHITECTURE.md that has this heading. */
     private static List<String> firstColumn(String heading) throws IOException {
         return Files.readAllLines(SharedFolder.repository().resolve("ARCHITECTURE.md")).stream()
@@ -198,30 +214,31 @@ class ArrowsTest {
     }
 
     @Test
-    void applyKnowsNothingAboveTheStore() {
-        usesNoneOf("member.apply..", "etcd..", "wal..", "rpc..", "bolt..", "raft.core..");
+    void commandsKnowNothingAboveTheStore() {
+        usesNoneOf("member.state.commands", "etcd..", "wal..", "rpc..", "bolt..", "raft.core..");
     }
 
     @Test
     void consensusAndItsNeighboursKnowNoNetworkAndNoProcess() {
-        for (String name : List.of("auth", "logging", "transport", "consensus", "start")) {
-            usesNoneOf("member." + name + "..", "etcd..", "member.peer..", "rpc..");
+        usesNoneOf("member.state..", "etcd..", "rpc..");
+        for (String name : List.of("transport", "consensus", "startup")) {
+            usesNoneOf("member.replication." + name, "etcd..", PEER_PROTOCOL, "rpc..");
         }
     }
 
     @Test
     void dutiesTowardTheClusterKnowNoServiceAndNoProcess() {
-        usesNoneOf("member.cluster..", "etcd..", "wal..", "raft.core..", "bolt..");
+        usesNoneOf("member.replication.cluster", "etcd..", "wal..", "raft.core..", "bolt..");
     }
 
     @Test
     void theTransportKnowsNoServiceNoStoreAndNoCore() {
-        usesNoneOf("member.peer..", "etcd..", "wal..", "raft.core..", "mvcc..", "backend..", "bolt..");
+        usesNoneOf(PEER_PROTOCOL, "etcd..", "wal..", "raft.core..", "mvcc..", "backend..", "bolt..");
     }
 
     @Test
     void servicesKnowNeitherBootNorTheLogNorTheCore() {
-        usesNoneOf("member.service..", "etcd..", "member.peer..", "wal..", "raft.core..", "bolt..");
+        usesNoneOf("member.serving..", "etcd..", PEER_PROTOCOL, "wal..", "raft.core..", "bolt..");
     }
 
     @Test

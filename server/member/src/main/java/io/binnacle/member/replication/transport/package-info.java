@@ -2,7 +2,7 @@
  * The interfaces through which a member reaches the others: {@code Transport} for Raft messages and snapshots, and
  * {@code RemoteCluster} for the questions it asks before it has joined.
  *
- * <p>{@code peer}, {@code cluster} and the simulator implement them, and each interface names its threads. The package
+ * <p>{@code http}, {@code cluster} and the simulator implement them, and each interface names its threads. The package
  * depends neither on the agents that call it nor on the network.
  */
 @NullMarked

@@ -4,7 +4,7 @@
  *
  * <p>The entry point is {@code Applier}. Only the apply agent changes state. Anything other threads read is either
  * immutable ({@code AuthView}, the store's view) or thread-safe ({@code Leases} documents which parts). Nothing here
- * reads a clock, uses randomness or knows about the network; admission based on local state belongs in the services.
+ * reads a clock, uses randomness or knows about the network; checks of local state belong in {@code admission}.
  */
 @NullMarked
 package io.binnacle.member.state.commands;

@@ -1,7 +1,7 @@
 /**
- * What a member is made from: its configuration, its limits and its environment, real or simulated.
+ * What the operator has configured: a member's names, directories, timing and limits.
  *
- * <p>Entry points: {@code MemberSetup} and {@code MemberWorld}. The package holds only values and interfaces.
+ * <p>Entry point: {@code MemberSetup}. The package holds only values.
  */
 @NullMarked
 package io.binnacle.member.state.config;
