@@ -28,18 +28,13 @@ public final class KvExecutor {
 
     private final MvccStore store;
     private final LeaseBook leases;
-    private final WriteObserver observer;
+    private final WriteObserver[] observers;
 
-    /** Creates an executor that writes to the store and uses the given lease book. */
-    public KvExecutor(MvccStore store, LeaseBook leases) {
-        this(store, leases, new WriteObserver() {});
-    }
-
-    /** The same, with an observer of its writes. */
-    public KvExecutor(MvccStore store, LeaseBook leases, WriteObserver observer) {
+    /** Creates an executor that writes to the store, uses the given lease book and tells the observers. */
+    public KvExecutor(MvccStore store, LeaseBook leases, WriteObserver... observers) {
         this.store = store;
         this.leases = leases;
-        this.observer = observer;
+        this.observers = observers.clone();
     }
 
     public Outcome put(Put request) {
@@ -48,10 +43,10 @@ public final class KvExecutor {
         if (refusal != null) return refused(txn, refusal);
         if (!request.prevKv() && !request.ignoreValue() && !request.ignoreLease()) {
             txn.put(request.key(), request.value(), request.lease());
-            observer.put(request.key(), request.lease());
+            for (WriteObserver each : observers) each.put(request.key(), request.lease());
             return done(txn, ResponseBody.empty());
         }
-        OpExecution execution = new OpExecution(txn, true, store.answerBytesMax(), observer);
+        OpExecution execution = new OpExecution(txn, true, store.answerBytesMax(), observers);
         execution.put(request);
         return done(txn, execution.body());
     }
@@ -59,7 +54,7 @@ public final class KvExecutor {
     /** Executes a deletion. Unless it is {@code answered}, as in {@link #txn}, no previous values are read. */
     public Outcome deleteRange(DeleteRange request, boolean answered) {
         WriteTxn txn = store.write(leases);
-        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax(), observer);
+        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax(), observers);
         execution.deleteRange(request);
         return done(txn, execution.body());
     }
@@ -78,8 +73,8 @@ public final class KvExecutor {
         TxnPlan plan = TxnPlan.of(request, new CompareCheck(txn));
         KvRefusal refusal = plan.refusal(txn, leases);
         if (refusal != null) return refused(txn, refusal);
-        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax(), observer);
-        observer.branched(plan.succeeded());
+        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax(), observers);
+        for (WriteObserver each : observers) each.branched(plan.succeeded());
         execution.run(plan);
         return done(txn, execution.body());
     }

@@ -29,7 +29,7 @@ final class OpExecution {
 
     private final WriteTxn txn;
     private final long answerBytesMax;
-    private final WriteObserver observer;
+    private final WriteObserver[] observers;
     private final ProtoWriter out;
     private final ResponseWriter answer;
     private boolean answered;
@@ -42,11 +42,11 @@ final class OpExecution {
      * @param answered whether a client is waiting for the response; if not, reads are skipped and the body is empty
      * @param answerBytesMax the maximum body size
      */
-    OpExecution(WriteTxn txn, boolean answered, long answerBytesMax, WriteObserver observer) {
+    OpExecution(WriteTxn txn, boolean answered, long answerBytesMax, WriteObserver[] observers) {
         this.txn = txn;
         this.answered = answered;
         this.answerBytesMax = answerBytesMax;
-        this.observer = observer;
+        this.observers = observers;
         this.out = new ProtoWriter(answered ? 64 : 0);
         this.answer = new ResponseWriter(out);
     }
@@ -156,7 +156,7 @@ final class OpExecution {
         Bytes value = !request.ignoreValue() ? request.value() : old == null ? Bytes.EMPTY : KeyValue.value(old);
         long lease = !request.ignoreLease() ? request.lease() : old == null ? 0 : KeyValue.lease(old);
         txn.put(request.key(), value, lease);
-        observer.put(request.key(), lease);
+        for (WriteObserver each : observers) each.put(request.key(), lease);
         return old;
     }
 
@@ -184,7 +184,7 @@ final class OpExecution {
             if (!answered) previous.clear();
         }
         long count = request.rangeEnd().isEmpty() ? (txn.delete(request.key()) ? 1 : 0) : txn.deleteRange(range);
-        observer.deleted(request, count);
+        for (WriteObserver each : observers) each.deleted(request, count);
         return count;
     }
 

@@ -186,7 +186,7 @@ public final class WiredMember {
         if (!settings.setup().attributes().standby()) return null;
         var limits = new RequestLimits(
                 settings.calls().requestBytesMax(), settings.calls().txnOpsMax());
-        member.applying().inspect(limits::judge);
+        member.applying().observe(limits);
         return new StandbyWatch(member, host.world(), freshness, limits, gatedCalls());
     }
 

@@ -1,6 +1,6 @@
 package io.binnacle.member.replication.applyloop;
 
-import io.binnacle.api.kv.RaftRequest;
+import io.binnacle.api.kv.Txn;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.base.Check;
@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.Consumer;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
 import org.slf4j.Logger;
@@ -151,14 +150,9 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         return batches.offer(batch);
     }
 
-    /** Sets who sees the entries. Call before the agent runs. */
+    /** Adds an observer of the entries. Call before the agent runs. */
     public void observe(EntryObserver observer) {
         machine.observe(observer);
-    }
-
-    /** Sets who sees each request that is applied. Call before the agent runs. */
-    public void inspect(Consumer<RaftRequest> inspector) {
-        machine.inspect(inspector);
     }
 
     public boolean hasRoom() {
@@ -291,9 +285,14 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     }
 
     @Override
+    public void decoded(Txn txn) {
+        for (EntryObserver each : machine.observers()) each.decoded(txn);
+    }
+
+    @Override
     public void changed(EventBatch batch) {
         changes.add(batch);
-        machine.observer().changed(batch);
+        for (EntryObserver each : machine.observers()) each.changed(batch);
     }
 
     @Override

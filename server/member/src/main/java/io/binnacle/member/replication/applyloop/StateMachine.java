@@ -11,6 +11,7 @@ import io.binnacle.member.replication.snapshots.Replica;
 import io.binnacle.member.replication.snapshots.StartState;
 import io.binnacle.member.state.commands.Applier;
 import io.binnacle.member.state.commands.ApplyEvents;
+import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.ConfChanges;
 import io.binnacle.member.state.commands.EntryObserver;
 import io.binnacle.member.state.commands.Quota;
@@ -24,8 +25,8 @@ import io.binnacle.raft.confchange.ConfChange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The replica and its position in the log. Applies each entry exactly once, in order. Part of the apply agent. */
 public final class StateMachine {
@@ -49,8 +50,7 @@ public final class StateMachine {
     /** Entries up to this index were applied to the database by an earlier run. */
     private long appliedBefore;
 
-    private EntryObserver observer = EntryObserver.NONE;
-    private Consumer<RaftRequest> inspector = request -> {};
+    private EntryObserver[] observers = {};
     private Replica replica;
     private MvccStore store;
     private Applier applier;
@@ -83,7 +83,7 @@ public final class StateMachine {
         next.store().onColdValue(read -> DiskWait.await(read, this::turnOfOthers));
         applier = new Applier(
                 next.store(),
-                new KvExecutor(next.store(), next.leases(), observer),
+                new KvExecutor(next.store(), next.leases(), observers),
                 next.leases(),
                 next.auth(),
                 next.alarms(),
@@ -112,16 +112,13 @@ public final class StateMachine {
     }
 
     void observe(EntryObserver next) {
-        observer = next;
+        observers = Arrays.copyOf(observers, observers.length + 1);
+        observers[observers.length - 1] = next;
         load(replica, appliedIndex, appliedTerm);
     }
 
-    void inspect(Consumer<RaftRequest> next) {
-        inspector = next;
-    }
-
-    EntryObserver observer() {
-        return observer;
+    EntryObserver[] observers() {
+        return observers;
     }
 
     MvccStore store() {
@@ -193,28 +190,28 @@ public final class StateMachine {
         } else if (first && entry.dataBytes() > 0) {
             applyRequest(entry);
         } else if (first) {
-            observer.begins(entry.index());
+            for (EntryObserver each : observers) each.begins(entry.index());
         }
         if (first) backend.entryApplied(entry.index(), entry.term());
     }
 
     private ConfChange applyChange(Entry entry) {
-        observer.begins(entry.index());
+        for (EntryObserver each : observers) each.begins(entry.index());
         ConfChanges.Applied applied = confChanges.apply(entry.index(), entry.data());
         replies.changed(applied);
-        observer.applied(applied);
+        for (EntryObserver each : observers) each.applied(applied);
         return applied.change();
     }
 
     private void applyRequest(Entry entry) {
-        observer.begins(entry.index());
+        for (EntryObserver each : observers) each.begins(entry.index());
         RaftRequest request = decode(entry.index(), Check.present(entry.data()));
         Proposal waiting = replies.claim(request);
         long began = clock.nanoTime();
         Applier.Applied applied = applier.apply(entry.index(), request, waiting != null, began);
         replies.applied(request, waiting, applied, clock.nanoTime() - began);
-        observer.applied(request, applied.outcome(), waiting == null ? null : waiting.completion());
-        inspector.accept(request);
+        Completion caller = waiting == null ? null : waiting.completion();
+        for (EntryObserver each : observers) each.applied(request, applied.outcome(), caller);
     }
 
     private static RaftRequest decode(long index, Bytes data) {

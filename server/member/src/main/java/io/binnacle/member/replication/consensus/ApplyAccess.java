@@ -1,12 +1,10 @@
 package io.binnacle.member.replication.consensus;
 
-import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.AppliedWait;
 import io.binnacle.member.replication.applyloop.ApplyLoop;
 import io.binnacle.member.state.commands.EntryObserver;
 import io.binnacle.member.state.slowrequests.SlowRequests;
-import java.util.function.Consumer;
 
 /** Lets other threads wait for the apply loop or run tasks on it. Thread-safe unless noted otherwise. */
 public final class ApplyAccess {
@@ -69,13 +67,8 @@ public final class ApplyAccess {
         return parts.slow();
     }
 
-    /** Sets who sees the entries. Call before the agents run. */
+    /** Adds an observer of the entries. Call before the agents run. */
     public void observe(EntryObserver observer) {
         apply.observe(observer);
-    }
-
-    /** Sets who sees each request that is applied, on the apply agent. Call before the agents run. */
-    public void inspect(Consumer<RaftRequest> inspector) {
-        apply.inspect(inspector);
     }
 }

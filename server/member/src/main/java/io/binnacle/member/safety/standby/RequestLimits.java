@@ -2,19 +2,20 @@ package io.binnacle.member.safety.standby;
 
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.Txn;
+import io.binnacle.member.state.commands.Completion;
+import io.binnacle.member.state.commands.EntryObserver;
+import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.RequestCheck;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notices requests that the voters took and this member would refuse after a take-over. etcd does not report its
  * limits, so the log is the only evidence of them.
  */
-public final class RequestLimits {
-    /** An operation takes at least its tag and its length, so a shorter transaction need not be decoded. */
-    private static final int OPERATION_BYTES_MIN = 2;
-
+public final class RequestLimits implements EntryObserver {
     private final int requestBytesMax;
     private final int txnOpsMax;
     private volatile boolean tooLarge;
@@ -25,12 +26,14 @@ public final class RequestLimits {
         this.txnOpsMax = txnOpsMax;
     }
 
-    /** Runs on the apply agent, which has decoded the request before. */
-    public void judge(RaftRequest request) {
-        int bytes = request.request().length();
-        if (bytes > requestBytesMax) tooLarge = true;
-        if (tooManyOps || request.kind() != RaftRequest.Kind.TXN || bytes / OPERATION_BYTES_MIN <= txnOpsMax) return;
-        tooManyOps = RequestCheck.txn(Txn.decode(request.request()), txnOpsMax) == KvRefusal.TOO_MANY_OPS;
+    @Override
+    public void decoded(Txn txn) {
+        if (!tooManyOps && RequestCheck.txn(txn, txnOpsMax) == KvRefusal.TOO_MANY_OPS) tooManyOps = true;
+    }
+
+    @Override
+    public void applied(RaftRequest request, Outcome outcome, @Nullable Completion caller) {
+        if (request.request().length() > requestBytesMax) tooLarge = true;
     }
 
     /** The flags that have proved too low since the start. Thread-safe. */

@@ -140,6 +140,7 @@ public final class Applier {
     }
 
     private Applied txn(Txn txn, Identity who, boolean answered) {
+        events.decoded(txn);
         Refusal refusal = alarms.active().refusal(Quota.hasPut(txn));
         if (refusal == null) refusal = permissions().txn(who, txn);
         if (refusal != null) return refused(refusal);
