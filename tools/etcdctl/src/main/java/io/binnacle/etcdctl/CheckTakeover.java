@@ -19,7 +19,10 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,8 @@ public final class CheckTakeover {
 
     /** etcd sorts a role's permissions by start key, and its sort is stable only up to this many. */
     private static final int STABLE_PERMISSIONS_MAX = 12;
+
+    private static final Pattern VERSION = Pattern.compile("3\\.(\\d{1,9})\\.(\\d{1,9})(?:[.+-].*)?");
 
     /** A member and either its status or the reason the status is unavailable. */
     record Asked(Member member, @Nullable StatusResponse status, String failure) {
@@ -126,8 +131,7 @@ public final class CheckTakeover {
                 found.add(each.name() + " is not responding (" + each.failure()
                         + "): all members must be running while one is replaced");
             } else {
-                String version = version(status.getVersion());
-                if (!version.isEmpty()) found.add(each.name() + " " + version);
+                version(status.getVersion()).ifPresent(problem -> found.add(each.name() + " " + problem.text()));
                 if (status.getIsLearner()) found.add(each.name() + " is a learner: promote it, or remove it");
                 if (status.getDowngradeInfo().getEnabled()) {
                     found.add(each.name() + " is part of a downgrade to "
@@ -143,24 +147,24 @@ public final class CheckTakeover {
         return found;
     }
 
-    /** Describes the problem with a version; empty if the version is acceptable. */
-    public static String version(String version) {
-        String[] parts = version.split("[.+-]", -1);
-        int minor;
-        int patch;
-        try {
-            if (parts.length < 3 || !parts[0].equals("3")) return "runs unrecognized version " + version;
-            minor = Integer.parseInt(parts[1]);
-            patch = Integer.parseInt(parts[2]);
-        } catch (NumberFormatException _) {
-            return "runs unrecognized version " + version;
-        }
-        if (minor < 5) return "runs " + version + ": upgrade the cluster to 3.5 first";
+    /** What is wrong with a member's version. Without a refusal, Binnacle can still follow that member's log. */
+    public record VersionProblem(String text, boolean refusal) {}
+
+    /** The problem with a version; empty if the version is acceptable. */
+    public static Optional<VersionProblem> version(String version) {
+        Matcher parts = VERSION.matcher(version);
+        if (!parts.matches()) return refusal("runs unrecognized version " + version);
+        int minor = Integer.parseInt(parts.group(1));
+        if (minor < 5) return refusal("runs " + version + ": upgrade the cluster to 3.5 first");
         int least = PatchReleases.firstAlike(minor);
-        if (least < 0) return "runs " + version + ", which is newer than " + Release.ETCD;
-        return patch >= least
-                ? ""
-                : "runs " + version + ": upgrade it to 3." + minor + "." + least
-                        + " first, since older patch releases apply some requests differently";
+        if (least < 0) return refusal("runs " + version + ", which is newer than " + Release.ETCD);
+        if (Integer.parseInt(parts.group(2)) >= least) return Optional.empty();
+        String warning = "runs " + version + ": upgrade it to 3." + minor + "." + least
+                + " first, since older patch releases apply some requests differently";
+        return Optional.of(new VersionProblem(warning, false));
+    }
+
+    private static Optional<VersionProblem> refusal(String text) {
+        return Optional.of(new VersionProblem(text, true));
     }
 }

@@ -3,7 +3,6 @@ package io.binnacle.cli.member;
 import static io.binnacle.base.text.ReportText.forShell;
 
 import io.binnacle.base.Check;
-import io.binnacle.base.PatchReleases;
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.etcdctl.CheckTakeover;
@@ -11,8 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param learnersMax the voters' limit, as the operator says; etcd does not report it
  */
 record StandbyPlan(String name, List<String> peerUrls, long learnersMax) {
-    private static final Pattern VERSION = Pattern.compile("3\\.(\\d{1,9})\\.\\d{1,9}(?:[+-].*)?");
-
     /** Whether an earlier run has added the learner. */
     boolean isAdded(ClusterStatus status) {
         return status.members().stream().anyMatch(this::isOwn);
@@ -57,8 +52,8 @@ record StandbyPlan(String name, List<String> peerUrls, long learnersMax) {
                                 : "");
             }
             if (each.sample() == null) continue;
-            if (!isKnown(each.sample().version()))
-                return each.label() + " " + CheckTakeover.version(each.sample().version());
+            var problem = CheckTakeover.version(each.sample().version()).orElse(null);
+            if (problem != null && problem.refusal()) return each.label() + " " + problem.text();
             if (learnersMax > 1 && each.sample().version().startsWith("3.5."))
                 return each.label() + " runs etcd 3.5, which allows only one learner";
         }
@@ -68,18 +63,13 @@ record StandbyPlan(String name, List<String> peerUrls, long learnersMax) {
                         + " too";
     }
 
-    private static boolean isKnown(String version) {
-        Matcher parts = VERSION.matcher(version);
-        return parts.matches() && PatchReleases.firstAlike(Long.parseLong(parts.group(1))) >= 0;
-    }
-
     /** One for each release with a known fault, if there is no {@link #obstacle}. */
     List<String> warnings(ClusterStatus status) {
         return others(status).stream()
                 .filter(each -> each.sample() != null)
                 .map(each -> Check.present(each.sample()).version())
                 .distinct()
-                .filter(version -> !CheckTakeover.version(version).isEmpty())
+                .filter(version -> CheckTakeover.version(version).isPresent())
                 .map(version -> "warning: etcd " + version + " applies some writes that later releases reject, with"
                         + " authentication on or during an alarm. The standby's keys may then differ, which binnacle"
                         + " status reports. Upgrade etcd to its newest patch release")
