@@ -17,10 +17,10 @@ final class Diagnosis {
     /** A member rejects writes once its applied index is this far behind its commit index. */
     private static final long LAG_ENTRIES_MAX = 5_000;
     /** As in the alert {@code EtcdQuotaLow}. */
-    static final long QUOTA_PERCENT_FULL = 90;
+    private static final long QUOTA_PERCENT_FULL = 90;
 
     /** As in the alert {@code EtcdMemoryLow}. */
-    static final int INDEX_PERCENT_FULL = 80;
+    private static final int INDEX_PERCENT_FULL = 80;
 
     /** A volume is nearly full if less than a tenth is free, and less than this, which is the default quota. */
     private static final long VOLUME_BYTES_LOW = 2L << 30;
@@ -160,7 +160,7 @@ final class Diagnosis {
         if (lag > LAG_ENTRIES_MAX)
             add(ClusterHealth.DEGRADED, "lag", member.label() + " is " + lag + " entries behind");
         MemberReport sample = member.sample();
-        if (sample == null || sample.quotaPercent() < QUOTA_PERCENT_FULL) return;
+        if (sample == null || !lacksQuota(sample)) return;
         findings.add(new HealthFinding(
                 ClusterHealth.DEGRADED,
                 "quota",
@@ -169,10 +169,19 @@ final class Diagnosis {
                 Cures.reclaim(status)));
     }
 
+    static boolean lacksQuota(MemberReport sample) {
+        return sample.quotaPercent() >= QUOTA_PERCENT_FULL;
+    }
+
+    static boolean lacksMemory(MemberStatus member) {
+        return (member.sample() != null && member.sample().memoryFull())
+                || (member.vitals() != null && member.vitals().indexPercent() >= INDEX_PERCENT_FULL);
+    }
+
     private void index(MemberStatus member) {
+        if (!lacksMemory(member)) return;
         boolean full = member.sample() != null && member.sample().memoryFull();
         long percent = member.vitals() == null ? 0 : member.vitals().indexPercent();
-        if (!full && percent < INDEX_PERCENT_FULL) return;
         String problem = full
                 ? " refuses puts and new leases, since its memory is full"
                 : " has used " + percent + "% of its memory for keys and leases, and puts stop at 88%";

@@ -113,7 +113,7 @@ final class Prognosis {
     /** Once half of the quota is used, reports whether one prefix or the history takes most of it. */
     private void contents(MemberReport fullest) {
         boolean tight = fullest.quotaPercent() >= 50;
-        ClusterHealth verdict = fullest.quotaPercent() >= Diagnosis.QUOTA_PERCENT_FULL ? DEGRADED : NOTE;
+        ClusterHealth verdict = Diagnosis.lacksQuota(fullest) ? DEGRADED : NOTE;
         long listedBytes = 0;
         for (Space.Prefix prefix : checkup.prefixes()) {
             listedBytes += prefix.bytes();

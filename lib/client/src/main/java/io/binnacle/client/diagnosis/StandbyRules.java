@@ -71,11 +71,10 @@ record StandbyRules(ClusterStatus status) {
         if (own.quotaBytes() != 0 && own.quotaBytes() < quota) {
             all.add("its quota of " + HumanBytes.format(own.quotaBytes()) + " is below the voters', and "
                     + own.quotaPercent() + "% of it is in use. Restart it with --quota-backend-bytes=" + quota);
-        } else if (own.quotaPercent() >= Diagnosis.QUOTA_PERCENT_FULL) {
+        } else if (Diagnosis.lacksQuota(own)) {
             all.add("it has used " + own.quotaPercent() + "% of its quota. Raise its --quota-backend-bytes");
         }
-        if (own.memoryFull()
-                || (standby.vitals() != null && standby.vitals().indexPercent() >= Diagnosis.INDEX_PERCENT_FULL)) {
+        if (Diagnosis.lacksMemory(standby)) {
             all.add("its memory for keys and leases is nearly full. Raise its memory limit");
         }
         // binnacle recover copies the file, and then writes a new one with the pages in use
