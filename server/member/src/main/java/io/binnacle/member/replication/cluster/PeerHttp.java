@@ -24,6 +24,11 @@ public final class PeerHttp {
     /** The header that marks the member list of a standby. */
     static final String STANDBY = "x-binnacle-standby";
 
+    private static final String READS_MARK = "x-binnacle-reads-standby";
+
+    /** The headers of a member that asks for a member list, and knows that a standby's may be old. */
+    public static final Metadata ANY_LIST = Metadata.of(READS_MARK, "true");
+
     private static final String PROMOTE = "/members/promote/";
     private static final long PROMOTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -88,18 +93,23 @@ public final class PeerHttp {
     }
 
     /**
-     * A member that joins believes the first list that it gets, and a standby's may be of any age. So etcd, which names
-     * its user agent, gets none and asks the next peer. Our members get it with a mark, as evidence of their past.
+     * A member that joins believes the first list that it gets, and a standby's may be of any age. So etcd gets none,
+     * and asks the next peer. Our members get it with a mark, as evidence of their past.
      */
     private void members(HttpExchange exchange) {
         Bytes list = list(member.membership().members());
         if (!member.isStandby()) {
             exchange.respond(200, ofCluster("Content-Type", "application/json"), list);
-        } else if (exchange.headers().get("user-agent") == null) {
+        } else if (takesAnyList(exchange.headers())) {
             exchange.respond(200, ofCluster("Content-Type", "application/json", STANDBY, "true"), list);
         } else {
             errorOfCluster(exchange, 503, "a standby's member list may be out of date; ask a voter");
         }
+    }
+
+    /** Earlier builds do not send {@link #ANY_LIST}. Unlike etcd, they name no user agent. */
+    static boolean takesAnyList(Metadata headers) {
+        return headers.get(READS_MARK) != null || headers.get("user-agent") == null;
     }
 
     private static Bytes list(List<Member> members) {

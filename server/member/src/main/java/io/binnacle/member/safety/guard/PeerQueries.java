@@ -5,11 +5,11 @@ import io.binnacle.base.json.Json;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.OtherMembers;
 import io.binnacle.member.replication.cluster.PeerCalls;
+import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.replication.transport.http.PeerAnswer.Answered;
 import io.binnacle.member.state.commands.Member;
-import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -67,7 +67,7 @@ final class PeerQueries {
 
     private <T> void ask(List<String> urls, String path, Reading<T> reading, Consumer<@Nullable T> then) {
         Consumer<PeerAnswer> answered = duty.onCore(answer -> then.accept(read(answer, reading)));
-        calls.call(urls, "GET", path, Metadata.EMPTY, Bytes.EMPTY, TIMEOUT_NANOS, answered);
+        calls.call(urls, "GET", path, PeerHttp.ANY_LIST, Bytes.EMPTY, TIMEOUT_NANOS, answered);
     }
 
     private static <T> @Nullable T read(PeerAnswer answer, Reading<T> reading) {

@@ -9,6 +9,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.member.replication.cluster.HttpRemoteCluster;
 import io.binnacle.member.replication.cluster.PeerCalls;
+import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.startup.DataOwner;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.NewIdentity;
@@ -26,7 +27,6 @@ import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.config.Pod;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
-import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -209,7 +209,7 @@ final class PodPlacement implements Placement {
                         serving.leader(),
                         "GET",
                         "/members",
-                        Metadata.EMPTY,
+                        PeerHttp.ANY_LIST,
                         Bytes.EMPTY,
                         timeoutNanos,
                         list -> then.accept(() -> onResponse(serving, byHand(serving, request, answer, list))));

@@ -5,6 +5,7 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.member.replication.cluster.HttpRemoteCluster;
 import io.binnacle.member.replication.cluster.PeerCalls;
+import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.NewIdentity;
 import io.binnacle.member.replication.startup.RejoinFile;
@@ -17,7 +18,6 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.SemVer;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.rpc.HttpHandler;
-import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -120,7 +120,7 @@ final class Rejoin implements Placement {
         Consumer<PeerAnswer> then = response -> next.accept(() -> onResponse(response));
         Member voter = voters.peek();
         if (voter == null) {
-            calls.call(List.of(lookupUrl()), "GET", "/members", Metadata.EMPTY, Bytes.EMPTY, LOOKUP_NANOS, then);
+            calls.call(List.of(lookupUrl()), "GET", "/members", PeerHttp.ANY_LIST, Bytes.EMPTY, LOOKUP_NANOS, then);
             return;
         }
         MembershipRequest request = new MembershipRequest.Replace(
