@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The ranges whose values a request asks for. Both branches of a transaction count. */
 public record ReturnedValues(List<KeyRange> ranges) {
     private static final int SAMPLES_MAX = 512;
+    private static final ReturnedValues NONE = new ReturnedValues(List.of());
 
     /** The previous values that a write asks for. */
     public static ReturnedValues previousOf(Op write) {
@@ -37,7 +38,12 @@ public record ReturnedValues(List<KeyRange> ranges) {
                         : null);
     }
 
+    /** Runs for every write, so it allocates nothing for one that asks for no value and nests no transaction. */
     private static ReturnedValues collect(Op request, Function<Op, @Nullable KeyRange> asked) {
+        boolean plain = request instanceof Txn txn
+                ? isPlain(txn.success(), asked) && isPlain(txn.failure(), asked)
+                : asked.apply(request) == null;
+        if (plain) return NONE;
         List<KeyRange> ranges = new ArrayList<>(0);
         Queue<Op> nested = new ArrayDeque<>(0);
         for (Op op = request; op != null; op = nested.poll()) {
@@ -49,6 +55,13 @@ public record ReturnedValues(List<KeyRange> ranges) {
             }
         }
         return new ReturnedValues(ranges);
+    }
+
+    private static boolean isPlain(List<Op> branch, Function<Op, @Nullable KeyRange> asked) {
+        for (int at = 0; at < branch.size(); at++) {
+            if (branch.get(at) instanceof Txn || asked.apply(branch.get(at)) != null) return false;
+        }
+        return true;
     }
 
     /** Their present size, judged by the first few hundred. Reads only the index. */

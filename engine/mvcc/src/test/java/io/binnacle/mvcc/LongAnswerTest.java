@@ -56,6 +56,21 @@ class LongAnswerTest {
                 .isEmpty();
     }
 
+    @Test
+    void previousValuesAreFoundInEitherBranchAndInNestedTransactions() {
+        List<Op> plain = List.of(new Put(key(1), Bytes.EMPTY, 0, false, false, false));
+        List<Op> asking = List.of(new Put(key(1), Bytes.EMPTY, 0, true, false, false));
+        Txn inFailure = new Txn(List.of(), plain, asking);
+        Txn nested = new Txn(List.of(), List.of(inFailure), plain);
+
+        for (Txn each : List.of(new Txn(List.of(), asking, plain), inFailure, nested)) {
+            assertThat(ReturnedValues.previousOf(each).ranges()).hasSize(1);
+        }
+        assertThat(ReturnedValues.previousOf(new Txn(List.of(), plain, plain)))
+                .as("one shared value")
+                .isSameAs(ReturnedValues.previousOf(plain.getFirst()));
+    }
+
     private void publish() {
         MvccView before = view;
         view = store.view();
