@@ -6,7 +6,8 @@ export const BROWSING: Claims = {
   "the first page says that the cluster is well, and charts its requests": async ({ ui, server }) => {
     const page = await ui.open("/");
     await shows(page.locator(".verdict"), "healthy");
-    await shows(card(page, "Members"), new RegExp(`m1\\s*leader\\s*healthy.*${server} 3\\.7`));
+    const release = server === "etcd" ? "3\\.7" : "(?!3\\.7)\\d";
+    await shows(card(page, "Members"), new RegExp(`m1\\s*leader\\s*healthy.*${server} ${release}`));
     await shows(card(page, "Members"), "Mean disk sync");
     await shows(card(page, "Requests"), /Reads\s*\d/);
   },

@@ -25,7 +25,11 @@ export interface Member {
   error: string;
   // The rest is absent if it did not answer.
   server?: "binnacle" | "etcd" | "unknown";
+  /** The version of etcd that it is, or stands in for. */
   version?: string;
+  /** Binnacle's own release and commit. Earlier builds report none. */
+  release?: string | null;
+  commit?: string | null;
   committedIndex?: number;
   appliedIndex?: number;
   lag?: number;

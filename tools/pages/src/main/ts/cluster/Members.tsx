@@ -15,7 +15,6 @@ const TONES: Record<Member["state"], Tone> = {
   leaderless: "bad",
   unreachable: "bad",
 };
-const SERVERS = { binnacle: "Binnacle ", etcd: "etcd ", unknown: "" };
 
 export function Members({ status, syncMillis }: { status: Status; syncMillis: Cluster["syncMillis"] }) {
   const role = ({ id, learner, standby }: Member) => {
@@ -50,7 +49,7 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
           { title: "Role", cell: role },
           { title: "State", look: status.members.some(({ error }) => error) ? "wide" : undefined, cell: state },
           { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
-          { title: "Version", cell: ({ server, version }) => SERVERS[server ?? "unknown"] + (version || UNKNOWN) },
+          { title: "Version", cell: (member) => <Program member={member} /> },
           { title: "Lag", look: "figure", cell: behind },
           { title: "Mean disk sync", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
           { title: "Space", look: "figure", cell: (member) => <Used member={member} /> },
@@ -58,6 +57,12 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
       />
     </Card>
   );
+}
+
+function Program({ member: { server, version, release, commit } }: { member: Member }) {
+  if (server !== "binnacle") return <>{(server === "etcd" ? "etcd " : "") + (version || UNKNOWN)}</>;
+  if (!release) return <>Binnacle (no release reported)</>;
+  return <span title={`Commit ${commit}, compatible with etcd ${version}`}>Binnacle {release}</span>;
 }
 
 function Used({ member: { chargedBytes, quotaBytes, fileBytes } }: { member: Member }) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Release;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.cases.EmbeddedServer;
 import io.binnacle.prove.cases.InProcessTool;
@@ -154,6 +155,23 @@ final class StatusIT {
 
             assertThat(of(status, "server")).containsExactly("unknown");
             assertThat(of(status, "quotaBytes")).containsExactly(Long.toString(2L << 30));
+        }
+    }
+
+    @Test
+    void statusAndTheDoctorNameTheReleaseThatAMemberRuns() throws Exception {
+        ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of());
+        try (EmbeddedServer member = EmbeddedServer.launch(setup)) {
+            member.requireReady(SETTLE_MAX);
+            Release release = Release.running();
+            JsonNode status = await(0, "healthy", setup.clientAddress(), PATIENT);
+            Map<String, String> endpoint = Map.of("ETCDCTL_ENDPOINTS", setup.clientAddress());
+
+            assertThat(of(status, "release")).containsExactly(release.version());
+            assertThat(of(status, "commit")).containsExactly(release.commit());
+            assertThat(of(status, "version")).containsExactly(Release.ETCD);
+            assertThat(binnacle(endpoint, "", "status", PATIENT).stdout()).contains("Binnacle " + release.version());
+            assertThat(binnacle(endpoint, "", "doctor", PATIENT).stdout()).contains("Binnacle " + release);
         }
     }
 

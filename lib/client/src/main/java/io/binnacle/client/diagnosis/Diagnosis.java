@@ -48,6 +48,7 @@ final class Diagnosis {
         diagnosis.joins();
         diagnosis.refusedPrefixes();
         diagnosis.findings.addAll(new StandbyRules(status).findings());
+        new UpgradeRule(status).finding().ifPresent(diagnosis.findings::add);
         status.certificates().forEach(diagnosis::certificate);
         return diagnosis.findings.stream().sorted(HealthFinding.WORST_FIRST).toList();
     }

@@ -2,12 +2,14 @@ package io.binnacle.client.diagnosis;
 
 import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Space;
+import io.binnacle.base.Release;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a member says about itself.
  *
  * @param version the version of etcd that it is, or stands in for
+ * @param release that of Binnacle; null for etcd, and for earlier builds, which do not report theirs
  * @param leader that leader's id; 0 if there is none, or the member did not say which
  * @param fileBytes the size of the database file
  * @param inUseBytes the part of it that holds data
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberReport(
         Server server,
         String version,
+        @Nullable Release release,
         boolean hasLeader,
         long leader,
         long committedIndex,
@@ -30,7 +33,7 @@ public record MemberReport(
         boolean memoryFull,
         @Nullable AutopilotStatus autopilot) {
 
-    /** A sample that says nothing of a revision or an autopilot. */
+    /** A sample that says nothing of a release, a revision or an autopilot. */
     public MemberReport(
             Server server,
             String version,
@@ -44,6 +47,7 @@ public record MemberReport(
         this(
                 server,
                 version,
+                null,
                 hasLeader,
                 leader,
                 committedIndex,
@@ -60,6 +64,7 @@ public record MemberReport(
         return new MemberReport(
                 server,
                 version,
+                release,
                 hasLeader,
                 leader,
                 committedIndex,
@@ -79,13 +84,19 @@ public record MemberReport(
         UNKNOWN
     }
 
-    /** The program and its version, for people. */
-    public String release() {
+    /** The program and its own release, for people. */
+    public String program() {
         return switch (server) {
-            case BINNACLE -> "Binnacle " + version;
+            case BINNACLE -> release == null ? "Binnacle (no release reported)" : "Binnacle " + release.version();
             case ETCD -> "etcd " + version;
             case UNKNOWN -> version;
         };
+    }
+
+    /** The same, with all else that tells two builds of Binnacle apart. */
+    public String build() {
+        if (server != Server.BINNACLE) return program();
+        return release == null ? program() + " for etcd " + version : "Binnacle " + release;
     }
 
     /** What fills the database, if the member says. */

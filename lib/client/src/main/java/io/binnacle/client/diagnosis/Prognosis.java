@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** The rules that a {@link Checkup} adds to those of its status: what is about to go wrong, and why. */
 final class Prognosis {
@@ -204,23 +203,14 @@ final class Prognosis {
     }
 
     private void versions() {
-        Set<String> versions = new TreeSet<>();
         for (MemberStatus member : status.withoutStandbys()) {
             MemberReport sample = member.sample();
-            if (sample == null) continue;
-            versions.add(sample.release());
-            if (!UNSAFE_VERSIONS.contains(sample.version())) continue;
+            if (sample == null || !UNSAFE_VERSIONS.contains(sample.version())) continue;
             add(
                     DEGRADED,
                     "version",
                     member.label() + " runs etcd " + sample.version() + ", which can lose data in a crash. Upgrade it");
         }
-        if (versions.size() < 2) return;
-        add(
-                NOTE,
-                "version",
-                "the members run " + String.join(" and ", versions) + ". Finish the upgrade, one member at a time",
-                "binnacle check takeover");
     }
 
     private void backup(BackupStatus backup) {

@@ -273,6 +273,7 @@ final class Probe implements AutoCloseable {
         return new MemberReport(
                 scraped == null ? Server.UNKNOWN : scraped.server(),
                 status.getVersion(),
+                scraped == null ? null : scraped.release(),
                 status.getLeader() != 0,
                 status.getLeader(),
                 status.getRaftIndex(),

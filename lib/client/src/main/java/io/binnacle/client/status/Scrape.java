@@ -1,6 +1,7 @@
 package io.binnacle.client.status;
 
 import io.binnacle.api.status.Certificate;
+import io.binnacle.base.Release;
 import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.MemberMetrics;
 import io.binnacle.client.diagnosis.MemberReport;
@@ -27,6 +28,7 @@ public final class Scrape {
     private static final Pattern LINE = Pattern.compile("(\\w++)(?:\\{(.*)})? (-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)");
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{1,16}");
+    private static final String BUILD = "binnacle_build_info";
     private static final String LOG_SYNCS = "etcd_disk_wal_fsync_duration_seconds";
     private static final String MEMORY_USED = "binnacle_memory_used_ratio";
     private static final String NOT_BEFORE = "binnacle_certificate_not_before_seconds";
@@ -81,6 +83,7 @@ public final class Scrape {
         return new MemberReport(
                 binnacle ? Server.BINNACLE : Server.ETCD,
                 info("etcd_server_version", "server_version"),
+                series.containsKey(BUILD) ? new Release(info(BUILD, "version"), info(BUILD, "commit")) : null,
                 gauge("etcd_server_has_leader") == 1,
                 gauge("etcd_server_is_leader") == 1 ? memberId() : 0,
                 gauge("etcd_server_proposals_committed_total"),

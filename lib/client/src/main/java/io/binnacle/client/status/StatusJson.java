@@ -1,6 +1,7 @@
 package io.binnacle.client.status;
 
 import io.binnacle.api.status.Certificate;
+import io.binnacle.base.Release;
 import io.binnacle.base.json.JsonWriter;
 import io.binnacle.base.text.ReportText;
 import io.binnacle.client.diagnosis.BackupStatus;
@@ -136,6 +137,11 @@ public final class StatusJson {
                     .field("inUseBytes", sample.inUseBytes())
                     .field("chargedBytes", sample.chargedBytes())
                     .field("quotaBytes", sample.quotaBytes() == 0 ? null : sample.quotaBytes());
+            if (sample.server() == MemberReport.Server.BINNACLE) {
+                Release release = sample.release();
+                json.field("release", release == null ? null : release.version())
+                        .field("commit", release == null ? null : release.commit());
+            }
             MemberMetrics.Volume volume = member.volume();
             if (volume != null) json.field("diskFreeBytes", volume.freeBytes()).field("diskBytes", volume.sizeBytes());
             if (sample.autopilot() != null) sample.autopilot().write(json.name("autopilot"));

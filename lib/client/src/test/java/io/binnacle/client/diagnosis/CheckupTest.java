@@ -52,6 +52,7 @@ class CheckupTest {
             MemberReport sample = new MemberReport(
                     Server.ETCD,
                     version,
+                    null,
                     true,
                     1,
                     9,
@@ -244,8 +245,8 @@ class CheckupTest {
                         "DEGRADED disk [binnacle member replace m3]",
                         "DEGRADED version []",
                         "DEGRADED backup [etcdctl snapshot save FILE]",
-                        "HEALTHY fragmentation [etcdctl --endpoints=h1:1 defrag]",
-                        "HEALTHY version [binnacle check takeover]");
+                        "HEALTHY version [binnacle check takeover]",
+                        "HEALTHY fragmentation [etcdctl --endpoints=h1:1 defrag]");
     }
 
     @Test

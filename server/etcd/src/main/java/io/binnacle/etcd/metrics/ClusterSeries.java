@@ -1,5 +1,6 @@
 package io.binnacle.etcd.metrics;
 
+import io.binnacle.base.Release;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.state.commands.Member;
@@ -51,6 +52,12 @@ final class ClusterSeries {
                 "etcd_server_version",
                 "Which version is running. 1 for 'server_version' label with current version.",
                 "server_version=\"" + SemVer.SERVER + "\"",
+                1);
+        Release release = Release.running();
+        series.constant(
+                "binnacle_build_info",
+                "Which release of Binnacle is running. Always 1.",
+                "commit=\"" + release.commit() + "\",version=\"" + release.version() + "\"",
                 1);
         series.constant(
                 "etcd_server_id",

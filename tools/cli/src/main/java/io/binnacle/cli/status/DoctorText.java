@@ -77,7 +77,7 @@ final class DoctorText {
                     .ifPresent(seconds ->
                             syncs.add(String.format(Locale.ROOT, "%s %.1f ms", member.label(), seconds * 1000)));
             status.lag(member).ifPresent(entries -> lags.add(member.label() + " " + entries));
-            if (member.sample() != null) versions.add(member.sample().release());
+            if (member.sample() != null) versions.add(member.sample().build());
         }
         line("log syncs", syncs);
         line("lag", lags);

@@ -18,11 +18,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A status for people: one sentence, the members, the certificates, what they did, and what is wrong. */
 final class StatusText {
     private static final int ACTIONS_MAX = 10;
+    /** The checks whose findings say nothing of the cluster's health. */
+    private static final Set<String> NOTES = Set.of("standby", "version");
 
     private record Act(String member, AutopilotStatus.Taken taken) {}
 
@@ -34,7 +37,7 @@ final class StatusText {
         if (!status.certificates().isEmpty()) text.append(certificates(status));
         text.append(actions(status));
         for (HealthFinding finding : status.findings()) {
-            String label = finding.check().equals("standby") ? "" : ReportText.of(finding.verdict()) + ": ";
+            String label = NOTES.contains(finding.check()) ? "" : ReportText.of(finding.verdict()) + ": ";
             text.append(label + printable(finding.text()) + "\n");
         }
         return text.toString();
@@ -65,7 +68,7 @@ final class StatusText {
                             ? ReportText.of(member.role())
                             : member.id() == status.leader() ? "leader" : "voter",
                     ReportText.of(member.state()),
-                    sample == null ? "" : printable(sample.release()),
+                    sample == null ? "" : printable(sample.program()),
                     sample == null ? "" : Long.toString(status.lag(member).orElseThrow()),
                     sample == null ? "" : space(sample),
                     volume == null ? "" : HumanBytes.format(volume.freeBytes()));

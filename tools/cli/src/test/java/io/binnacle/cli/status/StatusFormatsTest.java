@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Certificate;
 import io.binnacle.api.status.Space;
+import io.binnacle.base.Release;
 import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
 import io.binnacle.client.diagnosis.ClusterHealth;
@@ -22,8 +23,9 @@ import org.junit.jupiter.api.Test;
 
 class StatusFormatsTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
-    private static final MemberReport SAMPLE =
-            new MemberReport(MemberReport.Server.BINNACLE, "3.7.4", true, -1, 9, 7, 900, 250, 1000);
+    private static final Release RELEASE = new Release("1.2.3", "0123abc");
+    private static final MemberReport SAMPLE = new MemberReport(
+            MemberReport.Server.BINNACLE, "3.7.4", RELEASE, true, -1, 9, 7, 900, 250, 1000, 0, false, null);
     private static final ClusterStatus STATUS = new ClusterStatus(
             NOW,
             0xc1,
@@ -52,7 +54,7 @@ class StatusFormatsTest {
             ┌─────────┬──────────┬─────────┬─────────────┬────────────────┬─────┬───────────────────────┬───────────┐
             │ MEMBER  │ ENDPOINT │  ROLE   │    STATE    │     SERVER     │ LAG │         SPACE         │ DISK FREE │
             ├─────────┼──────────┼─────────┼─────────────┼────────────────┼─────┼───────────────────────┼───────────┤
-            │       a │      a:1 │  leader │     healthy │ Binnacle 3.7.4 │   2 │ 250 B of 1.0 kB (25%) │           │
+            │       a │      a:1 │  leader │     healthy │ Binnacle 1.2.3 │   2 │ 250 B of 1.0 kB (25%) │           │
             │ "b\\x1b" │      b:1 │ learner │ unreachable │                │     │                       │           │
             └─────────┴──────────┴─────────┴─────────────┴────────────────┴─────┴───────────────────────┴───────────┘
             ┌─────────────┬─────────┬──────────────────────┬───────────┐
@@ -65,6 +67,18 @@ class StatusFormatsTest {
             degraded: "b\\x1b does not answer at b:1: timed out. \
             Start it, and read its log. Replace it only if it is lost"
             """);
+    }
+
+    @Test
+    void anEarlierBuildIsSaidToReportNoRelease() {
+        var earlier = new MemberReport(MemberReport.Server.BINNACLE, "3.7.4", true, -1, 9, 7, 900, 250, 1000);
+        var member = new MemberStatus(2, "b", Role.VOTER, List.of(), "b:1", State.HEALTHY, "", earlier, null, null);
+        List<MemberStatus> members = List.of(STATUS.members().getFirst(), member);
+        ClusterStatus status = new ClusterStatus(NOW, 0xc1, true, members, List.of(), List.of(), List.of());
+
+        assertThat(StatusText.of(status))
+                .contains("│ Binnacle (no release reported) │", "\nthe members run different releases: ");
+        assertThat(StatusJson.of(status, List.of())).contains("\"release\":null,\"commit\":null");
     }
 
     @Test
@@ -115,7 +129,7 @@ class StatusFormatsTest {
             space         250 B of 1.0 kB (25%)
             largest       /a/ 200 B
             lag           a 2
-            versions      Binnacle 3.7.4
+            versions      Binnacle 1.2.3 (commit 0123abc)
             certificates  the first to expire is CN=a, at 2031-01-01T00:00:00Z
             backup        3 minutes old
             """);
@@ -132,7 +146,8 @@ class StatusFormatsTest {
             "voters":1,"healthyVoters":1,"tolerance":0,"members":[\
             {"id":"ffffffffffffffff","name":"a","endpoint":"a:1","learner":false,"state":"healthy","error":"",\
             "server":"binnacle","version":"3.7.4","committedIndex":9,"appliedIndex":7,"lag":2,\
-            "fileBytes":900,"inUseBytes":250,"chargedBytes":250,"quotaBytes":1000},\
+            "fileBytes":900,"inUseBytes":250,"chargedBytes":250,"quotaBytes":1000,\
+            "release":"1.2.3","commit":"0123abc"},\
             {"id":"b","name":"b\\u001b","endpoint":"b:1","learner":true,"state":"unreachable","error":"timed out"}],\
             "alarms":[{"type":"7","member":null}],\
             "certificates":[{"subject":"CN=a","notBefore":"1970-01-01T00:00:00Z","notAfter":"2031-01-01T00:00:00Z",\
