@@ -22,7 +22,7 @@ import io.binnacle.console.source.PrefixSearch;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
-import io.binnacle.console.source.Snapshots;
+import io.binnacle.console.source.SnapshotCatalog;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
 import io.binnacle.toolkit.cli.Confirmation;
@@ -179,7 +179,7 @@ final class WriteCommands {
     }
 
     static String describe(RevisionView.Shown shown, Source source) {
-        Snapshots.Saved saved = source.snapshots().holding(shown.revision());
+        SnapshotCatalog.Saved saved = source.snapshots().holding(shown.revision());
         return "revision " + shown.revision()
                 + (shown.time() == null ? "" : " of about " + shown.time().truncatedTo(ChronoUnit.SECONDS))
                 + (saved == null ? "" : ", as in " + saved.name());

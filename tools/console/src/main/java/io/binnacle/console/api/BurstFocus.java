@@ -63,6 +63,7 @@ final class BurstFocus {
                 edits.stream().collect(Collectors.groupingBy(group)).values(), Comparator.comparingInt(List::size));
     }
 
+    /** A part must outweigh the rest two to one, so that a loss that two folders share is still undone whole. */
     private static boolean isMostOf(List<Edit> part, List<Edit> all) {
         return part.size() >= KEYS_MIN && 3 * part.size() >= 2 * all.size();
     }

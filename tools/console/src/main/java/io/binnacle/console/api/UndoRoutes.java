@@ -14,8 +14,8 @@ import io.binnacle.console.source.Origin;
 import io.binnacle.console.source.PrefixSearch;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
+import io.binnacle.console.source.SnapshotCatalog;
 import io.binnacle.console.source.SnapshotHash;
-import io.binnacle.console.source.Snapshots;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Node;
@@ -79,7 +79,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         }
         if (query.has("namespace")) warnings.addAll(missingOutside(query.text("namespace"), live, past));
         if (query.has("namespace")) warnings.addAll(source.decoder().survey().warnings());
-        Snapshots.Saved saved =
+        SnapshotCatalog.Saved saved =
                 past.origin() == Origin.SNAPSHOT ? source.snapshots().holding(past.revision()) : null;
         if (saved != null && saved.hash() == SnapshotHash.ABSENT)
             warnings.add(saved.name() + " has no checksum, so damage may not show");

@@ -2,8 +2,9 @@ package io.binnacle.console.source;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.console.source.SnapshotCatalog.Findings;
+import io.binnacle.console.source.SnapshotCatalog.Saved;
 import io.binnacle.console.source.SnapshotCatalog.Unread;
-import io.binnacle.console.source.Snapshots.Saved;
 import io.binnacle.restore.Database;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
@@ -16,9 +17,6 @@ import java.util.concurrent.atomic.AtomicReference;
 /** The check of all snapshots in one file on disk, which are unpacked one at a time. One thread runs it, once. */
 final class Inspection {
     private static final int TAIL_REVISIONS = 100;
-
-    /** What a file holds. {@code others} counts the files that are no snapshots. */
-    record Findings(List<Saved> saved, List<Unread> unread, int others) {}
 
     private final FileTree tree;
     private final Path scratch;
@@ -48,7 +46,8 @@ final class Inspection {
     private void unpack(TreeEntry entry, Unpacker.Content content) throws IOException {
         if (!tree.contains(entry)) return;
         if (entry.path().endsWith(Unread.UNFINISHED)) throw new IOException("its saving has not finished");
-        if (saved.size() + unread.size() > Snapshots.COUNT_MAX) throw new IOException("there are too many snapshots");
+        if (saved.size() + unread.size() > SnapshotCatalog.COUNT_MAX)
+            throw new IOException("there are too many snapshots");
         try (Scratch directory = Scratch.in(scratch)) {
             Path plain = content.plain(directory.path());
             try (Database database = Database.open(plain)) {

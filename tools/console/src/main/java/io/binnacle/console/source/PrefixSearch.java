@@ -23,7 +23,8 @@ public record PrefixSearch(Source source) {
     public Bytes namespaceKey(String name) throws IOException {
         if (!survey().hasChosen()) {
             learn();
-            List<Snapshots.Saved> saved = source.checkedSnapshots().known().saved();
+            List<SnapshotCatalog.Saved> saved =
+                    source.checkedSnapshots().known().saved();
             if (!saved.isEmpty()) with(source.at(saved.getLast().last()));
         }
         return survey().prefixes().key("namespaces", "", name);

@@ -2,8 +2,6 @@ package io.binnacle.console.source;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.console.source.Inspection.Findings;
-import io.binnacle.console.source.Snapshots.Saved;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +25,29 @@ import java.util.stream.Stream;
 public record SnapshotCatalog(
         List<Saved> saved, List<String> faults, Map<Saved, String> doubts, List<Unread> unread, int others) {
     static final SnapshotCatalog EMPTY = of(List.of());
+    static final int COUNT_MAX = 1_000;
     static final int NAMED_MAX = 3;
+
+    /**
+     * A usable snapshot and the revisions that it holds.
+     *
+     * @param time by Kubernetes' last renewal of a lease, or else the file's date
+     * @param latest the key that was changed last. It and its fingerprint tell another history apart
+     */
+    public record Saved(
+            TreeEntry entry,
+            String name,
+            long first,
+            long last,
+            Instant time,
+            SnapshotHash hash,
+            Set<Long> members,
+            Bytes latest,
+            int fingerprint) {
+        Span span() {
+            return new Span(first, last, Origin.SNAPSHOT);
+        }
+    }
 
     /** A file that is or may hold a snapshot, but cannot be read. Its revision is 0 if it does not tell. */
     public record Unread(String name, Instant modified, long revision, String reason) {
@@ -42,6 +62,9 @@ public record SnapshotCatalog(
                     : !modified.isBefore(other.entry().modified());
         }
     }
+
+    /** What a file holds. {@code others} counts the files that are no snapshots. */
+    record Findings(List<Saved> saved, List<Unread> unread, int others) {}
 
     /** Of two snapshots of one revision, that with a checksum comes first, and so is used. */
     static SnapshotCatalog of(List<Findings> files) {

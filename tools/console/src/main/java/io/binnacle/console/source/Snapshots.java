@@ -2,9 +2,9 @@ package io.binnacle.console.source;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.ObjectMeta;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.console.source.Inspection.Findings;
+import io.binnacle.console.source.SnapshotCatalog.Findings;
+import io.binnacle.console.source.SnapshotCatalog.Saved;
 import io.binnacle.io.DataLayout;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.mvcc.index.KeyRange;
@@ -31,32 +31,9 @@ import org.jspecify.annotations.Nullable;
  * stay open. One whose revisions mean something else in the store is left out. Thread-safe.
  */
 public final class Snapshots implements History {
-    static final int COUNT_MAX = 1_000;
-
     private static final int OPEN_MAX = 3;
     /** A file that has changed is left alone until it has rested for this long. */
     private static final Duration REST = Duration.ofSeconds(2);
-
-    /**
-     * A usable snapshot and the revisions that it holds.
-     *
-     * @param time by Kubernetes' last renewal of a lease, or else the file's date
-     * @param latest the key that was changed last. It and its fingerprint tell another history apart
-     */
-    public record Saved(
-            TreeEntry entry,
-            String name,
-            long first,
-            long last,
-            Instant time,
-            SnapshotHash hash,
-            Set<Long> members,
-            Bytes latest,
-            int fingerprint) {
-        Span span() {
-            return new Span(first, last, Origin.SNAPSHOT);
-        }
-    }
 
     private final @Nullable FileTree tree;
     private final Path scratch;
@@ -110,14 +87,14 @@ public final class Snapshots implements History {
                     "there is no usable snapshot in " + Check.present(tree).place() + why);
         }
         known = all;
-        Saved highest = Check.present(holding(all.saved().getLast().last));
+        Saved highest = Check.present(holding(all.saved().getLast().last()));
         if (all.doubts().containsKey(highest)) log.warn(all.doubts().get(highest));
         all.saved().reversed().stream()
-                .filter(one -> !one.equals(highest) && Collections.disjoint(one.members, highest.members))
+                .filter(one -> !one.equals(highest) && Collections.disjoint(one.members(), highest.members()))
                 .findFirst()
-                .ifPresent(stranger -> log.warn(highest.name + " is shown, but shares no member with " + stranger.name
-                        + ": if they are of two clusters, name the folder or file that you mean"));
-        SnapshotFile file = SnapshotFile.open(highest.entry, scratch, new ProgressMeter(""));
+                .ifPresent(stranger -> log.warn(highest.name() + " is shown, but shares no member with "
+                        + stranger.name() + ": if they are of two clusters, name the folder or file that you mean"));
+        SnapshotFile file = SnapshotFile.open(highest.entry(), scratch, new ProgressMeter(""));
         try {
             known = all.comparedWith(file.store());
             return file;
@@ -154,9 +131,9 @@ public final class Snapshots implements History {
             if (found.saved().isEmpty() && hasUnpackedCopy(entry)) found = new Findings(List.of(), List.of(), 1);
             all.add(found);
             count += found.saved().size() + found.unread().size();
-            if (count > COUNT_MAX)
-                throw Problem.invalid(
-                        given.place() + " has over " + COUNT_MAX + " snapshots: name a folder or a file in it");
+            if (count > SnapshotCatalog.COUNT_MAX)
+                throw Problem.invalid(given.place() + " has over " + SnapshotCatalog.COUNT_MAX
+                        + " snapshots: name a folder or a file in it");
         }
         return SnapshotCatalog.of(all);
     }
@@ -187,13 +164,13 @@ public final class Snapshots implements History {
     @Override
     public @Nullable Instant time(long revision) {
         Saved saved = holding(revision);
-        return saved != null && saved.last == revision ? saved.time : null;
+        return saved != null && saved.last() == revision ? saved.time() : null;
     }
 
     @Override
     public long revisionAt(Instant time) {
         return known.saved().stream()
-                .filter(one -> !one.time.isAfter(time))
+                .filter(one -> !one.time().isAfter(time))
                 .max(Comparator.comparing(Saved::time).thenComparingLong(Saved::last))
                 .map(Saved::last)
                 .orElse(0L);
@@ -214,8 +191,8 @@ public final class Snapshots implements History {
     String advice(long revision) {
         if (tree == null) return "for earlier ones, give --snapshot or name the store of backups";
         Stream<String> nearest = known.saved().stream()
-                .sorted(Comparator.comparingLong(one -> Math.abs(one.last - revision)))
-                .map(one -> one.name() + " ends at " + one.last);
+                .sorted(Comparator.comparingLong(one -> Math.abs(one.last() - revision)))
+                .map(one -> one.name() + " ends at " + one.last());
         return "no snapshot holds it" + some(nearest) + some(known.faults().stream());
     }
 
@@ -232,21 +209,21 @@ public final class Snapshots implements History {
     }
 
     private FileStore store(Saved saved) throws IOException {
-        Jobs.Work<SnapshotFile> opening = told -> SnapshotFile.open(saved.entry, scratch, told);
-        return open.await(saved, "Opening " + saved.name, Source.WAIT_NANOS, opening)
+        Jobs.Work<SnapshotFile> opening = told -> SnapshotFile.open(saved.entry(), scratch, told);
+        return open.await(saved, "Opening " + saved.name(), Source.WAIT_NANOS, opening)
                 .store();
     }
 
     /** The last revision up to a limit at which a snapshot ends with an unmarked key of the range, or 0. */
     public long newestWith(KeyRange range, long revisionMax) throws IOException {
         List<Saved> all =
-                known.saved().stream().filter(one -> one.last <= revisionMax).toList();
+                known.saved().stream().filter(one -> one.last() <= revisionMax).toList();
         return searches.await(List.of(range, all), "Searching the snapshots", Source.WAIT_NANOS, told -> {
             for (Saved one : all.reversed()) {
                 told.set(all.size() - all.indexOf(one), all.size());
-                try (OrderedPairs pairs = Preparing.await(() -> store(one)).pairs(one.last, range, _ -> true)) {
+                try (OrderedPairs pairs = Preparing.await(() -> store(one)).pairs(one.last(), range, _ -> true)) {
                     for (KeyValue pair; (pair = pairs.next()) != null; ) {
-                        if (!ObjectMeta.isTerminating(pair.value())) return one.last;
+                        if (!ObjectMeta.isTerminating(pair.value())) return one.last();
                     }
                 }
             }

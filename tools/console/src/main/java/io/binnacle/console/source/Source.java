@@ -270,7 +270,7 @@ public final class Source implements Closeable {
 
     /** Why the older snapshot that shows a revision may be of another history; empty if nothing says so. */
     public String doubt(long revision) throws IOException {
-        Snapshots.Saved saved = snapshots.holding(revision);
+        SnapshotCatalog.Saved saved = snapshots.holding(revision);
         String doubt = saved == null ? "" : snapshots.known().doubts().getOrDefault(saved, "");
         Span held = doubt.isEmpty() ? null : held();
         return held != null && held.contains(revision) ? "" : doubt;

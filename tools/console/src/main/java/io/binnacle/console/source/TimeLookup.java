@@ -17,7 +17,7 @@ public record TimeLookup(Source source, RevisionClock clock, boolean following) 
                 .mapToLong(Edit::revision)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
-        for (Snapshots.Saved one : source.checkedSnapshots().known().saved()) {
+        for (SnapshotCatalog.Saved one : source.checkedSnapshots().known().saved()) {
             if (one.time().isAfter(time)) dated = Math.min(dated, one.last());
         }
         long known = Math.min(dated, clock.seenAfter(time));

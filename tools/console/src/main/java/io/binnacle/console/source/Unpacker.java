@@ -240,7 +240,7 @@ final class Unpacker {
 
     private TreeEntry child(TreeEntry archive, int index, ArchiveEntry header, long bytes) throws IOException {
         progress.set(0, 0);
-        if (++entries > ENTRIES_MAX || failures.size() > Snapshots.COUNT_MAX)
+        if (++entries > ENTRIES_MAX || failures.size() > SnapshotCatalog.COUNT_MAX)
             throw new IOException("it has too many files: unpack the snapshots from it");
         return archive.child(
                 index, header.getName(), bytes, header.getLastModifiedDate().toInstant());
