@@ -18,19 +18,14 @@ import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
-import io.binnacle.kubernetes.Decoder;
-import io.binnacle.kubernetes.Encoder;
-import io.binnacle.kubernetes.EncryptionConfig;
+import io.binnacle.kubernetes.InventedObject;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.KubernetesPrefixes;
-import io.binnacle.kubernetes.Node;
 import io.binnacle.toolkit.restore.LiveCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,13 +36,12 @@ import java.util.UUID;
  * without the prefix, and written as JSON with single quotes. Confined to one thread.
  */
 final class DemoApiServer {
-    private static final Decoder DECODER = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY);
     private static final long EVENT_TTL_SECONDS = 3600;
     private static final long EVENT_LEASE_REUSE_SECONDS = 60;
     private static final int ATTEMPTS_MAX = 5;
 
     private final FailoverClient connection;
-    private final Map<String, Node.Mapping> objects = new TreeMap<>();
+    private final Map<String, InventedObject> objects = new TreeMap<>();
     private Duration behind = Duration.ZERO;
     private long eventLease;
     private Instant eventLeaseEnd = Instant.MIN;
@@ -95,15 +89,13 @@ final class DemoApiServer {
 
     /** The type is the API version and the kind, such as {@code apps/v1 Deployment}. */
     void create(String path, String type, String manager, String json) throws IOException {
-        store(path, owned(blank(path, type), manager, parse(json)));
+        store(path, invent(path, type, manager, json));
     }
 
     /** Merges the JSON into an object. Without a manager, {@code managedFields} does not record the change. */
     void patch(String path, String manager, String json) throws IOException {
-        Node.Mapping object = Check.present(objects.get(path));
-        Node.Mapping patch = parse(json);
-        if (merge(object, patch).equals(object)) return;
-        store(path, manager.isEmpty() ? merge(object, patch) : owned(object, manager, patch));
+        InventedObject object = Check.present(objects.get(path));
+        if (!object.patched("", json, now()).equals(object)) store(path, object.patched(manager, json, now()));
     }
 
     void delete(String path) throws IOException {
@@ -129,30 +121,22 @@ final class DemoApiServer {
 
     /** The fields by which another object refers to this one. */
     String reference(String path) {
-        Node object = Check.present(objects.get(path));
-        return "'apiVersion':'%s','kind':'%s','name':'%s','uid':'%s'"
-                .formatted(
-                        object.get("apiVersion").text(),
-                        object.get("kind").text(),
-                        object.get("metadata", "name").text(),
-                        object.get("metadata", "uid").text());
+        return Check.present(objects.get(path)).reference();
     }
 
     /** Reports something about an object. The event ends with its lease. */
     void event(String path, String component, String type, String reason, String message) throws IOException {
         KubernetesKey object = parts(path);
         String own = "events/%s/%s.%x".formatted(object.namespace(), object.name(), System.nanoTime());
-        Node.Mapping fields =
-                parse("""
-                    {'involvedObject':{%s,'namespace':'%s'},'type':'%s','reason':'%s','message':'%s',
-                     'source':{'component':'%s'},'count':1,'firstTimestamp':'%7$s','lastTimestamp':'%7$s'}\
-                    """.formatted(reference(path), object.namespace(), type, reason, message, component, now()));
+        String fields = Check.present(objects.get(path)).event(component, type, reason, message, now());
         if (now().isAfter(eventLeaseEnd)) {
             eventLease = grant(EVENT_TTL_SECONDS);
             eventLeaseEnd = now().plusSeconds(EVENT_LEASE_REUSE_SECONDS);
         }
-        Bytes value = Encoder.encode(owned(blank(own, "v1 Event"), component, fields));
-        put(KubernetesKey.USUAL_PREFIX + own, value, eventLease);
+        put(
+                KubernetesKey.USUAL_PREFIX + own,
+                invent(own, "v1 Event", component, fields).stored(),
+                eventLease);
     }
 
     long grant(long ttlSeconds) throws IOException {
@@ -182,66 +166,16 @@ final class DemoApiServer {
         }
     }
 
-    private void store(String path, Node.Mapping object) throws IOException {
-        put(KubernetesKey.USUAL_PREFIX + path, Encoder.encode(object), 0);
+    private void store(String path, InventedObject object) throws IOException {
+        put(KubernetesKey.USUAL_PREFIX + path, object.stored(), 0);
         objects.put(path, object);
     }
 
-    private Node.Mapping blank(String path, String type) {
-        KubernetesKey key = parts(path);
-        String namespace = key.isNamespace() || key.namespace().isEmpty() ? "null" : "'" + key.namespace() + "'";
-        String[] words = type.split(" ", 2);
-        return parse("""
-            {'apiVersion':'%s','kind':'%s','metadata':{'name':'%s','namespace':%s,'uid':'%s','creationTimestamp':'%s'}}\
-            """.formatted(words[0], words[1], key.name(), namespace, UUID.randomUUID(), now()));
-    }
-
-    /** Merges the patch, and stamps the manager's entry of {@code managedFields}. */
-    private Node.Mapping owned(Node.Mapping object, String manager, Node.Mapping patch) {
-        String subresource = patch.fields().size() == 1 && patch.get("status").exists() ? "status" : "";
-        Node.Mapping entry = parse(
-                        """
-                        {'manager':'%s','operation':'Update','apiVersion':'%s','time':'%s','fieldsType':'FieldsV1',
-                         'subresource':'%s'}\
-                        """.formatted(manager, object.get("apiVersion").text(), now(), subresource))
-                .with("fieldsV1", fieldSet(patch));
-        List<Node> entries = new ArrayList<>();
-        for (Node old : object.get("metadata", "managedFields").elements()) {
-            if (old.get("manager").text().equals(manager)
-                    && old.get("subresource").text().equals(subresource)) {
-                entry = merge(old, entry);
-            } else {
-                entries.add(old);
-            }
-        }
-        entries.add(entry);
-        Node.Mapping metadata = new Node.Mapping(Map.of("managedFields", new Node.Sequence(entries)));
-        return merge(merge(object, patch), new Node.Mapping(Map.of("metadata", metadata)));
-    }
-
-    private static Node fieldSet(Node node) {
-        Map<String, Node> set = new LinkedHashMap<>();
-        node.fields().forEach((name, field) -> set.put("f:" + name, fieldSet(field)));
-        return new Node.Mapping(set);
-    }
-
-    private static Node.Mapping merge(Node object, Node patch) {
-        Map<String, Node> fields = new LinkedHashMap<>(object.fields());
-        patch.fields()
-                .forEach((name, field) ->
-                        fields.put(name, field instanceof Node.Mapping ? merge(object.get(name), field) : field));
-        return new Node.Mapping(fields);
-    }
-
-    private static Node.Mapping parse(String json) {
-        Node tree = DECODER.decode(Bytes.EMPTY, Bytes.utf8(json.replace('\'', '"')), 0)
-                .revealed()
-                .tree();
-        Check.that(tree instanceof Node.Mapping, "not a JSON object: %s", json);
-        return (Node.Mapping) tree;
+    private InventedObject invent(String path, String type, String manager, String json) {
+        return InventedObject.blank(parts(path), type, UUID.randomUUID(), now()).patched(manager, json, now());
     }
 
     private static KubernetesKey parts(String path) {
-        return Check.present(DECODER.key(Bytes.utf8(KubernetesKey.USUAL_PREFIX + path)));
+        return Check.present(KubernetesPrefixes.USUAL.parse(Bytes.utf8(KubernetesKey.USUAL_PREFIX + path)));
     }
 }
