@@ -53,6 +53,13 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-etcdbrctl</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>binnacle-pages</artifactId>
       <version>${project.version}</version>
       <scope>runtime</scope>

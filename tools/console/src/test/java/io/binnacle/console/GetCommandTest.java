@@ -2,6 +2,7 @@ package io.binnacle.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.etcdbrctl.fixture.ShopCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -12,9 +13,11 @@ final class GetCommandTest {
     private static final String WEB = "/registry/deployments/shop/web";
 
     private final Path snapshot;
+    private final Path configuration;
 
     GetCommandTest(@TempDir Path directory) throws IOException {
-        snapshot = Golden.snapshot(directory);
+        snapshot = ShopCluster.snapshot(directory);
+        configuration = ShopCluster.encryptionConfig(directory);
     }
 
     @Test
@@ -32,7 +35,7 @@ final class GetCommandTest {
     @Test
     void aSecretNeedsItsKeyAndAFlag() {
         String secret = "/registry/secrets/shop/under-aesgcm";
-        String keys = "--encryption-config=" + Golden.file("encryption.yaml");
+        String keys = "--encryption-config=" + configuration;
         assertThat(get(secret).failure()).contains("k8s:enc:aesgcm:v1:aesgcm-1", "--encryption-config");
         Run masked = get(secret, keys);
         assertThat(masked.out()).contains("kind: Secret", "(hidden)");

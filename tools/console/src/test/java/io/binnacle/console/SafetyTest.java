@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.embedded.EtcdCluster;
+import io.binnacle.etcdbrctl.fixture.ShopCluster;
 import io.binnacle.tls.Trust;
 import io.binnacle.toolkit.web.Tls;
 import java.io.IOException;
@@ -37,8 +38,9 @@ class SafetyTest {
 
     @BeforeAll
     static void start() throws IOException {
-        snapshot = Golden.snapshot(directory);
-        console = RunningConsole.start("--snapshot", snapshot, "--encryption-config", Golden.file("encryption.yaml"));
+        snapshot = ShopCluster.snapshot(directory);
+        console = RunningConsole.start(
+                "--snapshot", snapshot, "--encryption-config", ShopCluster.encryptionConfig(directory));
     }
 
     @AfterAll

@@ -3,8 +3,12 @@ package io.binnacle.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.format.Change;
+import io.binnacle.etcdbrctl.fixture.ShopCluster;
 import io.binnacle.restore.Database;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The console on the recorded Kubernetes cluster, whose story is known. */
+/** The console on a snapshot of the {@link ShopCluster}, whose story is known. */
 class SnapshotTest {
     @TempDir
     static Path directory;
@@ -29,7 +34,7 @@ class SnapshotTest {
 
     @BeforeAll
     static void start() throws IOException {
-        file = Golden.snapshot(directory);
+        file = ShopCluster.snapshot(directory);
         before = Files.readAllBytes(file);
         console = RunningConsole.start("--snapshot", file);
     }
@@ -127,20 +132,30 @@ class SnapshotTest {
     @Test
     void usageNamesTheLargestAndTheMostRewrittenKeys() {
         JsonNode usage = console.get("/api/usage", "by", "kind").ok();
-        assertThat(usage.at("/largest/0/key").asText()).isEqualTo("/registry/configmaps/shop/price-list");
+        KeyValue largest = puts("/registry/configmaps/shop/price-list").getLast();
+        assertThat(usage.at("/largest/0/key").asText()).isEqualTo(largest.key().toUtf8());
         assertThat(usage.at("/largest/0/bytes").asLong())
-                .isEqualTo(293_740 + "/registry/configmaps/shop/price-list".length());
-        assertThat(usage.at("/rewritten/0/key").asText()).endsWith("/kube-controller-manager");
-        assertThat(usage.at("/rewritten/0/writes").asLong()).isEqualTo(136);
+                .isEqualTo(largest.key().length() + largest.value().length());
+        String leader = "/registry/leases/kube-system/kube-controller-manager";
+        assertThat(usage.at("/rewritten/0/key").asText()).isEqualTo(leader);
+        assertThat(usage.at("/rewritten/0/writes").asLong())
+                .isEqualTo(puts(leader).size());
         assertThat(usage.at("/rewritten/1/writes").asLong()).isEqualTo(121);
         assertThat(usage.get("shares").findValuesAsText("name")).contains("pods", "configmaps");
+    }
+
+    private static List<KeyValue> puts(String key) {
+        return ShopCluster.changes().stream()
+                .map(Change::pair)
+                .filter(pair -> pair.key().toUtf8().equals(key))
+                .toList();
     }
 
     @Test
     void liveDataAndHistoryAddUpToAllThatWasWritten(@TempDir Path copy) throws IOException {
         long[] written = {0};
         long[] changes = {0};
-        try (Database database = Database.open(Golden.snapshot(copy))) {
+        try (Database database = Database.open(ShopCluster.snapshot(copy))) {
             database.changes(1, 1056, (_, pair) -> {
                 written[0] += pair.key().length() + pair.value().length();
                 changes[0]++;
@@ -201,8 +216,8 @@ class SnapshotTest {
     }
 
     @Test
-    void whatIsNoDatabaseIsRefusedWithAdvice(@TempDir Path empty) {
-        assertThat(RunningConsole.refusal("--snapshot", Golden.file("story.md")))
+    void whatIsNoDatabaseIsRefusedWithAdvice(@TempDir Path empty) throws IOException {
+        assertThat(RunningConsole.refusal("--snapshot", Files.writeString(directory.resolve("notes.md"), "# Notes\n")))
                 .contains("etcdctl snapshot save");
         assertThat(RunningConsole.refusal("--snapshot", empty)).contains("no file", "member/snap/db");
     }
@@ -244,8 +259,12 @@ class SnapshotTest {
     }
 
     @Test
-    void aNamespaceIsExportedWithoutWhatTheClusterAddedAndWithSecretsOnlyOnRequest() {
-        String from = "--snapshot=" + Golden.file("snapshot.db.gz");
+    void aNamespaceIsExportedWithoutWhatTheClusterAddedAndWithSecretsOnlyOnRequest() throws IOException {
+        Path packed = directory.resolve("snapshot.db.gz");
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            out.write(before);
+        }
+        String from = "--snapshot=" + packed;
         Run plain = Run.of("export", from, "--namespace=staging", "--at=953");
         assertThat(plain.ok())
                 .startsWith("apiVersion: v1\nkind: Namespace\n")

@@ -3,8 +3,8 @@ package io.binnacle.console.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.binnacle.console.Golden;
 import io.binnacle.console.RunningConsole;
+import io.binnacle.etcdbrctl.fixture.ShopCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The answers that the recorded cluster's story gives. */
+/** The answers that the story of the {@link ShopCluster} gives. */
 final class StoryTest {
     private static final String REPLACED = "/registry/pods/shop/web-55b9554bd8-k9m4f";
     private static final String FLAGS = "/registry/configmaps/shop/flags";
@@ -26,7 +26,10 @@ final class StoryTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         console = RunningConsole.start(
-                "--snapshot", Golden.snapshot(directory), "--encryption-config", Golden.file("encryption.yaml"));
+                "--snapshot",
+                ShopCluster.snapshot(directory),
+                "--encryption-config",
+                ShopCluster.encryptionConfig(directory));
     }
 
     @AfterAll

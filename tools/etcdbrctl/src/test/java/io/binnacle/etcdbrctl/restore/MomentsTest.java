@@ -10,38 +10,32 @@ import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.SharedFolder;
 import io.binnacle.command.CommandFailure;
+import io.binnacle.etcdbrctl.fixture.PodBackups;
+import io.binnacle.etcdbrctl.fixture.ShopCluster;
 import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.RestorePoint;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Finding and naming a moment, in a bucket of etcd-backup-restore and in a snapshot of a real Kubernetes cluster. */
+/** Finding and naming a moment, in the {@link PodBackups} and in a snapshot of the {@link ShopCluster}. */
 final class MomentsTest {
     private static final Instant TAKEN = Instant.parse("2026-12-26T08:27:23Z");
 
     private final Site site;
 
     MomentsTest(@TempDir Path temp) throws IOException {
-        site = new Site(temp, "gzip-3.7");
+        site = Site.withPodBackups(temp);
     }
 
     /** Replaces the bucket with the snapshot, whose history has no times. */
     private void kubernetes(long namedRevision) throws IOException {
         for (var object : site.store().list("", "")) site.store().delete(object.name());
-        Path file = site.root.resolve("kubernetes.db");
-        try (InputStream in =
-                new GZIPInputStream(Files.newInputStream(SharedFolder.file("golden/kubernetes/snapshot.db.gz")))) {
-            Files.copy(in, file);
-        }
+        Path file = ShopCluster.snapshot(site.root);
         site.archive()
                 .beginTimeline(
                         History.inTrunk(0, 7, ""),
@@ -90,7 +84,7 @@ final class MomentsTest {
         assertThat(site.run(web).out()).contains("\"diff\":\"@@ -");
 
         String secret = "diff 1040 1056 --etcd-key /registry/secrets/shop/under-aescbc --output table --show-diff";
-        String keys = " --encryption-config " + SharedFolder.file("golden/kubernetes/encryption.yaml");
+        String keys = " --encryption-config " + ShopCluster.encryptionConfig(site.root);
         assertThat(site.run(secret).out()).contains("encrypted as k8s:enc:aescbc:v1:aescbc-1");
         assertThat(site.run(secret + keys).out()).contains("+kind: Secret", ": (hidden)");
         assertThat(site.run(secret + keys + " --show-values").out())

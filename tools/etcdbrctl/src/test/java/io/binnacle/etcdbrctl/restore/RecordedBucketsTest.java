@@ -56,20 +56,36 @@ final class RecordedBucketsTest {
         return new SystemDisk()
                 .list(SharedFolder.file("golden/backup/buckets")).stream()
                         .map(name -> DynamicTest.dynamicTest(name, () -> {
-                            Site site = new Site(temp.resolve(name), name);
-                            checkLatest(site, name.equals("compacted"));
-                            checkHistory(site);
+                            Site site = new Site(temp.resolve(name));
+                            JsonNode facts = copy(name, site);
+                            checkLatest(site, facts, name.equals("compacted"));
+                            checkHistory(site, facts);
                             new SystemDisk().deleteTree(site.root);
                         }))
                         .toList();
     }
 
-    private static void checkLatest(Site site, boolean leasesLost) throws Exception {
+    /** Copies a recorded bucket into a site, and returns its facts. */
+    private static JsonNode copy(String bucket, Site site) throws IOException {
+        Path recorded = SharedFolder.file("golden/backup/buckets/" + bucket);
+        JsonNode facts = SharedFolder.json(recorded.resolve("facts.json"));
+        for (JsonNode object : facts.get("objects")) {
+            String name = object.get("name").asText();
+            Files.write(site.file(name), Files.readAllBytes(recorded.resolve(name)));
+        }
+        return facts;
+    }
+
+    private static long hashKv(JsonNode facts, long revision) {
+        return facts.requiredAt("/hashKV/" + revision).asLong();
+    }
+
+    private static void checkLatest(Site site, JsonNode facts, boolean leasesLost) throws Exception {
         long revision = site.run("restore -d d --bump-revision 0").number("startRevision");
-        assertThat(revision).isEqualTo(site.facts.at("/live/revision").asLong());
+        assertThat(revision).isEqualTo(facts.at("/live/revision").asLong());
         try (Database database = Database.open(site.database("d"));
                 OrderedPairs pairs = database.pairs(revision, _ -> true, site.root)) {
-            for (JsonNode expected : site.facts.requiredAt("/live/keys")) {
+            for (JsonNode expected : facts.requiredAt("/live/keys")) {
                 KeyValue pair = Check.present(pairs.next());
                 checkPair(pair, expected);
                 assertThat(pair.lease())
@@ -84,7 +100,7 @@ final class RecordedBucketsTest {
             }
             assertThat(pairs.next()).isNull();
             assertThat(database.check()).isEmpty();
-            for (JsonNode live : site.facts.path("liveHashKV")) {
+            for (JsonNode live : facts.path("liveHashKV")) {
                 int hash = database.hash(live.get(0).asLong(), live.get(1).asLong(), site.root);
                 assertThat(Integer.toUnsignedLong(hash)).isEqualTo(live.get(2).asLong());
             }
@@ -106,17 +122,17 @@ final class RecordedBucketsTest {
     }
 
     /** One replay serves all revisions back to its base. */
-    private static void checkHistory(Site site) throws IOException {
+    private static void checkHistory(Site site, JsonNode facts) throws IOException {
         Archive archive = site.archive();
         PlanReplayer replayer =
                 new PlanReplayer(archive, site.root, PlanReplayer.Mode.LOOK, new RestoreProgress(), _ -> {});
         TreeSet<Long> revisions = new TreeSet<>();
-        site.facts.path("hashKV").fieldNames().forEachRemaining(name -> revisions.add(Long.valueOf(name)));
+        facts.path("hashKV").fieldNames().forEachRemaining(name -> revisions.add(Long.valueOf(name)));
         while (!revisions.isEmpty()) {
             Plan plan = archive.plan(new Target.Revision(revisions.last()), 0, Set.of());
             Set<Long> served = revisions.tailSet(Math.min(plan.base().last(), plan.revision()));
             try (Replayed past = replayer.exactly(plan)) {
-                for (long revision : served) site.assertHash(past.database(), revision);
+                for (long revision : served) site.assertHash(past.database(), revision, hashKv(facts, revision));
             }
             served.clear();
         }
@@ -132,7 +148,8 @@ final class RecordedBucketsTest {
 
     private static void checkDamage(Path temp, JsonNode recorded) throws IOException {
         String name = recorded.get("case").asText();
-        Site site = new Site(temp.resolve(name), recorded.get("bucket").asText());
+        Site site = new Site(temp.resolve(name));
+        JsonNode facts = copy(recorded.get("bucket").asText(), site);
         for (JsonNode edit : recorded.get("edits")) edit(site, edit);
         Site.Run run = site.run("restore -d d --bump-revision 0 --store-prefix "
                 + recorded.path("prefix").asText("etcd-main") + " "
@@ -145,7 +162,8 @@ final class RecordedBucketsTest {
             assertThat(site.root.resolve("d/member")).doesNotExist();
         } else {
             assertThat(run.number("revision")).isEqualTo(revision);
-            if (!name.equals("full-flipped-byte-unchecked")) site.assertRestored("d", revision);
+            if (!name.equals("full-flipped-byte-unchecked"))
+                site.assertRestored("d", revision, hashKv(facts, revision));
             if (name.equals("newest-full-damaged")) assertThat(run.err()).contains(object);
         }
         new SystemDisk().deleteTree(site.root);

@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.restore;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,16 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.Seed;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.kubernetes.Author;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Diff;
-import io.binnacle.kubernetes.Encoder;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesPrefixes;
-import io.binnacle.kubernetes.Node;
 import io.binnacle.kubernetes.Synopsis;
 import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.kubernetes.View;
@@ -28,17 +24,15 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The decoder beside a real API server. The test is here because {@code lib} cannot read a snapshot. */
-final class RecordedObjectsTest {
+final class RecordedObjectsTest extends StoredValueCases {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final View WHOLE_JSON = new View(View.Syntax.JSON, true);
     private static final View WHOLE_YAML = new View(View.Syntax.YAML, true);
@@ -106,30 +100,6 @@ final class RecordedObjectsTest {
     }
 
     @Test
-    void noSecretShowsUntilItIsRevealedAndNothingElseIsMasked() throws IOException {
-        int secrets = 0;
-        for (KeyValue pair : stored.values()) {
-            Decoded decoded = decode(pair.modRevision());
-            boolean secret = pair.key().toUtf8().startsWith("/registry/secrets/");
-            assertThat(decoded.isMasked())
-                    .as(pair.key().toUtf8())
-                    .isEqualTo(secret && decoded.format() != ValueFormat.ENCRYPTED);
-            if (!decoded.isMasked()) continue;
-            String shown = decoded.text(WHOLE_JSON)
-                    + decoded.text(WHOLE_YAML)
-                    + decoded.searchText()
-                    + Diff.of(null, decoded, WHOLE_YAML).unified();
-            for (Node value : decoded.revealed().tree().get("data").fields().values()) {
-                assertThat(shown)
-                        .doesNotContain(
-                                value.text(), new String(Base64.getDecoder().decode(value.text()), UTF_8));
-                secrets++;
-            }
-        }
-        assertThat(secrets).isGreaterThan(8);
-    }
-
-    @Test
     void aValueThatWasOnlyEncryptedAnewHasNoDiff() {
         assertThat(decode(1032).encryption()).isEqualTo("k8s:enc:secretbox:v1:secretbox-1");
         assertThat(Diff.of(decode(1032), decode(1051), WHOLE_YAML).hunks()).isEmpty();
@@ -159,37 +129,14 @@ final class RecordedObjectsTest {
         return (author == null ? "nobody" : author.manager()) + ": " + Synopsis.of(before, decode(revision));
     }
 
-    @Test
-    void everyObjectSurvivesTheEncoder() {
-        for (KeyValue pair : stored.values()) {
-            Decoded decoded = decode(pair.modRevision()).revealed();
-            if (!(decoded.tree() instanceof Node.Mapping object)) continue;
-            assertThat(decoder.decode(pair.key(), Encoder.encode(object), 1)
-                            .revealed()
-                            .tree())
-                    .isEqualTo(object);
-        }
+    @Override
+    List<KeyValue> values() {
+        return List.copyOf(stored.values());
     }
 
-    @Test
-    void aDamagedValueIsShownSomehowAndASecretStaysMasked() {
-        Random random = Seed.random();
-        List<KeyValue> pairs = stored.values().stream()
-                .filter(pair -> pair.value().length() > 0 && pair.value().length() < 10_000)
-                .toList();
-        for (int left = Seed.count(2000, 10_000); left > 0; left--) {
-            KeyValue pair = pairs.get(random.nextInt(pairs.size()));
-            byte[] bytes = pair.value().toByteArray();
-            for (int i = random.nextInt(3); i >= 0; i--) bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
-            Decoded whole = decode(pair.modRevision());
-            Decoded damaged = decoder.decode(pair.key(), Bytes.of(bytes), 1);
-            Author.of(whole, damaged);
-            String shown = damaged.text(WHOLE_YAML) + damaged.searchText() + Synopsis.of(whole, damaged);
-            assertThat(shown).isNotEmpty();
-            if (whole.isMasked() && damaged.format() != ValueFormat.ENCRYPTED) {
-                assertThat(damaged.isMasked()).isTrue();
-            }
-        }
+    @Override
+    Decoder decoder() {
+        return decoder;
     }
 
     private Decoded decode(long revision) {

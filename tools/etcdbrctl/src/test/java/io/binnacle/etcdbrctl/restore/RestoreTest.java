@@ -12,6 +12,7 @@ import io.binnacle.archive.History;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
+import io.binnacle.etcdbrctl.fixture.PodBackups;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.objects.ObjectStore;
@@ -45,11 +46,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores a bucket with a base at revision 22 and nine deltas up to 136, whose keys look like Kubernetes'. */
+/** Restores the {@link PodBackups}. */
 final class RestoreTest {
     private static final String TWO = "restore --initial-cluster a=http://127.0.0.1:1,b=http://127.0.0.1:2 ";
     private static final String A = TWO + "-d a --name a --initial-advertise-peer-urls http://127.0.0.1:1 ";
@@ -63,7 +65,11 @@ final class RestoreTest {
     private final List<String> warnings = new ArrayList<>();
 
     RestoreTest(@TempDir Path temp) throws IOException {
-        site = new Site(temp, "gzip-3.7");
+        site = Site.withPodBackups(temp);
+    }
+
+    private void assertRestored(long revision) throws IOException {
+        site.assertRestored("d", revision, PodBackups.hashKv(revision, 0, site.root));
     }
 
     private Restore restore(ObjectStore store, Consumer<RestoreProgress> listener) {
@@ -99,7 +105,7 @@ final class RestoreTest {
         killAt(store, "\"phase\":\"writing\"");
         killAt(store, "\"phase\":\"installing\"");
         assertThat(restore(store, _ -> {}).latest()).isPresent();
-        site.assertRestored("d", 136);
+        assertRestored(136);
         assertThat(new SystemDisk().list(site.root.resolve("d"))).containsExactly("member");
     }
 
@@ -116,7 +122,7 @@ final class RestoreTest {
     void workLeftByAnotherTargetIsCutBack() throws IOException {
         killAt(site.store(), "\"revision\":108,");
         site.run("restore -d d --to-revision 60 --mark-compacted=false").json();
-        site.assertRestored("d", 60);
+        assertRestored(60);
     }
 
     @Test
@@ -193,9 +199,9 @@ final class RestoreTest {
 
     @Test
     void theSecondaryStoreServesARestoreButDoesNotSatisfyAVerification() throws IOException {
-        Site copy = new Site(site.root.resolve("copy"), "gzip-3.7");
+        Site copy = Site.withPodBackups(site.root.resolve("copy"));
         String secondary = " --secondary-store " + copy.container.resolve("etcd-main");
-        Path delta = site.file("etcd-main/v2/Incr-00000123-00000136-1797829240.gz");
+        Path delta = site.file("etcd-main/" + PodBackups.LAST_DELTA);
         byte[] bytes = Files.readAllBytes(delta);
         bytes[100] ^= 1;
         Files.write(delta, bytes);
@@ -224,7 +230,7 @@ final class RestoreTest {
         FaultyStore store = new FaultyStore(site.store());
         store.inject(FaultyStore.Fault.READ_ONLY);
         restore(store, _ -> {}).latest();
-        site.assertRestored("d", 136);
+        assertRestored(136);
         assertThat(warnings.toString()).contains("without protection", "not recorded");
     }
 
@@ -238,7 +244,8 @@ final class RestoreTest {
                                 site.database(second.json().at("/oldData/0").asText()))
                         .revision())
                 .isEqualTo(2_000_000_000L);
-        Site other = new Site(site.root.resolve("other"), "final");
+        Site other = new Site(site.root.resolve("other"));
+        PodBackups.writePlain(other.file("etcd-main"));
         assertThat(other.run("restore --dry-run").number("startRevision")).isEqualTo(5);
         assertThat(other.run("restore --dry-run --mark-compacted").number("startRevision"))
                 .isEqualTo(2_000_000_000L);
@@ -279,11 +286,9 @@ final class RestoreTest {
     void aDryRunCountsKeysAndWritesNothing() throws IOException {
         List<StoredObject> objects = site.store().list("", "");
         JsonNode report = site.run("restore -d d --dry-run").json();
-        int keys = site.facts.at("/live/keys").size();
-        assertThat(report.get("keys").asInt()).isEqualTo(keys);
+        assertThat(report.get("keys").asInt()).isEqualTo(8);
         assertThat(report.get("deltaObjects").size()).isEqualTo(9);
-        assertThat(report.get("namespaces").toString())
-                .isEqualTo("[{\"namespace\":\"default\",\"keys\":" + (keys - 3) + "}]");
+        assertThat(report.get("namespaces").toString()).isEqualTo("[{\"namespace\":\"default\",\"keys\":5}]");
         assertThat(site.store().list("", "")).isEqualTo(objects);
         assertThat(site.root.resolve("d")).doesNotExist();
         assertThat(site.root.resolve("temp")).isEmptyDirectory();
@@ -343,6 +348,24 @@ final class RestoreTest {
     }
 
     @Test
+    void aBaseWithAWrongChecksumIsRestoredOnlyOnRequest() throws IOException {
+        Path base = site.file("etcd-main/" + PodBackups.BASE);
+        byte[] bytes;
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(base))) {
+            bytes = in.readAllBytes();
+        }
+        bytes[bytes.length - 1]++;
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(base))) {
+            out.write(bytes);
+        }
+
+        assertThat(site.run("restore -d d").failure()).contains(PodBackups.BASE, "does not match its SHA-256");
+        assertThat(site.database("d")).doesNotExist();
+        site.run("restore -d d --bump-revision 0 --skip-hash-check").json();
+        assertRestored(136);
+    }
+
+    @Test
     void aPlainSnapshotIsRestoredOnlyIfItIsWhole() throws IOException {
         long revision =
                 site.run("compact --to-revision 22 --snapshot-file saved.db").number("revision");
@@ -398,6 +421,6 @@ final class RestoreTest {
 
         Files.writeString(marker, "monday\n"); // as release 8bd07f9 wrote it
         assertThat(site.run(once + "db-0 --to-revision 22").exit()).isZero();
-        site.assertRestored("d", 136);
+        assertRestored(136);
     }
 }

@@ -12,6 +12,7 @@ import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.etcdbrctl.fixture.PodBackups;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.RestorePoint;
@@ -32,12 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that replay into a scratch directory: verify, compact and diff. */
 final class ScratchCommandsTest {
-    private static final long LIVE_HASH = 1513677014;
-
     private final Site site;
+    private final long liveHash;
 
     ScratchCommandsTest(@TempDir Path temp) throws IOException {
-        site = new Site(temp, "gzip-3.7");
+        site = Site.withPodBackups(temp);
+        liveHash = PodBackups.hashKv(136, 74, temp);
     }
 
     /** Adds what our writer would have recorded at the end. */
@@ -51,7 +52,7 @@ final class ScratchCommandsTest {
     @Test
     void theClustersHashAndCompactionComeBack() throws IOException {
         assertThat(site.run("verify").json().get("hashCompared").asBoolean()).isFalse();
-        recordLive(LIVE_HASH);
+        recordLive(liveHash);
         assertThat(site.run("verify").number("hashRevision")).isEqualTo(136);
         assertThat(Check.present(site.archive().catalog().lastVerdict()).passed())
                 .isTrue();
@@ -61,9 +62,9 @@ final class ScratchCommandsTest {
 
     @Test
     void anotherHashFailsVerificationAndCompaction() throws IOException {
-        recordLive(LIVE_HASH + 1);
+        recordLive(liveHash + 1);
         assertThat(site.run("verify --level hashes").exit()).isZero();
-        assertThat(site.run("verify").failure()).contains("HashKV at revision 136 is " + LIVE_HASH);
+        assertThat(site.run("verify").failure()).contains("HashKV at revision 136 is " + liveHash);
         assertThat(Check.present(site.archive().catalog().lastVerdict()).passed())
                 .isFalse();
         assertThat(site.run("compact").failure()).contains("HashKV");
@@ -71,8 +72,8 @@ final class ScratchCommandsTest {
 
     @Test
     void eachLevelNamesTheDamageItCanSee() throws IOException {
-        recordLive(LIVE_HASH);
-        String last = "v2/Incr-00000123-00000136-1797829240.gz";
+        recordLive(liveHash);
+        String last = PodBackups.LAST_DELTA;
         Path file = site.file("etcd-main/" + last);
         byte[] bytes = Files.readAllBytes(file);
         bytes[100] ^= 1;

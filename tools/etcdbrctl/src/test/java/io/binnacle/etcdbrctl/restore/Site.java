@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.archive.Archive;
 import io.binnacle.base.Check;
-import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdbrctl.cli.Invocations;
+import io.binnacle.etcdbrctl.fixture.PodBackups;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.restore.Database;
@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A working directory with a copy of a recorded bucket, in which the program runs in process. */
+/** A working directory with a store of backups, in which the program runs in process. */
 final class Site {
     record Run(int exit, String out, String err) {
         /** The last line of a successful run. */
@@ -42,17 +42,17 @@ final class Site {
 
     final Path root;
     final Path container;
-    final JsonNode facts;
 
-    Site(Path root, String bucket) throws IOException {
+    /** A site whose store is empty. */
+    Site(Path root) throws IOException {
         this.root = Files.createDirectories(root);
         container = root.resolve("bucket");
-        Path recorded = SharedFolder.file("golden/backup/buckets/" + bucket);
-        facts = SharedFolder.json(recorded.resolve("facts.json"));
-        for (JsonNode object : facts.get("objects")) {
-            String name = object.get("name").asText();
-            Files.write(file(name), Files.readAllBytes(recorded.resolve(name)));
-        }
+    }
+
+    static Site withPodBackups(Path root) throws IOException {
+        Site site = new Site(root);
+        PodBackups.write(site.file("etcd-main"));
+        return site;
     }
 
     /** A place in the container, whose directory then exists. */
@@ -93,16 +93,16 @@ final class Site {
         return root.resolve(dataDir).resolve("member/snap/db");
     }
 
-    void assertRestored(String dataDir, long revision) throws IOException {
+    void assertRestored(String dataDir, long revision, long hashKv) throws IOException {
         try (Database database = Database.open(database(dataDir))) {
             assertThat(database.facts().revision()).isEqualTo(revision);
-            assertHash(database, revision);
+            assertHash(database, revision, hashKv);
         }
     }
 
-    void assertHash(Database database, long revision) throws IOException {
+    void assertHash(Database database, long revision, long hashKv) throws IOException {
         assertThat(Integer.toUnsignedLong(database.hash(revision, -1, root)))
                 .as("HashKV at %d", revision)
-                .isEqualTo(facts.requiredAt("/hashKV/" + revision).asLong());
+                .isEqualTo(hashKv);
     }
 }
