@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import "./units.js";
 import { BACKUPS, startAfterLoss } from "./backups.js";
@@ -14,7 +13,7 @@ import { SAFETY } from "./safety.js";
 import { SNAPSHOT } from "./snapshot.js";
 import { STORY } from "./story.js";
 import { Console, openBrowser } from "./support/Console.js";
-import { Member, RECORDED, recordedSnapshot } from "./support/Member.js";
+import { Member, SHOP_KEYS, SHOP_SNAPSHOT } from "./support/Member.js";
 import { cleanUp } from "./support/Program.js";
 import type { Claims, Stage } from "./support/Stage.js";
 import { UNDO } from "./undo.js";
@@ -54,8 +53,8 @@ describe("in Chromium", { concurrency: 2 }, () => {
     if (server === "etcd") suite("on a plain store", () => start("empty"), DAILY);
   }
 
-  const keys = `--encryption-config=${join(RECORDED, "encryption.yaml")}`;
-  suite("on a snapshot", async () => ({ ui: await Console.start(browser, `--snapshot=${recordedSnapshot()}`, keys) }), {
+  const keys = `--encryption-config=${SHOP_KEYS}`;
+  suite("on a snapshot", async () => ({ ui: await Console.start(browser, `--snapshot=${SHOP_SNAPSHOT}`, keys) }), {
     ...SNAPSHOT,
     ...CONTROLS,
   });

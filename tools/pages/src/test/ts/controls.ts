@@ -5,7 +5,7 @@ import { button, card, link, press, shows } from "./support/seeing.js";
 
 const PASSWORD = /not-a-real-password|bm90LWEtcmVhbC1/;
 
-/** What is the same on any source of the recorded data. */
+/** What is the same on any source of the shop's data. */
 export const CONTROLS: Claims<{ ui: Console }> = {
   "a search looks into decoded values, and can be cancelled": async ({ ui }) => {
     const page = await ui.open("/keys?q=oomkilled");
@@ -14,7 +14,7 @@ export const CONTROLS: Claims<{ ui: Console }> = {
       .first()
       .click();
     await shows(card(page, "Selection"), "web-7686c4d56c-9j6xw");
-    // The recorded cluster is searched too quickly for a click, so the request is held up on its way.
+    // The shop is searched too quickly for a click, so the request is held up on its way.
     await page.route("**/api/search?*", () => {}, { times: 1 });
     await link(page, "Keys only").click();
     await Promise.all([

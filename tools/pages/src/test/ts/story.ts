@@ -5,7 +5,7 @@ import { button, card, link, shows } from "./support/seeing.js";
 
 const WEB = "/registry/deployments/shop/web";
 
-/** The answers in the recorded cluster's story.md. */
+/** The answers that the story of the ShopCluster gives. */
 export const STORY: Claims<{ ui: Console }> = {
   "a deployment's revisions tell who changed what": async ({ ui }) => {
     const page = await ui.open(`/keys?key=${WEB}`);
@@ -78,7 +78,7 @@ export const STORY: Claims<{ ui: Console }> = {
       "/registry/configmaps/shop/price-list",
       "294 kB",
     );
-    await shows(card(page, "Most rewritten keys"), /kube-controller-manager\s*136.*shop\/heartbeat\s*121/);
+    await shows(card(page, "Most rewritten keys"), /kube-controller-manager\s*522.*shop\/heartbeat\s*121/);
     await link(page, "Kind").click();
     await page.locator(".treemap a", { hasText: "configmaps" }).click();
     await shows(card(page, "Shares").getByRole("row").nth(1), /^shop/);

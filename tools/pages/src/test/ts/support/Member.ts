@@ -1,24 +1,18 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
 import { newDirectory, PATIENCE_MILLIS, Program, ROOT } from "./Program.js";
 
 const ETCD = process.env.BINNACLE_ETCD37 ?? join(ROOT, "proof/interop/target/etcd37");
 const SERVERS = { Binnacle: join(ROOT, "bin/etcd"), etcd: join(ETCD, "server") };
-export const RECORDED = join(process.env.BINNACLE_SHARED ?? "", "golden/kubernetes");
+/** Where tools/pages/check has written the ShopCluster of the Java tests, whose source tells its history. */
+const SHOP = join(ROOT, "tools/pages/target/shop");
+export const SHOP_SNAPSHOT = join(SHOP, "snapshot.db");
+export const SHOP_KEYS = join(SHOP, "encryption.yaml");
 
 export type Server = keyof typeof SERVERS;
-
-/** The snapshot of a real Kubernetes cluster, with the history that its story.md tells. */
-export function recordedSnapshot(): string {
-  const file = join(newDirectory(), "snapshot.db");
-  writeFileSync(file, gunzipSync(readFileSync(join(RECORDED, "snapshot.db.gz"))));
-  return file;
-}
 
 /** Addresses on loopback that the system has just found free. */
 async function freeUrls(count: number): Promise<string[]> {
@@ -31,14 +25,14 @@ async function freeUrls(count: number): Promise<string[]> {
 
 export const base64 = (text: string | Buffer) => Buffer.from(text).toString("base64");
 
-/** The only member of a cluster that holds the recorded data. The tests reach it through the JSON API. */
+/** The only member of a cluster that holds the shop's data. The tests reach it through the JSON API. */
 export class Member {
   private constructor(
     readonly url: string,
     readonly program: Program,
   ) {}
 
-  static async start(server: Server, content: "recorded" | "empty" = "recorded"): Promise<Member> {
+  static async start(server: Server, content: "shop" | "empty" = "shop"): Promise<Member> {
     const [url = "", peer = ""] = await freeUrls(2);
     const data = join(newDirectory(), "data");
     const identity = [
@@ -47,8 +41,8 @@ export class Member {
       `--initial-cluster=m1=${peer}`,
       `--initial-advertise-peer-urls=${peer}`,
     ];
-    if (content === "recorded")
-      execFileSync(join(ETCD, "etcdutl"), ["snapshot", "restore", recordedSnapshot(), ...identity], { stdio: "pipe" });
+    if (content === "shop")
+      execFileSync(join(ETCD, "etcdutl"), ["snapshot", "restore", SHOP_SNAPSHOT, ...identity], { stdio: "pipe" });
     const urls = [`--listen-client-urls=${url}`, `--advertise-client-urls=${url}`, `--listen-peer-urls=${peer}`];
     const member = new Member(url, new Program(SERVERS[server], [...identity, ...urls, "--bcrypt-cost=4"]));
     await member.program.until(async () => (await fetch(`${url}/health`).catch(() => undefined))?.ok);

@@ -2,7 +2,7 @@ import type { Browser } from "playwright-core";
 import type { Console } from "./Console.js";
 import type { Member, Server } from "./Member.js";
 
-/** The recorded cluster on one of the servers, with a console that may write. */
+/** The shop's cluster on one of the servers, with a console that may write. */
 export interface Stage {
   server: Server;
   browser: Browser;
