@@ -44,6 +44,17 @@ class PlanTest extends ArchiveCase {
     }
 
     @Test
+    void aRevisionThatNoDeltaHoldsComesFromInsideALaterBase() throws IOException {
+        history.begin(archive, 1);
+        history.delta(archive, 2, 4);
+        Item later = history.base(archive, 9);
+        Plan plan = plan(7);
+        assertThat(plan.rewinds()).isTrue();
+        assertThat(plan.base()).isEqualTo(later);
+        assertThat(plan.warnings()).singleElement().asString().contains("5-7");
+    }
+
+    @Test
     void anOlderBaseStandsInForADamagedOne() throws IOException {
         Item older = history.begin(archive, 1);
         Item newer = history.base(archive, 3);

@@ -142,7 +142,7 @@ class MetricsTableTest {
     /**
      * Scrapes a running member that has recorded at least one event of each kind and two calls, taking 6 ms and 20 s.
      */
-    private static String scrape(String kind) throws Exception {
+    static String scrape(String kind) throws Exception {
         SimDisk disk = SimMember.emptyDisk();
         SimMember life = new SimMember(new Random(2), new SimTime());
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of("--metrics=" + kind)));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.binnacle.base.SharedFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,26 +23,16 @@ class PackagedNamesTest {
     private static final Pattern NAME =
             Pattern.compile("\\b(?:etcd|grpc|process|go|jvm|binnacle|os|promhttp)_[a-z0-9_]+\\b");
 
-    /**
-     * The names in the table, minus those unsupported according to docs/compat.md, plus Binnacle's own. Includes
-     * histogram suffixes.
-     */
+    /** The names that a member serves, and those of Binnacle's own in the manual. Includes histogram suffixes. */
     private static Set<String> known() throws Exception {
         Map<String, String> types = new HashMap<>();
-        for (String row : Files.readAllLines(SharedFolder.file("conformance/metrics.tsv"))) {
-            String[] cells = row.split("\t", -1);
-            if (!cells[0].equals("name")) types.put(cells[0], cells[1]);
-        }
-        String compat = Files.readString(Path.of("../../docs/compat.md"));
-        Matcher refused = Pattern.compile("(?m)^\\| (`(?:go_|etcd_debugging_store_).*?) \\|")
-                .matcher(compat);
-        while (refused.find()) {
-            for (String name : refused.group(1).split("[`, ]+", -1)) types.remove(name);
-        }
+        Scrape.of(MetricsTableTest.scrape("extensive").lines().toList())
+                .families()
+                .forEach((name, family) -> types.put(name, family.type()));
         Matcher ours = NAME.matcher(Files.readString(Path.of("../../docs/operations/metrics.md")));
         while (ours.find()) {
             if (ours.group().startsWith("binnacle_") || ours.group().startsWith("jvm_")) {
-                types.put(ours.group(), "gauge");
+                types.putIfAbsent(ours.group(), "gauge");
             }
         }
         TreeSet<String> known = new TreeSet<>();

@@ -143,21 +143,7 @@ class StreamCodecTest {
     @Test
     void whatWasWrittenIsReadHoweverItIsCut() throws BadFrame {
         for (int round = 0; round < 300; round++) {
-            List<Message> sent = new ArrayList<>();
-            long term = 1;
-            long index = 0;
-            for (int count = random.nextInt(1, 30); count > 0; count--) {
-                if (random.nextInt(8) == 0) {
-                    sent.add(RaftMessages.LINK_HEARTBEAT);
-                    continue;
-                }
-                long previousTerm = term;
-                if (random.nextInt(6) == 0) term += random.nextInt(1, 3);
-                if (random.nextInt(6) == 0) index += random.nextInt(5);
-                Message append = append(term, previousTerm, index);
-                index += append.entries().size();
-                sent.add(append);
-            }
+            List<Message> sent = traffic();
 
             assertThat(decode(StreamKind.APPEND, 7, 9, cut(encode(StreamKind.APPEND, sent))))
                     .as("seed %d", seed)
@@ -166,6 +152,25 @@ class StreamCodecTest {
                     .as("seed %d", seed)
                     .isEqualTo(sent);
         }
+    }
+
+    private List<Message> traffic() {
+        List<Message> sent = new ArrayList<>();
+        long term = 1;
+        long index = 0;
+        for (int count = random.nextInt(1, 30); count > 0; count--) {
+            if (random.nextInt(8) == 0) {
+                sent.add(RaftMessages.LINK_HEARTBEAT);
+                continue;
+            }
+            long previousTerm = term;
+            if (random.nextInt(6) == 0) term += random.nextInt(1, 3);
+            if (random.nextInt(6) == 0) index += random.nextInt(5);
+            Message append = append(term, previousTerm, index);
+            index += append.entries().size();
+            sent.add(append);
+        }
+        return sent;
     }
 
     private Message append(long term, long logTerm, long index) {
@@ -180,16 +185,12 @@ class StreamCodecTest {
     }
 
     @Test
-    void randomBytesAreRefusedOrReadAndNeverCostMoreMemoryThanArrived() throws IOException {
+    void randomBytesAreRefusedOrReadAndNeverCostMoreMemoryThanArrived() {
         int refused = 0;
-        List<Bytes> samples = RecordedStream.all().stream()
-                .map(stream -> joined(stream.frames()))
-                .filter(bytes -> bytes.length() > 100)
-                .limit(20)
-                .toList();
         for (int round = 0; round < 4_000; round++) {
             StreamKind kind = random.nextBoolean() ? StreamKind.APPEND : StreamKind.MESSAGE;
-            byte[] bytes = samples.get(random.nextInt(samples.size())).toByteArray();
+            byte[] bytes = encode(random.nextBoolean() ? StreamKind.APPEND : StreamKind.MESSAGE, traffic())
+                    .toByteArray();
             int length = Math.min(bytes.length, 600);
             for (int flips = random.nextInt(1, 6); flips > 0; flips--) {
                 bytes[random.nextInt(length)] = (byte) random.nextInt();
