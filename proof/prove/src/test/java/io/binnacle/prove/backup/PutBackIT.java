@@ -6,10 +6,10 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.base.SharedFolder;
 import io.binnacle.command.Console;
 import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdbrctl.fixture.ShopCluster;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
@@ -22,13 +22,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,22 +141,17 @@ final class PutBackIT {
     }
 
     @Test
-    void aRealNamespaceComesBackFromBeforeItsDeletionWithOwnersFirst() throws IOException {
+    void aNamespaceComesBackFromBeforeItsDeletionWithOwnersFirst() throws IOException {
         backUp();
-        Path file = folder.directory().resolve("kubernetes.db");
-        try (InputStream in =
-                new GZIPInputStream(Files.newInputStream(SharedFolder.file("golden/kubernetes/snapshot.db.gz")))) {
-            Files.copy(in, file);
-        }
         Map<String, String> whole;
-        try (Database recorded = Database.open(file)) {
-            recorded.changes(2, 723, this::repeat);
+        try (Database shop = Database.open(ShopCluster.snapshot(folder.directory()))) {
+            shop.changes(2, 723, this::repeat);
             for (int skipped = 724; skipped <= 906; skipped++) put("/too-large", "");
-            recorded.changes(907, 953, this::repeat);
+            shop.changes(907, 953, this::repeat);
             whole = everything();
             backUp();
             assertThat(run(1, "put-back --namespace staging --before-deletion")).contains("has no deletion");
-            recorded.changes(954, 1014, this::repeat);
+            shop.changes(954, 1014, this::repeat);
         }
         backUp();
         whole.keySet().removeIf(key -> !key.contains("/staging"));
