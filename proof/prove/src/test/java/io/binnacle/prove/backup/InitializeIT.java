@@ -13,6 +13,7 @@ import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.etcdbrctl.fixture.PodBackups;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cases.RunningTool;
@@ -391,8 +392,8 @@ class InitializeIT {
     @Test
     void compactRenewsTheFullLease() throws IOException {
         Pod pod = stopped("");
-        Path bucket = pod.folder.resolve("recorded");
-        Directories.copy(Needs.shared().resolve("golden/backup/buckets/gzip-3.7/etcd-main"), bucket);
+        Path bucket = pod.folder.resolve("invented");
+        PodBackups.write(bucket);
         try (LeaseApi api = new LeaseApi(pod)) {
             assertThat(run(pod, "compact", "--store-folder=" + bucket, "--enable-snapshot-lease-renewal"))
                     .as(log)
