@@ -2,10 +2,10 @@ package io.binnacle.prove;
 
 import io.binnacle.prove.backup.BackupProof;
 import io.binnacle.prove.cases.ToolCases;
-import io.binnacle.prove.cluster.MixedProof;
+import io.binnacle.prove.availability.MixedProof;
 import io.binnacle.prove.cluster.Namespaces;
-import io.binnacle.prove.cluster.PartitionProof;
-import io.binnacle.prove.cluster.RestartProofs;
+import io.binnacle.prove.availability.PartitionProof;
+import io.binnacle.prove.availability.RestartProofs;
 import io.binnacle.prove.ctl.CtlScenario;
 import io.binnacle.prove.extremes.ExtremesProof;
 import io.binnacle.prove.frames.FramesProof;
@@ -50,7 +50,7 @@ import java.util.function.Predicate;
  * The proofs, each with its full count and the size of the chunk that runs between progress updates. All full counts
  * together must fit in twelve hours on two cores.
  */
-enum Proof {
+public enum Proof {
     NODE(1, 1), // first, because it is the only chunk of over an hour, and must not begin late in a sitting
     TRANSCRIPTS(1, 1),
     CTL(1, 1),
@@ -125,7 +125,7 @@ enum Proof {
     }
 
     /** Runs one chunk. Returns a description of the failure, or empty on success. */
-    Optional<String> run(ServerCommand server, Path temp, long seed, int count) throws IOException {
+    public Optional<String> run(ServerCommand server, Path temp, long seed, int count) throws IOException {
         RealEtcd newer = RealEtcd.v37().orElseThrow();
         Path directory = Files.createDirectory(temp.resolve(word() + seed));
         try {
@@ -235,7 +235,7 @@ enum Proof {
     }
 
     /** Replays the chosen scenarios: all recorded steps on real etcd, and the promised ones on another server. */
-    static Optional<String> transcripts(ServerCommand server, Path directory, Predicate<String> chosen)
+    public static Optional<String> transcripts(ServerCommand server, Path directory, Predicate<String> chosen)
             throws IOException, StartFailure {
         Selection promised =
                 Selection.read(Repository.root().resolve("proof/prove/src/test/resources/transcripts.txt"));
@@ -253,7 +253,7 @@ enum Proof {
         return text(wrong);
     }
 
-    static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory) throws IOException, StartFailure {
+    public static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory) throws IOException, StartFailure {
         List<String> script = CtlScenario.script();
         Map<String, String> expected = new CtlScenario(
                         tools, tools.server(), Files.createDirectory(directory.resolve("expected")))

@@ -6,7 +6,7 @@ import io.binnacle.etcd.flags.OwnFlags;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
-import io.binnacle.prove.cases.InProcessTool;
+import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;

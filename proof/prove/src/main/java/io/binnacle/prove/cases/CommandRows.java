@@ -1,5 +1,6 @@
 package io.binnacle.prove.cases;
 
+import io.binnacle.prove.process.Tool;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,12 +2,16 @@ package io.binnacle.prove.cases;
 
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.prove.process.EmbeddedServer;
+import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.OurServer;
+import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.RunningServer.Launcher;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.Tool;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.binnacle.prove.cluster;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Check;
-import io.binnacle.prove.cases.EmbeddedServer;
+import io.binnacle.prove.process.EmbeddedServer;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Directories;

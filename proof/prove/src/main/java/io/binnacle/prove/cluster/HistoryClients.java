@@ -28,7 +28,7 @@ public final class HistoryClients implements AutoCloseable {
      * Starts the clients against members with an empty store. A request that takes longer than {@code tryMax} has an
      * unknown outcome.
      */
-    HistoryClients(List<String> addresses, Duration tryMax) {
+    public HistoryClients(List<String> addresses, Duration tryMax) {
         owned = addresses.stream()
                 .map(address -> EtcdClient.impatient(address, tryMax))
                 .toList();

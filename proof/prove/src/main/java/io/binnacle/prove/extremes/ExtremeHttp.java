@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.prove.client.Methods;
-import io.binnacle.prove.transcript.JsonMessages;
+import io.binnacle.prove.client.JsonMessages;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

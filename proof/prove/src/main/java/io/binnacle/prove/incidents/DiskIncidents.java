@@ -1,6 +1,6 @@
 package io.binnacle.prove.incidents;
 
-import io.binnacle.prove.backup.MemberDamage;
+import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.incidents.Incident.Trait;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.binnacle.prove.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.prove.process.Texts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

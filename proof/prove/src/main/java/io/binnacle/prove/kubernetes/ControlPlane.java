@@ -1,6 +1,7 @@
 package io.binnacle.prove.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ final class ControlPlane {
                 Site.CONTROL_HOSTS.stream().map(site::address).toList());
         workers = site.boot(Site.WORKERS);
         Texts.write(workers.file(ADMIN), first.read(ADMIN));
-        Texts.write(workers.file("/etc/kwok.yaml"), Texts.resource("kwok.yaml"));
+        Texts.write(workers.file("/etc/kwok.yaml"), Texts.resource(ControlPlane.class, "kwok.yaml"));
         workers.define(
                 "kwok",
                 List.of(

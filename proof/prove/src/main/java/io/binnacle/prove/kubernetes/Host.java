@@ -2,6 +2,7 @@ package io.binnacle.prove.kubernetes;
 
 import io.binnacle.base.Check;
 import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ final class Host {
         this.name = name;
         this.directory = directory;
         ServerCommand boot = new ServerCommand(
-                        name, "", List.of("sh", "-c", Texts.resource("boot.sh"), "boot.sh", directory.toString(), name))
+                        name, "", List.of("sh", "-c", Texts.resource(Host.class, "boot.sh"), "boot.sh", directory.toString(), name))
                 .under("unshare", "--mount", "--uts", "--ipc", "--cgroup", "--pid", "--kill-child", "--mount-proc");
         List<String> command = site.network()
                 .inside(number, boot)
@@ -88,7 +89,7 @@ final class Host {
 
     /** Runs a block of the manual with these {@code NAME=VALUE} variables, and returns its output. */
     String follow(String block, String... variables) {
-        return run(site.manual().commands(block), variables);
+        return run(Site.MANUAL.commands(block), variables);
     }
 
     /** Runs shell commands in the site's home directory. All must succeed. */

@@ -2,6 +2,7 @@ package io.binnacle.prove.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.etcd.net.ClientFiles;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

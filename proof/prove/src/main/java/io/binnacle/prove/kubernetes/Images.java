@@ -3,6 +3,7 @@ package io.binnacle.prove.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Check;
 import io.binnacle.prove.process.RealEtcd;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ record Images(Path directory) {
             Check.that(Files.exists(image), "no archive holds " + pod.image());
             JsonNode config = Texts.json(Texts.read(image.resolve("config"))).required("config");
             Check.that(config.path("User").asText().matches("(0(:0)?)?"), "only root can read kubeadm's keys");
-            words.addAll(List.of("unshare", "--mount", "sh", "-c", Texts.resource("container.sh"), "container.sh"));
+            words.addAll(List.of("unshare", "--mount", "sh", "-c", Texts.resource(Images.class, "container.sh"), "container.sh"));
             words.add(image.resolve("root").toString());
             words.addAll(pod.mounts());
             words.add("--");

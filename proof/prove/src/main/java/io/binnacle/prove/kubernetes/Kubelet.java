@@ -2,6 +2,8 @@ package io.binnacle.prove.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.binnacle.prove.process.Loop;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;

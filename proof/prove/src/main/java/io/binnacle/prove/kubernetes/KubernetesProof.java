@@ -1,8 +1,10 @@
 package io.binnacle.prove.kubernetes;
 
 import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.Loop;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;

@@ -2,7 +2,9 @@ package io.binnacle.prove.kubernetes;
 
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.Manual;
 import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 final class Site {
     static final List<String> CONTROL_HOSTS = List.of("control-1", "control-2", "control-3");
     static final List<String> MEMBER_HOSTS = List.of("etcd-1", "etcd-2", "etcd-3");
+    static final Manual MANUAL = new Manual("docs/operations/kubernetes.md");
     static final String WORKERS = "workers";
     private static final List<String> NAMES = Stream.of(CONTROL_HOSTS, MEMBER_HOSTS, List.of(WORKERS))
             .flatMap(List::stream)
@@ -24,7 +27,6 @@ final class Site {
     private final Programs programs;
     private final Path directory;
     private final Path group;
-    private final Manual manual = new Manual();
     private final Namespaces network;
 
     Site(Programs programs, Path directory, Path group) throws IOException {
@@ -85,10 +87,6 @@ final class Site {
 
     Programs programs() {
         return programs;
-    }
-
-    Manual manual() {
-        return manual;
     }
 
     Namespaces network() {

@@ -2,6 +2,8 @@ package io.binnacle.prove.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Check;
+import io.binnacle.prove.process.Loop;
+import io.binnacle.prove.process.Texts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.binnacle.prove.kubernetes;
 
 import io.binnacle.base.Check;
+import io.binnacle.prove.process.Loop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

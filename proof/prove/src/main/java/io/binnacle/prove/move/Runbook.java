@@ -2,7 +2,7 @@ package io.binnacle.prove.move;
 
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
-import io.binnacle.prove.cases.InProcessTool;
+import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;

@@ -1,7 +1,7 @@
 package io.binnacle.prove.node;
 
 import io.binnacle.base.Check;
-import io.binnacle.prove.kubernetes.Loop;
+import io.binnacle.prove.process.Loop;
 import io.binnacle.prove.process.CertificateFolder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.binnacle.prove.node;
 
 import io.binnacle.base.Check;
-import io.binnacle.prove.kubernetes.Loop;
-import io.binnacle.prove.kubernetes.Texts;
+import io.binnacle.prove.process.Loop;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import java.time.Duration;
 import java.util.List;

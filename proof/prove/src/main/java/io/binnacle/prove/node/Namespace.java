@@ -1,6 +1,6 @@
 package io.binnacle.prove.node;
 
-import io.binnacle.prove.kubernetes.Texts;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.binnacle.prove.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Check;
-import io.binnacle.prove.kubernetes.Texts;
+import io.binnacle.prove.process.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

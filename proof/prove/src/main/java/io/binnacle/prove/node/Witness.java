@@ -2,7 +2,7 @@ package io.binnacle.prove.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Check;
-import io.binnacle.prove.kubernetes.Loop;
+import io.binnacle.prove.process.Loop;
 import io.binnacle.prove.kubernetes.Patience;
 import java.time.Duration;
 import java.util.Collections;

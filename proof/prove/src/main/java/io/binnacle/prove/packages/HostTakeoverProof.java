@@ -1,6 +1,6 @@
 package io.binnacle.prove.packages;
 
-import io.binnacle.prove.kubernetes.Manual;
+import io.binnacle.prove.process.Manual;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Message;
-import io.binnacle.prove.transcript.JsonMessages;
+import io.binnacle.prove.client.JsonMessages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;

@@ -8,7 +8,17 @@ import java.util.function.BooleanSupplier;
 public final class Waiting {
     private static final Duration BETWEEN = Duration.ofMillis(25);
 
+    /** Long enough for three control planes of Kubernetes on two busy cores. */
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private static final Duration BETWEEN_PATIENT = Duration.ofMillis(250);
+
     private Waiting() {}
+
+    /** Polls for minutes, for what whole machines or containers do. */
+    public static void patiently(String what, BooleanSupplier condition) {
+        until(what, PATIENCE, BETWEEN_PATIENT, condition);
+    }
 
     /**
      * Polls the condition at short intervals until it holds.

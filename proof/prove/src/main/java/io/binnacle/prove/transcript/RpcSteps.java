@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import io.binnacle.prove.client.JsonMessages;
 import io.binnacle.prove.client.Methods;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;

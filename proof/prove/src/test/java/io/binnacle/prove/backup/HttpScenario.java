@@ -11,6 +11,7 @@ import io.binnacle.client.etcd.Rpc;
 import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.toolkit.web.Request;

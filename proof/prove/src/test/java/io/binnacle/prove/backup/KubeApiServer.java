@@ -1,7 +1,7 @@
 package io.binnacle.prove.backup;
 
-import io.binnacle.prove.cases.ProcessTool;
-import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.process.ProcessTool;
+import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;

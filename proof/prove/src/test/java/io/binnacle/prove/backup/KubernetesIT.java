@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;

@@ -3,7 +3,7 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;

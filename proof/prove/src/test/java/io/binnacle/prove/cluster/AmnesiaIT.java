@@ -1,12 +1,11 @@
 package io.binnacle.prove.cluster;
 
-import static io.binnacle.prove.backup.MemberDamage.contents;
+import static io.binnacle.prove.cluster.MemberDamage.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.backup.MemberDamage;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;

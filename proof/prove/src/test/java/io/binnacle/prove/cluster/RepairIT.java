@@ -1,11 +1,10 @@
 package io.binnacle.prove.cluster;
 
-import static io.binnacle.prove.backup.MemberDamage.contents;
+import static io.binnacle.prove.cluster.MemberDamage.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.backup.MemberDamage;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.Waiting;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;

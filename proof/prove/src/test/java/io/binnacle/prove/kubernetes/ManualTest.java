@@ -3,6 +3,7 @@ package io.binnacle.prove.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ final class ManualTest {
                 Files.list(Repository.root().resolve("proof/prove/src/main/java/io/binnacle/prove/kubernetes"))) {
             assertThat(sources.flatMap(source -> use.matcher(Texts.read(source)).results())
                             .map(found -> found.group(1)))
-                    .hasSameElementsAs(new Manual().names());
+                    .hasSameElementsAs(Site.MANUAL.names());
         }
     }
 }

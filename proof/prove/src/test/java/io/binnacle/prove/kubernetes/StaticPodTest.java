@@ -3,6 +3,7 @@ package io.binnacle.prove.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.prove.process.Texts;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,75 @@
+package io.binnacle.prove.cluster;
+
+import io.binnacle.base.LongTest;
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ServerSetup;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The programs dial a name's new address as soon as it changes. Names come from a hosts file of the test's own. */
+@LongTest
+final class MovedMemberIT {
+    private static final int START_MILLIS_MAX = 120_000;
+    private static final int REDIAL_MILLIS_MAX = 20_000; // less than the 30 s for which a JVM caches addresses
+
+    private final Path temp;
+
+    MovedMemberIT(@TempDir Path temp) {
+        this.temp = temp;
+    }
+
+    @Test
+    void etcdctlFollowsAMember() throws Exception {
+        String etcdctl = Repository.launcher("etcdctl");
+        follows(url -> List.of(etcdctl, "--endpoints=" + url, "--command-timeout=5m", "get", "k"));
+    }
+
+    @Test
+    void aMemberFollowsItsPeer() throws Exception {
+        String own = "http://127.0.0.1:" + ServerSetup.freePort();
+        String clients = "http://127.0.0.1:" + ServerSetup.freePort();
+        follows(url -> List.of(
+                Repository.launcher("etcd"),
+                "--name=a",
+                "--data-dir=" + temp.resolve("data"),
+                "--listen-peer-urls=" + own,
+                "--initial-advertise-peer-urls=" + own,
+                "--listen-client-urls=" + clients,
+                "--advertise-client-urls=" + clients,
+                "--initial-cluster=a=" + own + ",b=" + url));
+    }
+
+    private void follows(Function<String, List<String>> command) throws Exception {
+        Path hosts = Files.writeString(temp.resolve("hosts"), "127.0.0.2 member.test\n");
+        try (ServerSocket before = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.2"));
+                ServerSocket after = new ServerSocket(before.getLocalPort(), 50, InetAddress.ofLiteral("127.0.0.3"))) {
+            before.setSoTimeout(START_MILLIS_MAX);
+            after.setSoTimeout(REDIAL_MILLIS_MAX);
+            Path log = temp.resolve("log");
+            ProcessBuilder builder = new ProcessBuilder(command.apply("http://member.test:" + before.getLocalPort()));
+            builder.environment().put("BINNACLE_AOT", "off");
+            builder.environment().put("BINNACLE_JAVA_OPTS", "-Djdk.net.hosts.file=" + hosts);
+            Process program = builder.redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            try {
+                try (Socket _ = before.accept()) {
+                    Files.writeString(hosts, "127.0.0.3 member.test\n");
+                }
+                after.accept().close();
+            } catch (SocketTimeoutException notDialled) {
+                throw new AssertionError(Files.readString(log), notDialled);
+            } finally {
+                program.destroyForcibly().waitFor();
+            }
+        }
+    }
+}

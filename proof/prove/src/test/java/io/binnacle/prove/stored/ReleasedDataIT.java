@@ -1,0 +1,285 @@
+package io.binnacle.prove.stored;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.LeaseStatus;
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Profile;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.objects.FolderStore;
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.InProcessTool;
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ToolRun;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Data stored by earlier releases opens intact, with no manual steps. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+final class ReleasedDataIT {
+
+    private static final Duration READY_MAX = Duration.ofMinutes(2);
+
+    /** This part of every release that has it: from the repository, or else from the folder of recorded data. */
+    private static List<Path> recorded(String part) throws IOException {
+        List<Path> homes = new ArrayList<>(List.of(Repository.root().resolve("proof/releases/recorded")));
+        Repository.shared()
+                .map(shared -> shared.resolve("golden/released"))
+                .filter(Files::isDirectory)
+                .ifPresent(homes::add);
+        Map<Path, Path> byRelease = new TreeMap<>();
+        for (Path home : homes) {
+            try (Stream<Path> releases = Files.list(home)) {
+                releases.filter(release -> Files.isDirectory(release.resolve(part)))
+                        .forEach(release -> byRelease.putIfAbsent(release.getFileName(), release.resolve(part)));
+            }
+        }
+        return List.copyOf(byRelease.values());
+    }
+
+    static List<Path> members() throws IOException {
+        return recorded("single");
+    }
+
+    static List<Path> clusters() throws IOException {
+        return recorded("three");
+    }
+
+    static List<Path> snapshots() throws IOException {
+        return recorded("snapshot");
+    }
+
+    static Stream<Arguments> stores() throws IOException {
+        return recorded("backup").stream()
+                .flatMap(recorded -> Stream.of(Arguments.of(recorded, "plain"), Arguments.of(recorded, "sealed")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("members")
+    void aMemberServesWhatItsReleaseStored(Path recorded, @TempDir Path temp) throws Exception {
+        unpack(recorded.resolve("data.tar.gz"), temp);
+        ServerSetup setup = ServerSetup.continuing(temp, "s", "http://localhost:2380", List.of());
+
+        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
+            assertServed(facts(recorded), server);
+            server.stop();
+        }
+    }
+
+    /** The members find each other at their recorded ports, which are the same in every release. */
+    @Execution(ExecutionMode.SAME_THREAD)
+    @ParameterizedTest
+    @MethodSource("clusters")
+    void aClusterServesWhatItsReleaseStored(Path recorded, @TempDir Path temp) throws Exception {
+        unpack(recorded.resolve("data.tar.gz"), temp);
+        List<ServerProcess> servers = new ArrayList<>();
+        try {
+            for (int number = 0; number < 3; number++) {
+                servers.add(ServerProcess.launch(Needs.ourServer(), ofThree(temp, number)));
+            }
+            for (ServerProcess server : servers) server.requireReady(READY_MAX);
+            for (ServerProcess server : servers) assertServed(facts(recorded), server);
+        } finally {
+            servers.forEach(ServerProcess::close);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("snapshots")
+    void aReleasesSnapshotHasItsStatusAndRestores(Path recorded, @TempDir Path temp) throws Exception {
+        try (InputStream saved = new GZIPInputStream(Files.newInputStream(recorded.resolve("saved.db.gz")))) {
+            Files.copy(saved, temp.resolve("saved.db"));
+        }
+        JsonNode status =
+                new ObjectMapper().readTree(recorded.resolve("status.json").toFile());
+
+        assertThat(new ObjectMapper()
+                        .readTree(run(Etcdutl::run, List.of("snapshot", "status", "saved.db", "-w", "json"), temp)))
+                .isEqualTo(status);
+        run(Etcdutl::run, List.of("snapshot", "restore", "saved.db", "--data-dir=data"), temp);
+
+        ServerSetup setup = ServerSetup.continuing(temp.resolve("data"), "default", "http://localhost:2380", List.of());
+        try (var _ = ServerProcess.start(Needs.ourServer(), setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
+            RangeResponse all = client.everything();
+            assertThat(all.getHeader().getRevision())
+                    .isEqualTo(status.path("revision").asLong());
+            assertThat(all.getKvsList()).hasSize(status.path("totalKey").asInt());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("stores")
+    void everyMomentOfAReleasesBackupsRestores(Path recorded, String store, @TempDir Path temp) throws Exception {
+        unpack(recorded.resolve("stores.tar.gz"), temp);
+        JsonNode moments = facts(recorded);
+        assertThat(moments).isNotEmpty();
+        for (JsonNode moment : moments) {
+            long revision = moment.path("revision").asLong();
+            Path data = temp.resolve("at-" + revision);
+            List<String> line = new ArrayList<>(List.of(
+                    "restore",
+                    "--store-folder=" + store,
+                    "--data-dir=" + data,
+                    "--timeline=" + moment.path("timeline").asInt(),
+                    "--to-revision=" + revision));
+            if (store.equals("sealed")) line.add("--encryption-key-file=test-key");
+            run(Etcdbrctl::run, line, temp);
+
+            ServerSetup setup = ServerSetup.recorded(data, List.of());
+            try (var _ = ServerProcess.start(Needs.ourServer(), setup);
+                    EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+                assertKeys(moment, client, ReleasedDataIT::withRoundedLease);
+            }
+        }
+    }
+
+    /** A restore needs none of the settings, and a writer would replace those that it cannot read with defaults. */
+    @ParameterizedTest
+    @CsvSource({"plain, , 0", "sealed, 1462bc2b53d267aa, 2"})
+    void theSettingsOfAReleasesBackupsStayInForce(String store, String keyId, long confirmed, @TempDir Path temp)
+            throws IOException {
+        unpack(Repository.root().resolve("proof/releases/recorded/dcf553f/backup/stores.tar.gz"), temp);
+        try (Archive archive = new Archive(new FolderStore(temp.resolve(store)), Archive.Settings.plain())) {
+            Profile settings = archive.profile();
+            assertThat(settings.retention())
+                    .isNotNull()
+                    .satisfies(rules -> assertThat(rules.window()).isEqualTo(Duration.ofDays(3650)));
+            assertThat(settings.keyId()).isEqualTo(keyId);
+            assertThat(settings.members()).isOne();
+            assertThat(settings.accepted()).isEqualTo(2);
+            assertThat(settings.confirmed()).isEqualTo(confirmed);
+            assertThat(settings.place()).isEqualTo("d5b0e3dec97953f6");
+        }
+    }
+
+    /** The output of a tool, which must succeed. */
+    private static String run(InProcessTool.Entry tool, List<String> line, Path directory) {
+        return new InProcessTool(tool).run(line, directory, READY_MAX).output();
+    }
+
+    private static ServerSetup ofThree(Path data, int number) {
+        String name = String.valueOf((char) ('a' + number));
+        String all = "--initial-cluster=a=http://127.0.0.1:14010,b=http://127.0.0.1:14011,c=http://127.0.0.1:14012";
+        return ServerSetup.member(data.resolve(name), name, 14_010 + number, List.of(all));
+    }
+
+    private static void unpack(Path archive, Path to) {
+        ToolRun.of("tar", "-xzSf", archive.toString(), "-C", to.toString()).output();
+    }
+
+    private static JsonNode facts(Path recorded) throws IOException {
+        return new ObjectMapper().readTree(Files.readAllBytes(recorded.resolve("facts.json")));
+    }
+
+    /** The facts of backups were written by a tool that keeps numbers as doubles, so their lease ids are rounded. */
+    private static KeyValue withRoundedLease(KeyValue pair) {
+        return pair.toBuilder().setLease((long) (double) pair.getLease()).build();
+    }
+
+    private static void assertKeys(JsonNode facts, EtcdClient client, UnaryOperator<KeyValue> compared) {
+        client.awaitReads();
+        RangeResponse all = client.everything();
+        assertThat(all.getHeader().getRevision())
+                .isEqualTo(facts.path("revision").asLong());
+        assertThat(all.getKvsList().stream().map(compared))
+                .containsExactlyElementsOf(elements(facts, "kvs")
+                        .map(ReleasedDataIT::pair)
+                        .map(compared)
+                        .toList());
+    }
+
+    private static void assertServed(JsonNode facts, ServerProcess server) {
+        // A member that cannot read its guard file still serves, so only its log shows that.
+        assertThat(server.log().lines()).noneMatch(line -> line.contains("failed to parse the guard file"));
+        String address = server.setup().clientAddress();
+        try (EtcdClient client = new EtcdClient(address, token(facts, address))) {
+            assertKeys(facts, client, UnaryOperator.identity());
+            Map<Long, Long> hashes = new TreeMap<>();
+            Map<Long, Long> expected = new TreeMap<>();
+            facts.path("hashkv").properties().forEach(hash -> {
+                long revision = Long.parseLong(hash.getKey());
+                expected.put(revision, hash.getValue().asLong());
+                hashes.put(
+                        revision,
+                        Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));
+            });
+            assertThat(hashes).isEqualTo(expected).isNotEmpty();
+            assertThat(client.leases().orThrow().getLeasesList())
+                    .extracting(LeaseStatus::getID)
+                    .containsExactlyInAnyOrderElementsOf(
+                            elements(facts, "leases").map(JsonNode::asLong).toList());
+            assertThat(client.users().orThrow().getUsersList())
+                    .containsExactlyInAnyOrderElementsOf(texts(facts, "users"));
+            assertThat(client.roles().orThrow().getRolesList())
+                    .containsExactlyInAnyOrderElementsOf(texts(facts, "roles"));
+            assertThat(client.members().orThrow().getMembersList())
+                    .extracting(Member::getName)
+                    .containsExactlyInAnyOrderElementsOf(texts(facts, "members"));
+        }
+    }
+
+    /** A root token if the recorded data has users; otherwise empty. */
+    private static String token(JsonNode facts, String address) {
+        if (facts.path("users").isEmpty()) return "";
+        // recorded test data
+
+        try (EtcdClient client = new EtcdClient(address, "")) {
+            return client.authenticate("root", "rootpw").orThrow().getToken();
+        }
+    }
+
+    private static Stream<JsonNode> elements(JsonNode facts, String name) {
+        return StreamSupport.stream(facts.path(name).spliterator(), false);
+    }
+
+    private static List<String> texts(JsonNode facts, String name) {
+        return elements(facts, name).map(JsonNode::asText).toList();
+    }
+
+    private static KeyValue pair(JsonNode recorded) {
+        return KeyValue.newBuilder()
+                .setKey(bytes(recorded, "key"))
+                .setValue(bytes(recorded, "value"))
+                .setCreateRevision(recorded.path("create_revision").asLong())
+                .setModRevision(recorded.path("mod_revision").asLong())
+                .setVersion(recorded.path("version").asLong())
+                .setLease(recorded.path("lease").asLong())
+                .build();
+    }
+
+    private static ByteString bytes(JsonNode recorded, String name) {
+        return ByteString.copyFrom(
+                Base64.getDecoder().decode(recorded.path(name).asText()));
+    }
+}

@@ -1,0 +1,96 @@
+package io.binnacle.prove.stored;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.process.InProcessTool;
+import io.binnacle.prove.process.ToolRun;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code etcdutl snapshot restore} writes the same files as etcd's tool, except for nondeterministic parts. */
+final class RestoredFilesTest {
+    private static final String LOG = "member/wal/0000000000000000-0000000000000000.wal";
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // set before each test
+    Path temp;
+
+    @Test
+    void databaseAndLogOfARestoredMemberAreEtcdsByteForByte() throws IOException {
+        String alone = "--name m1 --initial-cluster m1=http://127.0.0.1:12002"
+                + " --initial-advertise-peer-urls http://127.0.0.1:12002";
+        check("plain", alone);
+        check("bump", alone + " --bump-revision 1000000 --mark-compacted");
+        check(
+                "three",
+                "--name b --initial-cluster a=http://127.0.0.1:12703,b=http://127.0.0.1:12713,c=http://127.0.0.1:12723"
+                        + " --initial-cluster-token tok-1 --initial-advertise-peer-urls http://127.0.0.1:12713");
+    }
+
+    private void check(String name, String flags) throws IOException {
+        Path golden = Needs.shared().resolve("golden/etcd");
+        Path recorded = golden.resolve("data/restored-3.7.1-" + name + "/files");
+        Path made = temp.resolve(name);
+
+        assertThat(restore(golden.resolve("snapshots/history-3.7.1.snapshot"), made, flags.split(" ")))
+                .isZero();
+
+        assertThat(made.resolve("member/snap/db")).hasSameBinaryContentAs(recorded.resolve("member/snap/db"));
+        byte[] log = Files.readAllBytes(recorded.resolve(LOG)); // recorded without trailing zeros
+        try (InputStream in = Files.newInputStream(made.resolve(LOG))) {
+            assertThat(in.readNBytes(log.length)).isEqualTo(log);
+        }
+        assertThat(Files.size(made.resolve(LOG))).isEqualTo(64_000_000);
+    }
+
+    @Test
+    void aDamagedSnapshotIsRefusedAndLeavesNothingBehind() throws IOException {
+        byte[] snapshot = Files.readAllBytes(Needs.shared().resolve("golden/etcd/snapshots/history-3.7.1.snapshot"));
+        for (int at : new int[] {100, snapshot.length / 2, snapshot.length - 1}) {
+            byte[] damaged = snapshot.clone();
+            damaged[at] ^= 1;
+            refused(damaged);
+        }
+        refused(Arrays.copyOf(snapshot, snapshot.length - 4096));
+        refused(Arrays.copyOf(snapshot, 10));
+    }
+
+    private void refused(byte[] snapshot) throws IOException {
+        Path file = temp.resolve("damaged.snapshot");
+        Files.write(file, snapshot);
+
+        assertThat(restore(file, temp.resolve("never"))).isEqualTo(1);
+
+        assertThat(temp.resolve("never")).doesNotExist();
+    }
+
+    @Test
+    void theDatabaseOfACopiedDirectoryIsTakenWithoutASum() throws IOException {
+        Path database = Needs.shared().resolve("golden/etcd/data/history-3.6.14-clean/files/member/snap/db");
+
+        assertThat(restore(database, temp.resolve("refused"))).isEqualTo(1);
+        assertThat(restore(database, temp.resolve("founded"), "--skip-hash-check"))
+                .isZero();
+
+        assertThat(temp.resolve("refused")).doesNotExist();
+        assertThat(temp.resolve("founded").resolve(LOG)).exists();
+    }
+
+    private int restore(Path snapshot, Path target, String... flags) {
+
+        List<String> line = new java.util.ArrayList<>(
+                List.of("snapshot", "restore", snapshot.toString(), "--data-dir", target.toString()));
+        line.addAll(List.of(flags));
+        ToolRun run = InProcessTool.run(Etcdutl::run, temp, line);
+        System.out.print(run.exit() <= 1 ? "" : run.stdout());
+        return run.exit();
+    }
+}
