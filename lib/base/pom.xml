@@ -27,6 +27,14 @@
 
   <build>
     <plugins>
+      <!-- The proofs use fixtures of these tests, and the launchers build the proofs with -Dmaven.test.skip. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <skip>false</skip>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

@@ -41,6 +41,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
     <!-- Only for making certificates. -->
     <dependency>
       <groupId>io.binnacle</groupId>

@@ -94,12 +94,12 @@
       <artifactId>binnacle-rpc</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The ports and the relay, which the proofs share with all tests. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-base</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>

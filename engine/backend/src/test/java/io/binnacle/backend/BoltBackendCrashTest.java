@@ -1,5 +1,6 @@
 package io.binnacle.backend;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
@@ -9,7 +10,9 @@ import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.sim.DiskFault;
+import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +28,8 @@ class BoltBackendCrashTest {
     private static final Path DATABASE = DIRECTORY.resolve("db");
 
     private final List<Throwable> fatal = new ArrayList<>();
-    private final ManualClock clock = new ManualClock();
+    private final SimTime time = new SimTime();
+    private final SimClock clock = new SimClock(time, 0);
 
     /** One run of a store, until it completes or hits the fault. */
     private final class Life {
@@ -54,7 +58,7 @@ class BoltBackendCrashTest {
                     history.entry(real, model);
                     states.add(model.view());
                     if (random.nextInt(4) == 0) {
-                        clock.advanceMillis(100);
+                        time.advance(MILLISECONDS.toNanos(100));
                         real.committer().doWork();
                     }
                     if (random.nextInt(20) == 0) real.defragment();

@@ -1,5 +1,6 @@
 package io.binnacle.backend;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
@@ -9,6 +10,8 @@ import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,7 +23,8 @@ class BoltBackendModelTest {
     private static final int ENTRIES = Seed.count(700);
 
     private final Disk disk = new SystemDisk();
-    private final ManualClock clock = new ManualClock();
+    private final SimTime time = new SimTime();
+    private final SimClock clock = new SimClock(time, 0);
 
     private final Path directory;
 
@@ -44,7 +48,7 @@ class BoltBackendModelTest {
         Deque<Pair> views = new ArrayDeque<>();
         for (int entry = 0; entry < ENTRIES; entry++) {
             history.entry(real, model);
-            clock.advanceMillis(random.nextInt(30));
+            time.advance(MILLISECONDS.toNanos(random.nextInt(30)));
             if (random.nextInt(5) == 0) views.add(new Pair(real.view(), model.view(), entry + 1));
             if (random.nextInt(6) == 0) real.committer().doWork();
             if (random.nextInt(300) == 0) real.defragment();

@@ -1,5 +1,6 @@
 package io.binnacle.backend;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,8 @@ import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -23,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BoltBackendTest {
     private final Disk disk = new SystemDisk();
-    private final ManualClock clock = new ManualClock();
+    private final SimTime time = new SimTime();
+    private final SimClock clock = new SimClock(time, 0);
     private final List<Throwable> fatal = new ArrayList<>();
     private int wakes;
     private final BackendConfig config =
@@ -83,11 +87,11 @@ class BoltBackendTest {
     @Test
     void aBufferIsCommittedAHundredMillisecondsAfterItsFirstWrite() throws Exception {
         put(1, "a");
-        clock.advanceMillis(99);
+        time.advance(MILLISECONDS.toNanos(99));
         assertThat(backend.committer().doWork()).isZero();
         assertThat(backend.consistentIndex()).isZero();
 
-        clock.advanceMillis(1);
+        time.advance(MILLISECONDS.toNanos(1));
         assertThat(backend.committer().nextDeadlineNanos()).isLessThanOrEqualTo(clock.nanoTime());
         assertThat(backend.committer().doWork()).isEqualTo(1);
         assertThat(backend.consistentIndex()).isEqualTo(1);
@@ -128,7 +132,7 @@ class BoltBackendTest {
     void anEntryUnderWayIsNeverCutInHalf() throws Exception {
         put(1, "a");
         backend.put(Bucket.KEY, RevisionKey.put(3, 0), Bytes.utf8("half"));
-        clock.advanceMillis(1000);
+        time.advance(MILLISECONDS.toNanos(1000));
         assertThat(backend.committer().doWork()).isZero();
         assertThat(backend.committer().nextDeadlineNanos())
                 .as("it can only wait")
@@ -164,7 +168,7 @@ class BoltBackendTest {
             backend.put(Bucket.LEASE, Bytes.utf8("l"), Bytes.utf8("new" + index));
             backend.delete(Bucket.KEY, RevisionKey.put(2, 0));
             put(index, "b".repeat(3000));
-            clock.advanceMillis(100);
+            time.advance(MILLISECONDS.toNanos(100));
             assertThat(backend.committer().doWork()).isEqualTo(1);
         }
 
@@ -183,7 +187,7 @@ class BoltBackendTest {
         put(2, "b");
         Checkpoint second = backend.checkpoint();
         put(3, "c");
-        clock.advanceMillis(500);
+        time.advance(MILLISECONDS.toNanos(500));
         List<Long> settled = new ArrayList<>();
         first.onSettled(() -> settled.add(backend.consistentIndex()));
         second.onSettled(() -> settled.add(backend.consistentIndex()));

@@ -1,5 +1,6 @@
 package io.binnacle.backend;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
@@ -8,7 +9,9 @@ import io.binnacle.base.Interleavings.Race;
 import io.binnacle.base.Interleavings.Step;
 import io.binnacle.base.RaceTest;
 import io.binnacle.io.Agent;
+import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +31,8 @@ class BufferQueueRaceTest {
 
     /** A backend in which entry n adds revision n to the run, and sets a counter in an overlay to n. */
     private static final class Store {
-        final ManualClock clock = new ManualClock();
+        final SimTime time = new SimTime();
+        final SimClock clock = new SimClock(time, 0);
         final AtomicBoolean woken = new AtomicBoolean();
         final BoltBackend backend;
 
@@ -74,7 +78,7 @@ class BufferQueueRaceTest {
                 store.apply(2);
                 views.add(backend.view());
             };
-            store.clock.advanceMillis(100); // the buffer is due, so either thread may seal it
+            store.time.advance(MILLISECONDS.toNanos(100)); // the buffer is due, so either thread may seal it
             return new Race(List.of(apply, backend.committer()::doWork), () -> {
                 assertThat(contents(views.getFirst()))
                         .as("the view after entry 2")

@@ -1,9 +1,12 @@
 package io.binnacle.backend;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class DefragmentationTest {
-    private final ManualClock clock = new ManualClock();
+    private final SimTime time = new SimTime();
+    private final SimClock clock = new SimClock(time, 0);
     private final List<Throwable> fatal = new ArrayList<>();
     private final Queue<BackendView> views = new ArrayDeque<>();
     private final Path directory;
@@ -152,7 +156,7 @@ final class DefragmentationTest {
         for (int step = 0; step < 1000 && job.state() == DefragmentJob.State.RUNNING; step++) {
             beforeStep.run();
             if (backend.committer().doWork() > 0) continue;
-            clock.advanceMillis(50);
+            time.advance(MILLISECONDS.toNanos(50));
             waited = waited.plusMillis(50);
         }
         assertThat(job.state()).isEqualTo(DefragmentJob.State.DONE);

@@ -1,5 +1,6 @@
 package io.binnacle.backend;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
@@ -7,7 +8,9 @@ import io.binnacle.base.Check;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
+import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
+import io.binnacle.io.sim.SimTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -24,7 +27,8 @@ class ReceivedDatabaseTest {
     private static final Bytes KEY = Bytes.utf8("k");
 
     private final SimDisk disk = new SimDisk(new Random(1));
-    private final ManualClock clock = new ManualClock();
+    private final SimTime time = new SimTime();
+    private final SimClock clock = new SimClock(time, 0);
     private final List<Throwable> fatal = new ArrayList<>();
     private final BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
             .withFile(0, false)
@@ -129,7 +133,7 @@ class ReceivedDatabaseTest {
             DefragmentJob job = backend.defragment();
             for (int step = 0; step < steps; step++) {
                 backend.committer().doWork();
-                clock.advanceMillis(20);
+                time.advance(MILLISECONDS.toNanos(20));
             }
             state = job.state();
 
@@ -140,12 +144,12 @@ class ReceivedDatabaseTest {
             assertThat(backend.defragmenting()).isFalse();
             for (int step = 0; step < 5; step++) {
                 backend.committer().doWork();
-                clock.advanceMillis(20);
+                time.advance(MILLISECONDS.toNanos(20));
             }
             DefragmentJob next = backend.defragment();
             while (next.state() == DefragmentJob.State.RUNNING) {
                 backend.committer().doWork();
-                clock.advanceMillis(20);
+                time.advance(MILLISECONDS.toNanos(20));
             }
             assertHolds(backend, "received");
             assertThat(backend.consistentIndex()).isEqualTo(70);

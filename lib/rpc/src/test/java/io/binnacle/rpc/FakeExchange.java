@@ -20,8 +20,8 @@ public final class FakeExchange implements HttpExchange {
     /** The client's TLS certificates; empty means an unencrypted connection. */
     public List<X509Certificate> certificates = List.of();
 
-    /** A test that needs timers sets its own. */
-    public Loop loop = INLINE;
+    /** A test that fires timers sets its own. */
+    public Loop loop = new ManualLoop();
 
     public int status;
     /** Receives the client's data on an upgraded connection; null before the upgrade. */
@@ -48,39 +48,6 @@ public final class FakeExchange implements HttpExchange {
         this.headers = headers;
         this.sent = sent;
     }
-
-    /** Runs tasks immediately and never fires timers. */
-    public static final Loop INLINE = new Loop() {
-        @Override
-        public void execute(Runnable task) {
-            task.run();
-        }
-
-        @Override
-        public boolean inLoop() {
-            return true;
-        }
-
-        @Override
-        public Timer schedule(Runnable task, long delayNanos) {
-            return () -> {}; // time never advances here
-        }
-
-        @Override
-        public int index() {
-            return 0;
-        }
-
-        @Override
-        public int count() {
-            return 1;
-        }
-
-        @Override
-        public long nanoTime() {
-            return 0;
-        }
-    };
 
     /** The request body. */
     public Bytes sent() {

@@ -1,34 +1,80 @@
 package io.binnacle.rpc;
 
 import java.util.Comparator;
-import java.util.PriorityQueue;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
-/** A loop that runs tasks at once, and whose time passes only when a test says so. Its buffers never have room. */
+/** A loop whose time passes, and whose timers fire, only when a test says so. Any thread may hand it tasks. */
 public final class ManualLoop implements Loop {
-    private record Due(long nanos, Runnable task) {}
+    private record Due(long nanos, long number, Runnable task) {}
 
-    private final PriorityQueue<Due> timers = new PriorityQueue<>(Comparator.comparingLong(Due::nanos));
-    private long nowNanos;
+    private final NavigableSet<Due> waiting = new ConcurrentSkipListSet<>(Comparator.comparingLong(Due::nanos).thenComparingLong(Due::number));
+    private final AtomicLong numbers = new AtomicLong();
+    private final LongSupplier outerNanos;
+    private final boolean inTurns;
+    private long passedNanos;
 
-    public void pass(long millis) {
-        long untilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(millis);
-        while (!timers.isEmpty() && timers.element().nanos() <= untilNanos) {
-            Due next = timers.remove();
-            nowNanos = next.nanos();
-            next.task().run();
+    /** Whether its buffers have room. */
+    public boolean hasRoom = true;
+
+    /** A loop with a time of its own, which runs tasks at once. */
+    public ManualLoop() {
+        this(() -> 0, false);
+    }
+
+    private ManualLoop(LongSupplier outerNanos, boolean inTurns) {
+        this.outerNanos = outerNanos;
+        this.inTurns = inTurns;
+    }
+
+    /** A loop that follows this clock, and whose tasks wait for the next {@link #turn}. */
+    public static ManualLoop inTurns(LongSupplier outerNanos) {
+        return new ManualLoop(outerNanos, true);
+    }
+
+    /** Runs what is due now. What that schedules waits for the next turn. */
+    public void turn() {
+        for (Due next : List.copyOf(waiting)) {
+            if (next.nanos() <= nanoTime() && waiting.remove(next)) next.task().run();
         }
-        nowNanos = untilNanos;
+    }
+
+    /** Lets time pass, and fires each timer at its moment. */
+    public void pass(long millis) {
+        long untilNanos = nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        while (!waiting.isEmpty() && waiting.first().nanos() <= untilNanos) {
+            jump(Math.max(0, waiting.first().nanos() - nanoTime()));
+        }
+        jump(untilNanos - nanoTime());
+    }
+
+    /** Lets time pass as for a loop that is held up: the timers fire late. */
+    public void jump(long nanos) {
+        passedNanos += nanos;
+        turn();
+    }
+
+    /** How many tasks and timers wait. */
+    public int pending() {
+        return waiting.size();
     }
 
     @Override
     public boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return false;
+        return hasRoom;
     }
 
     @Override
     public void execute(Runnable task) {
-        task.run();
+        if (inTurns) {
+            schedule(task, 0);
+        } else {
+            task.run();
+        }
     }
 
     @Override
@@ -38,9 +84,9 @@ public final class ManualLoop implements Loop {
 
     @Override
     public Timer schedule(Runnable task, long delayNanos) {
-        Due due = new Due(nowNanos + delayNanos, task);
-        timers.add(due);
-        return () -> timers.remove(due);
+        Due due = new Due(nanoTime() + delayNanos, numbers.incrementAndGet(), task);
+        waiting.add(due);
+        return () -> waiting.remove(due);
     }
 
     @Override
@@ -55,6 +101,6 @@ public final class ManualLoop implements Loop {
 
     @Override
     public long nanoTime() {
-        return nowNanos;
+        return outerNanos.getAsLong() + passedNanos;
     }
 }

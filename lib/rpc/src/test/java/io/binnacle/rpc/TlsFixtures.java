@@ -4,6 +4,9 @@ import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.tls.CertifiedKey;
 import io.binnacle.tls.OwnKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -13,7 +16,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Certificates and TLS clients for this module's tests. */
+/** Certificates and TLS clients for tests. */
 public final class TlsFixtures {
     private TlsFixtures() {}
 
@@ -23,6 +26,19 @@ public final class TlsFixtures {
         Instant now = Instant.now();
         return CertificateMaker.make(
                 subject, curve, now.minusSeconds(3600), now.plusSeconds(3600), issuer, new SecureRandom());
+    }
+
+    /** A certificate for clients and servers that is its own authority. */
+    public static Made selfSigned(String name, String... hosts) throws GeneralSecurityException {
+        List<String> usages = List.of(Subject.CLIENT, Subject.SERVER);
+        return certificate(new Subject("", name, List.of(hosts), false, usages), "secp256r1", null);
+    }
+
+    /** Writes {@code NAME.crt} and {@code NAME.key}. */
+    public static Made write(Made made, Path folder, String name) throws GeneralSecurityException, IOException {
+        Files.writeString(folder.resolve(name + ".crt"), made.certificatePem());
+        Files.writeString(folder.resolve(name + ".key"), made.keyPem());
+        return made;
     }
 
     /** A client that presents its certificate whatever CAs the server lists, and resumes sessions where it may. */

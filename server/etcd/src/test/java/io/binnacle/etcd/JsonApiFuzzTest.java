@@ -24,6 +24,7 @@ import io.binnacle.member.replication.consensus.SimMember;
 import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpBody;
+import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcObserver;
 import java.nio.charset.StandardCharsets;
@@ -112,7 +113,7 @@ class JsonApiFuzzTest {
     JsonApiFuzzTest() throws Exception {
         SimDisk disk = new SimDisk(new Random(SEED));
         disk.createDirectories(Path.of("/d"));
-        WiredMember wired = sim.startWired(disk, List.of(FakeExchange.INLINE));
+        WiredMember wired = sim.startWired(disk, List.of(new ManualLoop()));
         member = wired.member();
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of()));
         JsonApi gateway = new JsonApi(wired.methods(), RpcObserver.NONE, 1, 1 << 17, 0);

@@ -18,6 +18,10 @@ class PacedBodyTest {
     private final ManualLoop loop = new ManualLoop();
     private final Intake intake = new Intake(ROOM_BYTES);
 
+    PacedBodyTest() {
+        loop.hasRoom = false;
+    }
+
     private final class Sender {
         private final FakeExchange exchange;
         private final PacedBody body;

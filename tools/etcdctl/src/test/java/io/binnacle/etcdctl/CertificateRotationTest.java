@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.LongTest;
 import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.Console;
-import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.tls.HostNames;
 import io.binnacle.tls.OwnKey;
 import io.binnacle.tls.RotatingKey;
@@ -19,11 +18,8 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.Principal;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
@@ -41,25 +37,13 @@ class CertificateRotationTest {
         this.folder = folder;
     }
 
-    private static Made make(String name) throws GeneralSecurityException {
-        Subject subject = new Subject("", name, List.of(), false, List.of(Subject.CLIENT, Subject.SERVER));
-        Instant now = Instant.now();
-        return CertificateMaker.make(
-                subject, "secp256r1", now.minusSeconds(60), now.plusSeconds(3600), null, new SecureRandom());
-    }
-
-    private void install(String name, Made pair) throws Exception {
-        Files.writeString(folder.resolve(name + ".crt"), pair.certificatePem());
-        Files.writeString(folder.resolve(name + ".key"), pair.keyPem());
-    }
-
     private Console console() {
         return ScriptedMember.console(folder, errors);
     }
 
     /** Listens like etcd, which lets clients resume their TLS sessions. */
     private ServerSocket listen(Made... clients) throws Exception {
-        install("server", make("server"));
+        TlsFixtures.write(TlsFixtures.selfSigned("server"), folder, "server");
         StringBuilder trusted = new StringBuilder();
         for (Made client : clients) trusted.append(client.certificatePem());
         Files.writeString(folder.resolve("ca.crt"), trusted);
@@ -89,9 +73,9 @@ class CertificateRotationTest {
     @LongTest
     @Test
     void eachConnectionPresentsTheLatestCompletePair() throws Exception {
-        Made first = make("first");
-        Made second = make("second");
-        install("client", first);
+        Made first = TlsFixtures.selfSigned("first");
+        Made second = TlsFixtures.selfSigned("second");
+        TlsFixtures.write(first, folder, "client");
         try (ServerSocket listener = listen(first, second)) {
             List<String> line = List.of(
                     "get",
@@ -118,8 +102,8 @@ class CertificateRotationTest {
 
     @Test
     void missingAndTruncatedFilesLeaveThePreviousPairInUse() throws Exception {
-        Made first = make("first");
-        install("client", first);
+        Made first = TlsFixtures.selfSigned("first");
+        TlsFixtures.write(first, folder, "client");
         Path key = folder.resolve("client.key");
         List<String> warnings = new ArrayList<>();
         RotatingKey files = new RotatingKey(folder.resolve("client.crt"), key, _ -> {}, warnings::add);
@@ -134,14 +118,14 @@ class CertificateRotationTest {
 
     @Test
     void aHandshakeKeepsItsPairWhileAnotherSeesARotation() throws Exception {
-        Made first = make("first");
-        Made second = make("second");
-        install("client", first);
+        Made first = TlsFixtures.selfSigned("first");
+        Made second = TlsFixtures.selfSigned("second");
+        TlsFixtures.write(first, folder, "client");
         OwnKey keys = new OwnKey(
                 new RotatingKey(folder.resolve("client.crt"), folder.resolve("client.key"), _ -> {}, _ -> {}));
 
         String earlier = keys.getClientAliases("EC", new Principal[0])[0];
-        install("client", second);
+        TlsFixtures.write(second, folder, "client");
         String later = keys.getClientAliases("EC", new Principal[0])[0];
 
         assertThat(keys.getCertificateChain(earlier)).containsExactly(first.certificate());

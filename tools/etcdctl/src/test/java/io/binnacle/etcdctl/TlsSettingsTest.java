@@ -5,15 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.Console;
-import io.binnacle.rpc.CertificateMaker;
-import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.rpc.TlsFixtures;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,14 +19,7 @@ class TlsSettingsTest {
 
     TlsSettingsTest(@TempDir Path folder) throws Exception {
         this.folder = folder;
-        for (String name : new String[] {"one", "other"}) {
-            Subject subject = new Subject("", name, List.of(), false, List.of(Subject.CLIENT));
-            Instant now = Instant.now();
-            Made made = CertificateMaker.make(
-                    subject, "secp256r1", now, now.plus(Duration.ofHours(1)), null, new SecureRandom());
-            Files.writeString(folder.resolve(name + ".crt"), made.certificatePem());
-            Files.writeString(folder.resolve(name + ".key"), made.keyPem());
-        }
+        for (String name : List.of("one", "other")) TlsFixtures.write(TlsFixtures.selfSigned(name), folder, name);
         Files.writeString(folder.resolve("junk"), "no PEM");
     }
 

@@ -46,6 +46,7 @@ class PacedReadsTest {
     @Test
     void aRequestThatResumesAfterItsTurnHasLapsedMakesLaterSlowOnesWait() {
         ManualLoop loop = new ManualLoop();
+        loop.hasRoom = false;
         Intake intake = new Intake(1_000_000);
         AtomicInteger lapses = new AtomicInteger();
         Intake.Turn first = intake.new Turn(loop, 1_000_000, false, () -> {}, lapses::incrementAndGet);

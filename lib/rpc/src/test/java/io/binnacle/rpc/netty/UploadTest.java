@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Relay;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
 import io.grpc.ManagedChannel;
@@ -15,6 +16,7 @@ import io.grpc.testing.integration.TestServiceGrpc;
 import io.grpc.testing.integration.TestServiceGrpc.TestServiceBlockingStub;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +56,7 @@ class UploadTest {
 
     private static void overADistance(Asking test) throws Exception {
         try (TestServer server = new TestServer(InteropService.methods().toArray(RpcMethod[]::new));
-                FarServer far = new FarServer(server.port(), ROUND_TRIP_MILLIS)) {
+                Relay far = new Relay(server.port()).withRoundTrip(Duration.ofMillis(ROUND_TRIP_MILLIS))) {
             ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", far.port())
                     .usePlaintext()
                     .build();

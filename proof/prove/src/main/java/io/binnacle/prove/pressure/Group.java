@@ -1,10 +1,10 @@
 package io.binnacle.prove.pressure;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.base.Relay;
+import io.binnacle.base.Relay.Speed;
 import io.binnacle.prove.pressure.Role.Access;
 import io.binnacle.prove.pressure.Role.Pace;
-import io.binnacle.prove.process.SlowLink;
-import io.binnacle.prove.process.SlowLink.Speed;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class Group implements AutoCloseable {
     private static final ByteString NOISE = noise();
 
     private final List<Connection> connections = new ArrayList<>();
-    private final @Nullable SlowLink link;
+    private final @Nullable Relay link;
     private final boolean paused;
     private final long readsFromNanos;
 
@@ -39,7 +39,7 @@ final class Group implements AutoCloseable {
         readsFromNanos = System.nanoTime() + (paused ? PAUSE.toNanos() : 0);
         boolean slow = access.pace() == Pace.SLOW || access.pace() == Pace.LASTINGLY_SLOW;
         link = slow ? slowLink(server, Duration.ofSeconds(access.pace() == Pace.SLOW ? 4 : 14)) : null;
-        InetSocketAddress address = link == null ? server : link.address();
+        InetSocketAddress address = link == null ? server : new InetSocketAddress(server.getAddress(), link.port());
         if (access.json()) connections.add(new JsonConnection(address));
         while (!access.json() && connections.size() < access.connections()) {
             connections.add(new GrpcConnection(
@@ -47,10 +47,9 @@ final class Group implements AutoCloseable {
         }
     }
 
-    private static SlowLink slowLink(InetSocketAddress server, Duration slow) throws IOException {
+    private static Relay slowLink(InetSocketAddress server, Duration slow) throws IOException {
         long fastFromNanos = System.nanoTime() + slow.toNanos();
-        InetSocketAddress anyPort = new InetSocketAddress(server.getAddress(), 0);
-        return new SlowLink(anyPort, server, () -> System.nanoTime() < fastFromNanos ? Speed.SLOW : Speed.FULL);
+        return new Relay(server.getPort()).atSpeed(() -> System.nanoTime() < fastFromNanos ? Speed.SLOW : Speed.FULL);
     }
 
     Connection connection(int client) {

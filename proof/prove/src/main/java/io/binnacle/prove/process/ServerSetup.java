@@ -1,5 +1,6 @@
 package io.binnacle.prove.process;
 
+import io.binnacle.base.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,6 @@ public record ServerSetup(
             "--initial-advertise-peer-urls=http://localhost:2380",
             "--advertise-client-urls=http://localhost:2379",
             "--bcrypt-cost=4");
-
-    private static final PortPool PORTS = new PortPool(ProcessHandle.current().pid());
 
     public ServerSetup {
         identity = List.copyOf(identity);
@@ -126,6 +125,6 @@ public record ServerSetup(
 
     /** An unused port. No other test or proof gets it while it is among the newest of this process, 1,000 at most. */
     public static int freePort() {
-        return PORTS.take();
+        return Ports.reserve();
     }
 }

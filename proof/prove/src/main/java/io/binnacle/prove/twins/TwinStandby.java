@@ -3,19 +3,17 @@ package io.binnacle.prove.twins;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.Relay;
+import io.binnacle.base.Relay.Speed;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerSetup;
-import io.binnacle.prove.process.SlowLink;
-import io.binnacle.prove.process.SlowLink.Speed;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,7 +92,7 @@ final class TwinStandby implements AutoCloseable {
     /** What {@code add-standby} has printed; the member starts with it. */
     private final Path settings;
 
-    private final List<SlowLink> links = new ArrayList<>();
+    private final List<Relay> links = new ArrayList<>();
     private volatile Speed speed = Speed.FULL;
     private Condition condition = new Condition(Trouble.SLOW, Phase.CURRENT);
     private boolean strikeIsDue;
@@ -112,9 +110,7 @@ final class TwinStandby implements AutoCloseable {
         this.host = new TwinHost("far", LINE, directory, far);
         for (TwinHost each :
                 Stream.concat(site.machines().stream(), Stream.of(host)).toList()) {
-            InetSocketAddress behind =
-                    new InetSocketAddress(InetAddress.ofLiteral(ServerSetup.LOOPBACK), each.peerPort);
-            links.add(new SlowLink(new InetSocketAddress(LINE, each.peerPort), behind, () -> speed));
+            links.add(new Relay(new InetSocketAddress(LINE, each.peerPort), each.peerPort).atSpeed(() -> speed));
         }
     }
 
@@ -305,6 +301,6 @@ final class TwinStandby implements AutoCloseable {
     @Override
     public void close() throws IOException {
         host.close();
-        for (SlowLink link : links) link.close();
+        for (Relay link : links) link.close();
     }
 }

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
-import java.security.SecureRandom;
-import java.time.Instant;
+import io.binnacle.rpc.TlsFixtures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -153,10 +151,7 @@ class HttpTableTest {
 
     private FakeExchange askWithCertificate(HttpHandler client) throws Exception {
         FakeExchange exchange = new FakeExchange("POST", "/v3/kv/put", Metadata.EMPTY);
-        CertificateMaker.Subject named = new CertificateMaker.Subject("", "somebody", List.of(), false, List.of());
-        exchange.certificates = List.of(CertificateMaker.make(
-                        named, "secp256r1", Instant.now(), Instant.now().plusSeconds(60), null, new SecureRandom())
-                .certificate());
+        exchange.certificates = List.of(TlsFixtures.selfSigned("somebody").certificate());
         client.handle(exchange);
         return exchange;
     }

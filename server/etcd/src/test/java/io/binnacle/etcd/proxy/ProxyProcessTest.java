@@ -3,6 +3,7 @@ package io.binnacle.etcd.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Ports;
+import io.binnacle.base.Relay;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.etcd.MemberUnderTest;
@@ -18,6 +19,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a complete {@code etcd grpc-proxy} in-process. */
 class ProxyProcessTest {
-    private static final long SLOWNESS_MILLIS = 1_500; // longer than the health check timeout
+    private static final Duration SLOWNESS = Duration.ofMillis(1_500); // longer than the health check timeout
 
     /** The response to a new proxy's first health request. */
     private static HttpResponse<String> firstHealth(String endpoint) throws Exception {
@@ -66,7 +68,7 @@ class ProxyProcessTest {
                         "--listen-client-urls=https://127.0.0.1:" + client,
                         "--auto-tls",
                         "--advertise-client-urls=https://127.0.0.1:" + client);
-                Forwarder way = new Forwarder(client, SLOWNESS_MILLIS)) {
+                Relay way = new Relay(client).silentAtFirst(SLOWNESS)) {
             assertThat(member.ready()).isCompleted();
 
             HttpResponse<String> health = firstHealth("https://127.0.0.1:" + way.port());

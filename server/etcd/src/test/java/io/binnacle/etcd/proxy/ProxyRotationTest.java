@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.etcd.net.ClientFiles;
-import io.binnacle.rpc.CertificateMaker;
-import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.rpc.TlsFixtures;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,11 +13,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.security.cert.Certificate;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -42,12 +37,7 @@ class ProxyRotationTest {
     }
 
     private Certificate install(String name, String commonName) throws Exception {
-        Subject subject = new Subject("test", commonName, List.of(), false, List.of(Subject.CLIENT, Subject.SERVER));
-        Instant now = Instant.now();
-        Made made = CertificateMaker.make(subject, "secp256r1", now, now.plusSeconds(3600), null, new SecureRandom());
-        Files.writeString(folder.resolve(name + ".crt"), made.certificatePem());
-        Files.writeString(folder.resolve(name + ".key"), made.keyPem());
-        return made.certificate();
+        return TlsFixtures.write(TlsFixtures.selfSigned(commonName), folder, name).certificate();
     }
 
     private static Certificate nextClient(ServerSocket member) throws IOException {

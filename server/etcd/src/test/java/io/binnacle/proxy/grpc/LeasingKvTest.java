@@ -20,7 +20,6 @@ import io.binnacle.base.Ports;
 import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
 import io.binnacle.etcd.MemberUnderTest;
-import io.binnacle.etcd.proxy.Forwarder;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -106,7 +105,7 @@ class LeasingKvTest {
 
     @Test
     void whatIsHeldIsReadWithoutTheCluster() throws Exception {
-        try (Forwarder network = new Forwarder(port, 0);
+        try (Relay network = new Relay(port);
                 ProxyUnderTest proxy = proxy(network.port())) {
             assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "1")))
                             .getHeader()
@@ -120,7 +119,7 @@ class LeasingKvTest {
             readUntilHeld(proxy, "k");
             readUntilHeld(proxy, "missing");
 
-            network.cut(); // or the member would wait for the proxy's streams to end
+            network.unplug(); // or the member would wait for the proxy's streams to end
             member.close();
 
             assertThat(read(proxy, "k")).isEqualTo("2");

@@ -20,6 +20,7 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.Metadata;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ class ForwardedRenewalsTest {
 
     private final SimTime time = new SimTime();
     private final SimMember sim = new SimMember(new Random(1), time);
-    private final TurnLoop loop = new TurnLoop(time);
+    private final ManualLoop loop = ManualLoop.inTurns(time::nanos);
     private final List<Request> inFlight = new ArrayList<>();
     private final List<Reply<Long>> replies = new ArrayList<>();
     private final OtherMembers others = new OtherMembers(

@@ -13,6 +13,7 @@ import io.binnacle.member.replication.cluster.OtherMembers;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.Reply;
 import io.binnacle.member.state.commands.Refusal;
+import io.binnacle.rpc.ManualLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -24,7 +25,7 @@ class ExpiredLeaseTest {
 
     private final SimTime time = new SimTime();
     private final SimMember life = new SimMember(new Random(1), time);
-    private final TurnLoop loop = new TurnLoop(time);
+    private final ManualLoop loop = ManualLoop.inTurns(time::nanos);
 
     @Test
     void aKeepAliveOfAnExpiredLeaseIsAnsweredAfterTheRequestTimeout() throws Exception {

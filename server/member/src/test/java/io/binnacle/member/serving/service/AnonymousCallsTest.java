@@ -70,7 +70,7 @@ class AnonymousCallsTest {
                 "UserGrantRole",
                 AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
         auth(Metadata.EMPTY, "AuthEnable", AuthEnableRequest.newBuilder());
-        FakeCall login = auth(
+        TestCall login = auth(
                 Metadata.EMPTY,
                 "Authenticate",
                 AuthenticateRequest.newBuilder().setName("root").setPassword("r"));
@@ -79,17 +79,17 @@ class AnonymousCallsTest {
                 AuthenticateResponse.parseFrom(login.answer.toByteArray()).getToken());
     }
 
-    private FakeCall call(Metadata as, String path, Bytes message) throws Exception {
-        FakeCall call = FakeCall.of(methods, path, as, message);
+    private TestCall call(Metadata as, String path, Bytes message) throws Exception {
+        TestCall call = TestCall.of(methods, path, as, message);
         sim.run(call::ended);
         return call;
     }
 
-    private FakeCall auth(Metadata as, String method, MessageLite.Builder message) throws Exception {
+    private TestCall auth(Metadata as, String method, MessageLite.Builder message) throws Exception {
         return call(as, "/etcdserverpb.Auth/" + method, Bytes.of(message.build().toByteArray()));
     }
 
-    private static String told(FakeCall call) {
+    private static String told(TestCall call) {
         return Check.present(call.status).message();
     }
 
@@ -144,7 +144,7 @@ class AnonymousCallsTest {
 
     @Test
     void whatNeedsNoRightIsDone() throws Exception {
-        FakeCall done = call(
+        TestCall done = call(
                 Metadata.EMPTY,
                 TXN,
                 txn(new Txn(List.of(), List.of(), List.of())).encoded());
@@ -191,7 +191,7 @@ class AnonymousCallsTest {
         assertThat(told(auth(root, "UserAdd", user))).isEmpty();
         passwordJobs = 0;
 
-        FakeCall login = auth(
+        TestCall login = auth(
                 Metadata.EMPTY,
                 "Authenticate",
                 AuthenticateRequest.newBuilder().setName("certified").setPassword("x"));

@@ -18,8 +18,6 @@ import io.binnacle.member.replication.consensus.SimMember;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.FakeExchange;
-import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
@@ -104,7 +102,7 @@ class CandidacyTest {
                                 5,
                                 header -> heard.add("its turn at " + header.getRevision()),
                                 () -> heard.add("lost")));
-        FakeCall.of(List.of(waits), waits.path(), Metadata.EMPTY, Bytes.EMPTY);
+        TestCall.of(List.of(waits), waits.path(), Metadata.EMPTY, Bytes.EMPTY);
         revision = 9;
 
         watches.getFirst()
@@ -127,17 +125,6 @@ class CandidacyTest {
     /** An observer's call that takes messages only while it is told to. */
     private static final class Reader extends TestCall {
         int messages;
-        boolean reads = true;
-
-        @Override
-        public Loop loop() {
-            return FakeExchange.INLINE;
-        }
-
-        @Override
-        public boolean writable() {
-            return reads;
-        }
 
         @Override
         public void send(Bytes message) {

@@ -133,7 +133,7 @@ class FullMemoryTest {
 
         assertThat(errors()).isEmpty();
         assertThat(grant(-1, 2 * HOUR)).isEqualTo(Status.OK);
-        FakeCall list = call("Lease/LeaseLeases", LeaseLeasesRequest.newBuilder());
+        TestCall list = call("Lease/LeaseLeases", LeaseLeasesRequest.newBuilder());
         assertThat(LeaseLeasesResponse.parseFrom(list.answer.asByteBuffer()).getLeasesList())
                 .extracting(LeaseStatus::getID)
                 .hasSize(granted)
@@ -262,24 +262,24 @@ class FullMemoryTest {
     }
 
     private List<String> errors() throws Exception {
-        FakeCall status = call("Maintenance/Status", StatusRequest.newBuilder());
+        TestCall status = call("Maintenance/Status", StatusRequest.newBuilder());
         return StatusResponse.parseFrom(status.answer.asByteBuffer()).getErrorsList();
     }
 
     private List<AlarmMember> alarms(AlarmType type) throws Exception {
-        FakeCall list = call("Maintenance/Alarm", AlarmRequest.newBuilder().setAlarm(type));
+        TestCall list = call("Maintenance/Alarm", AlarmRequest.newBuilder().setAlarm(type));
         return AlarmResponse.parseFrom(list.answer.asByteBuffer()).getAlarmsList();
     }
 
     /** Makes a call that must succeed. */
-    private FakeCall call(String method, Message.Builder request) throws Exception {
-        FakeCall call = ask(method, request);
+    private TestCall call(String method, Message.Builder request) throws Exception {
+        TestCall call = ask(method, request);
         assertThat(call.status).as(method).isEqualTo(Status.OK);
         return call;
     }
 
-    private FakeCall ask(String method, Message.Builder request) throws Exception {
-        FakeCall call = FakeCall.of(methods, "/etcdserverpb." + method, Metadata.EMPTY, Services.encode(request));
+    private TestCall ask(String method, Message.Builder request) throws Exception {
+        TestCall call = TestCall.of(methods, "/etcdserverpb." + method, Metadata.EMPTY, Services.encode(request));
         sim.run(() -> call.status != null);
         return call;
     }

@@ -22,7 +22,7 @@ import io.binnacle.member.replication.consensus.TurnLoop;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.FakeExchange;
-import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
@@ -43,7 +43,7 @@ class KeepAliveCallTest {
 
     private final SimTime time = new SimTime();
     private final SimMember sim = new SimMember(new Random(1), time);
-    private final TurnLoop loop = new TurnLoop(time);
+    private final ManualLoop loop = ManualLoop.inTurns(time::nanos);
     private final AtomicInteger ofMember = new AtomicInteger();
     private final LocalMember member;
     private final Services services;
@@ -64,10 +64,10 @@ class KeepAliveCallTest {
     private final class Stream extends TestCall {
         final List<Long> ttls = new ArrayList<>();
         final KeepAliveCall receiver;
-        boolean reads = true;
         int requested;
 
         Stream() {
+            super(Metadata.EMPTY, KeepAliveCallTest.this.loop);
             receiver = new KeepAliveCall(services, leases, ofMember, this);
         }
 
@@ -85,16 +85,6 @@ class KeepAliveCallTest {
         @Override
         public void request(int messages) {
             requested += messages;
-        }
-
-        @Override
-        public boolean writable() {
-            return reads;
-        }
-
-        @Override
-        public Loop loop() {
-            return loop;
         }
 
         @Override

@@ -90,7 +90,7 @@ class LongReadsTest {
         assertThat(asked.acquire()).as("held by the answer").isTrue();
         asked.release();
 
-        slow.pass(TimeUnit.SECONDS.toNanos(1));
+        slow.loop().jump(TimeUnit.SECONDS.toNanos(1));
         assertThat(asked.acquire()).as("held by anybody").isFalse();
 
         slow.take(Long.MAX_VALUE);
@@ -98,8 +98,8 @@ class LongReadsTest {
         assertThat(response.getKvsList())
                 .hasSize(LARGE_KEYS)
                 .allMatch(pair -> pair.getValue().size() == 1 << 20);
-        slow.pass(TimeUnit.SECONDS.toNanos(1));
-        assertThat(slow.timers())
+        slow.loop().jump(TimeUnit.SECONDS.toNanos(1));
+        assertThat(slow.loop().pending())
                 .as("an answer that is through is looked after no more")
                 .isZero();
     }
@@ -116,12 +116,12 @@ class LongReadsTest {
                         .setRevision(member.published().kv().revision())
                         .build()));
 
-        slow.pass(LongAnswer.KEPT_NANOS_MAX);
+        slow.loop().jump(LongAnswer.KEPT_NANOS_MAX);
         slow.take(Long.MAX_VALUE);
         assertThat(RangeResponse.parseFrom(slow.taken.toByteArray()).getKvsCount())
                 .isEqualTo(LARGE_KEYS);
 
-        stuck.pass(LongAnswer.KEPT_NANOS_MAX + 1);
+        stuck.loop().jump(LongAnswer.KEPT_NANOS_MAX + 1);
         assertThat(asked.acquire()).as("held by anybody").isFalse();
         assertThatThrownBy(() -> stuck.take(1 << 20))
                 .isInstanceOf(IllegalStateException.class)

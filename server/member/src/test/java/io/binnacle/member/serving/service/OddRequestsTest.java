@@ -47,7 +47,7 @@ class OddRequestsTest {
     }
 
     private String told(String method, Bytes message) throws Exception {
-        FakeCall call = FakeCall.of(methods, "/etcdserverpb.KV/" + method, Metadata.EMPTY, message);
+        TestCall call = TestCall.of(methods, "/etcdserverpb.KV/" + method, Metadata.EMPTY, message);
         sim.run(call::ended);
         return Check.present(call.status).message();
     }

@@ -2,20 +2,16 @@ package io.binnacle.member.serving.service;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /** A call whose client consumes a large response at the test's pace, on a loop whose clock the test controls. */
 final class SlowClient extends TestCall {
 
     private final CallReceiver receiver;
-    private final ArrayDeque<Runnable> timers = new ArrayDeque<>();
-    private long nanos;
     private @Nullable MessageBody body;
     private long left;
     final ByteArrayOutputStream taken = new ByteArrayOutputStream();
@@ -46,52 +42,6 @@ final class SlowClient extends TestCall {
     /** Whether the response has started. */
     boolean answered() {
         return body != null || taken.size() > 0;
-    }
-
-    /** Advances the clock and runs each pending timer once. */
-    void pass(long moreNanos) {
-        nanos += moreNanos;
-        for (int due = timers.size(); due > 0; due--) timers.remove().run();
-    }
-
-    int timers() {
-        return timers.size();
-    }
-
-    @Override
-    public Loop loop() {
-        return new Loop() {
-            @Override
-            public void execute(Runnable task) {
-                task.run();
-            }
-
-            @Override
-            public boolean inLoop() {
-                return true;
-            }
-
-            @Override
-            public Timer schedule(Runnable task, long delayNanos) {
-                timers.add(task);
-                return () -> timers.remove(task);
-            }
-
-            @Override
-            public int index() {
-                return 0;
-            }
-
-            @Override
-            public int count() {
-                return 1;
-            }
-
-            @Override
-            public long nanoTime() {
-                return nanos;
-            }
-        };
     }
 
     @Override

@@ -15,79 +15,14 @@ import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.state.credentials.TokenScheme;
-import io.binnacle.rpc.Loop;
-import io.binnacle.rpc.MessageBody;
+import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import java.security.SecureRandom;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class WaitingRequestsTest {
     private static final int LARGE_BYTES = 100_000;
-
-    /** What ends each wait. */
-    private final Queue<Runnable> resumptions = new ArrayDeque<>();
-
-    /** A read that waits until the test resumes it. */
-    private final class Read extends TestCall implements Loop {
-        private final Metadata headers;
-
-        Read(Metadata headers) {
-            this.headers = headers;
-        }
-
-        @Override
-        public Metadata headers() {
-            return headers;
-        }
-
-        @Override
-        public Loop loop() {
-            return this;
-        }
-
-        @Override
-        public void send(Bytes message) {
-            throw new AssertionError("nobody has logged in");
-        }
-
-        @Override
-        public void send(long length, MessageBody body) {
-            throw new AssertionError("nobody has logged in");
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            resumptions.add(task);
-        }
-
-        @Override
-        public boolean inLoop() {
-            return false;
-        }
-
-        @Override
-        public Timer schedule(Runnable task, long delayNanos) {
-            throw new AssertionError("the barrier does not fail");
-        }
-
-        @Override
-        public int index() {
-            return 0;
-        }
-
-        @Override
-        public int count() {
-            return 1;
-        }
-
-        @Override
-        public long nanoTime() {
-            return 0;
-        }
-    }
 
     @Test
     void largeRequestsWaitForABarrierOnlyWithinTheirShare() throws Exception {
@@ -113,7 +48,7 @@ class WaitingRequestsTest {
         RpcMethod range =
                 new KvService(services, Runnable::run, 1_000).methods().getFirst();
 
-        Read first = read(range, headers, LARGE_BYTES);
+        TestCall first = read(range, headers, LARGE_BYTES);
         assertThat(first.status).isNull();
         assertThat(read(range, headers, LARGE_BYTES).status)
                 .as("the second large read")
@@ -121,14 +56,16 @@ class WaitingRequestsTest {
         assertThat(read(range, headers, 10).status).isNull();
 
         first.status = RefusalStatus.CONTEXT_CANCELED;
-        resumptions.remove().run();
+        first.loop().turn();
         assertThat(read(range, headers, LARGE_BYTES).status).isNull();
     }
 
-    private Read read(RpcMethod range, Metadata headers, int keyBytes) {
-        Read call = new Read(headers);
+    /** Begins a read, which waits until its loop gets a turn. */
+    private static TestCall read(RpcMethod range, Metadata headers, int keyBytes) {
+        TestCall call = new TestCall(headers, ManualLoop.inTurns(() -> 0));
         RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[keyBytes]));
         range.handler().start(call).message(Services.encode(request));
+        assertThat(call.answer).as("the answer, although nobody has logged in").isEqualTo(Bytes.EMPTY);
         return call;
     }
 }

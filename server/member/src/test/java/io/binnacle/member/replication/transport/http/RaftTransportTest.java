@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Relay;
 import io.binnacle.base.Seed;
 import io.binnacle.member.replication.transport.Transport;
 import io.binnacle.member.state.commands.SemVer;
@@ -150,10 +151,10 @@ class RaftTransportTest {
         SplittableRandom random = new SplittableRandom(seed);
         try (TestMember a = TestMember.start(1, folder);
                 TestMember b = TestMember.start(2, folder);
-                CuttingProxy toA = new CuttingProxy(a.port, seed);
-                CuttingProxy toB = new CuttingProxy(b.port, seed + 1)) {
-            a.transport.addPeer(2, List.of(toB.url()));
-            b.transport.addPeer(1, List.of(toA.url()));
+                Relay toA = breaking(a.port, seed);
+                Relay toB = breaking(b.port, seed + 1)) {
+            a.transport.addPeer(2, List.of("http://127.0.0.1:" + toB.port()));
+            b.transport.addPeer(1, List.of("http://127.0.0.1:" + toA.port()));
             long number = 0;
             for (long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(3);
                     System.nanoTime() - until < 0;
@@ -163,8 +164,8 @@ class RaftTransportTest {
                 a.transport.send(batch);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)); // pacing only, not synchronization
             }
-            toA.calm();
-            toB.calm();
+            toA.breakingAfter(null);
+            toB.breakingAfter(null);
             TestMember.until("streams again", () -> a.streamsTo(b) && b.streamsTo(a));
             long last = number;
             TestMember.until("messages again", () -> {
@@ -186,8 +187,8 @@ class RaftTransportTest {
             }
             System.out.printf(
                     "connections cut: %d, messages: %d, arrived: %d%n",
-                    toA.cuts.get() + toB.cuts.get(), number, seen.size());
-            assertThat(toA.cuts.get() + toB.cuts.get()).isGreaterThan(5);
+                    toA.breaks() + toB.breaks(), number, seen.size());
+            assertThat(toA.breaks() + toB.breaks()).isGreaterThan(5);
             assertThat(seen.size()).isGreaterThan(100);
         }
     }
@@ -476,5 +477,10 @@ class RaftTransportTest {
             a.transport.updatePeer(2, List.of("http://127.0.0.1:1", b.urls().getFirst()));
             TestMember.until("a dials b", () -> b.streamsTo(a));
         }
+    }
+
+    private static Relay breaking(int port, long seed) throws IOException {
+        SplittableRandom random = new SplittableRandom(seed);
+        return new Relay(port).breakingAfter(() -> random.nextInt(100, 60_000));
     }
 }

@@ -3,9 +3,9 @@ package io.binnacle.member.replication.transport.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpClient;
 import io.binnacle.rpc.HttpTarget;
+import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.Metadata;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,7 +52,7 @@ class UrlChoiceTest {
         };
         List<PeerAnswer> answers = new ArrayList<>();
 
-        new PeerRequests(nobody, List.of(FakeExchange.INLINE))
+        new PeerRequests(nobody, List.of(new ManualLoop()))
                 .call(
                         Collections.nCopies(200_000, "http://:1"),
                         "GET",

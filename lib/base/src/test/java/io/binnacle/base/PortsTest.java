@@ -1,4 +1,4 @@
-package io.binnacle.prove.process;
+package io.binnacle.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class PortPoolTest {
+final class PortsTest {
     @Test
     void twoPoolsThatBeginAtOneBlockShareNoPort() {
-        try (PortPool one = new PortPool(0);
-                PortPool other = new PortPool(0)) {
+        try (Ports one = new Ports(0);
+                Ports other = new Ports(0)) {
             List<Integer> ports = Stream.generate(() -> List.of(one.take(), other.take()))
-                    .limit(3L * PortPool.BLOCK_PORTS)
+                    .limit(3L * Ports.BLOCK_PORTS)
                     .flatMap(List::stream)
                     .toList();
             assertThat(ports).doesNotHaveDuplicates();
@@ -24,9 +24,9 @@ final class PortPoolTest {
 
     @Test
     void aPortOnWhichSomebodyListensIsSkipped() throws IOException {
-        PortPool first = new PortPool(0);
-        try (ServerSocket server = new ServerSocket(first.take(), 1, InetAddress.ofLiteral(ServerSetup.LOOPBACK));
-                PortPool second = new PortPool(0)) {
+        Ports first = new Ports(0);
+        try (ServerSocket server = new ServerSocket(first.take(), 1, InetAddress.getLoopbackAddress());
+                Ports second = new Ports(0)) {
             first.close();
             assertThat(second.take()).isNotEqualTo(server.getLocalPort());
         }
@@ -34,7 +34,7 @@ final class PortPoolTest {
 
     @Test
     void aPoolGoesAroundTheRangeAgain() {
-        try (PortPool pool = new PortPool(0)) {
+        try (Ports pool = new Ports(0)) {
             assertThat(Stream.generate(pool::take).limit(20_000)).allMatch(port -> port < 32_768);
         }
     }
