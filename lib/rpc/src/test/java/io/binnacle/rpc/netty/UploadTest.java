@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.base.LongTest;
-import io.binnacle.base.Relay;
+import io.binnacle.base.TcpRelay;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
 import io.grpc.ManagedChannel;
@@ -56,7 +56,7 @@ class UploadTest {
 
     private static void overADistance(Asking test) throws Exception {
         try (TestServer server = new TestServer(InteropService.methods().toArray(RpcMethod[]::new));
-                Relay far = new Relay(server.port()).withRoundTrip(Duration.ofMillis(ROUND_TRIP_MILLIS))) {
+                TcpRelay far = new TcpRelay(server.port()).withRoundTrip(Duration.ofMillis(ROUND_TRIP_MILLIS))) {
             ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", far.port())
                     .usePlaintext()
                     .build();

@@ -200,7 +200,7 @@ public final class MembershipProof {
                 .findFirst()
                 .orElseThrow();
         cluster.running().forEach(cluster::kill);
-        cluster.startWith(survivor, server, List.of("--force-new-cluster=true"));
+        cluster.start(survivor, server, "--force-new-cluster=true");
         List<JsonNode> after = members.list(survivor);
         if (!after.equals(List.of(before))) drill.fail("after --force-new-cluster: " + after + ", before " + before);
         String value =

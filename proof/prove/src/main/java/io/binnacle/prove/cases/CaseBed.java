@@ -1,29 +1,25 @@
 package io.binnacle.prove.cases;
 
-import io.binnacle.api.etcdserverpb.Member;
-import io.binnacle.api.etcdserverpb.MemberListRequest;
-import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.prove.client.CallResult;
+import io.binnacle.base.MemberIds;
 import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.process.RunningServer;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.RunningServer.Launcher;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Http1;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The servers that one case runs against, and the values of its variables. Not thread-safe. */
 final class CaseBed implements AutoCloseable {
@@ -33,8 +29,7 @@ final class CaseBed implements AutoCloseable {
 
     private final Launcher servers;
     private final Path directory;
-    private final List<ServerSetup> setups = new ArrayList<>();
-    private final List<RunningServer> running = new ArrayList<>();
+    private final Cluster cluster = new Cluster(List.of());
     private final Map<String, String> variables = new HashMap<>();
 
     CaseBed(Launcher servers, Path directory) {
@@ -73,61 +68,40 @@ final class CaseBed implements AutoCloseable {
     }
 
     private void launch(ServerSetup setup) throws StartFailure {
-        setups.add(setup);
-        RunningServer server = servers.launch(setup);
-        running.add(server);
-        server.requireReady(START_MAX);
+        Node node = cluster.add(setup);
+        node.launch(servers);
+        node.requireReady(START_MAX);
     }
 
+    /** The recordings have members in the order of their ids, and ids of 16 digits. */
     private void cluster() throws StartFailure {
-        int[] peers = new int[3];
-        List<String> urls = List.of();
-        for (int tries = 0; tries < PORT_TRIES_MAX; tries++) {
-            for (int i = 0; i < 3; i++) peers[i] = ServerSetup.freePort();
-            urls = java.util.Arrays.stream(peers)
-                    .mapToObj(p -> "http://127.0.0.1:" + p)
-                    .sorted((a, b) -> Long.compareUnsigned(idOf(a), idOf(b)))
-                    .toList();
-            if (clusterId(urls.stream().map(CaseBed::idOf).toList()) >>> 60 != 0
-                    && urls.stream().allMatch(u -> idOf(u) >>> 60 != 0)) {
-                break;
-            }
-        }
+        List<String> urls = Stream.generate(() -> Stream.generate(CaseBed::freePeer).limit(3).sorted(Comparator.comparing(CaseBed::idOf, Long::compareUnsigned)).toList())
+                .limit(PORT_TRIES_MAX)
+                .filter(CaseBed::haveLongIds)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("found no ports that yield ids of 16 digits"));
         String all = "m1=" + urls.get(0) + ",m2=" + urls.get(1) + ",m3=" + urls.get(2);
         for (int i = 0; i < 3; i++) {
             id("id" + (i + 1), idOf(urls.get(i)));
-            ServerSetup setup = nextMember(urls.get(i), all, "new");
-            setups.add(setup);
-            running.add(servers.launch(setup));
+            cluster.add(nextMember(urls.get(i), all, "new")).launch(servers);
         }
-        id("cluster", clusterId(urls.stream().map(CaseBed::idOf).toList()));
-        for (RunningServer server : running) server.requireReady(START_MAX);
+        id("cluster", clusterId(urls));
+        for (Node node : cluster.nodes()) node.requireReady(START_MAX);
         awaitVersion();
-        Waiting.until("m1 leads", WAIT_MAX, this::firstLeads);
-    }
-
-    private boolean firstLeads() {
-        long first = Long.parseUnsignedLong(variable("id1.dec"));
-        boolean all = true;
-        for (int i = 0; i < setups.size(); i++) {
-            try (EtcdClient client = client(i)) {
-                if (!(client.status() instanceof CallResult.Done<StatusResponse>(StatusResponse status))) return false;
-                if (status.getLeader() == status.getHeader().getMemberId() && status.getLeader() != first) {
-                    client.moveLeader(first);
-                }
-                all &= status.getLeader() == first;
-            }
-        }
-        return all;
+        cluster.lead(0);
     }
 
     private void learner() throws StartFailure {
-        String peer = freePeer();
+        String peer = Stream.generate(CaseBed::freePeer)
+                .limit(PORT_TRIES_MAX)
+                .filter(url -> haveLongIds(List.of(url)) && idOf(url) > 0) // which leaves room for a greater id
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("found no port that yields small ids of 16 digits"));
         id("id1", idOf(peer));
-        id("cluster", clusterId(List.of(idOf(peer))));
+        id("cluster", clusterId(List.of(peer)));
         launch(nextMember(peer, "m1=" + peer, "new"));
         awaitVersion();
-        String second = "http://127.0.0.1:" + ServerSetup.freePort();
+        String second = freePeer();
         long id = addLearner(second, idOf(peer));
         id("learner", id);
         id("id2", id);
@@ -135,35 +109,29 @@ final class CaseBed implements AutoCloseable {
         Waiting.until(
                 "the learner is published and caught up",
                 WAIT_MAX,
-                () -> members().stream().noneMatch(m -> m.getName().isEmpty()) && inStep());
+                this::learnerIsInStep);
     }
 
-    private boolean inStep() {
-        try (EtcdClient one = client(0);
-                EtcdClient two = client(1)) {
-            return one.status() instanceof CallResult.Done<StatusResponse>(StatusResponse a)
-                    && two.status() instanceof CallResult.Done<StatusResponse>(StatusResponse b)
-                    && a.getRaftIndex() == b.getRaftIndex();
-        }
+    private boolean learnerIsInStep() {
+        Optional<Long> leaders = cluster.node(0).status().map(StatusResponse::getRaftIndex);
+        return leaders.isPresent()
+                && leaders.equals(cluster.node(1).status().map(StatusResponse::getRaftIndex))
+                && cluster.node(0).members().stream().filter(member -> !member.getName().isEmpty()).count() == 2;
     }
 
-    /** Picks a peer port whose derived ids have 16 digits and leave room for a learner with a higher id. */
     private static String freePeer() {
-        for (int tries = 0; tries < PORT_TRIES_MAX; tries++) {
-            String peer = "http://127.0.0.1:" + ServerSetup.freePort();
-            long first = idOf(peer) >>> 60;
-            if (first > 0 && first < 8 && clusterId(List.of(idOf(peer))) >>> 60 != 0) return peer;
-        }
-        throw new IllegalStateException("found no port that yields 16-digit ids with a small first digit");
+        return "http://127.0.0.1:" + ServerSetup.freePort();
+    }
+
+    private static boolean haveLongIds(List<String> peers) {
+        return clusterId(peers) >>> 60 != 0 && peers.stream().allMatch(peer -> idOf(peer) >>> 60 != 0);
     }
 
     private long addLearner(String url, long above) {
         for (int tries = 0; tries < 60; tries++) {
             long id = add(url);
             if (Long.compareUnsigned(id, above) > 0 && id >>> 60 != 0) return id;
-            try (EtcdClient client = client(0)) {
-                client.removeMember(id).orThrow();
-            }
+            cluster.client(0).removeMember(id).orThrow();
             Waiting.pause(Duration.ofMillis(1_050)); // the id depends on the current second
         }
         throw new IllegalStateException("no learner with a greater id");
@@ -176,26 +144,15 @@ final class CaseBed implements AutoCloseable {
         }
     }
 
-    private List<Member> members() {
-        try (EtcdClient client = client(0)) {
-            return client.call(
-                            "/etcdserverpb.Cluster/MemberList",
-                            MemberListRequest.newBuilder().setLinearizable(true).build(),
-                            MemberListResponse.parser())
-                    .orThrow()
-                    .getMembersList();
-        }
-    }
-
     /** Sets up the next member of a cluster, and defines its addresses as variables. */
-    private ServerSetup nextMember(String peer, String cluster, String state) {
-        int number = setups.size() + 1;
+    private ServerSetup nextMember(String peer, String members, String state) {
+        int number = cluster.size() + 1;
         ServerSetup setup = ServerSetup.member(
                 directory.resolve(number == 1 ? "data" : "data" + number),
                 "m" + number,
                 Integer.parseInt(peer.substring(peer.lastIndexOf(':') + 1)),
                 List.of(
-                        "--initial-cluster=" + cluster,
+                        "--initial-cluster=" + members,
                         "--initial-cluster-state=" + state,
                         "--heartbeat-interval=50",
                         "--election-timeout=500",
@@ -207,70 +164,52 @@ final class CaseBed implements AutoCloseable {
     }
 
     private void awaitVersion() {
-        try (EtcdClient client = client(0)) {
-            client.awaitReads();
-        }
+        cluster.client(0).awaitReads();
         Waiting.until(
                 "the cluster version is set", WAIT_MAX, () -> page("/version").contains("\"etcdcluster\":\"3.7"));
     }
 
     /** Waits until every member has stored its storage version. */
     void settled() {
-        Waiting.until("storage versions", WAIT_MAX, () -> {
-            for (int i = 0; i < setups.size(); i++) {
-                try (EtcdClient client = client(i)) {
-                    if (!(client.status() instanceof CallResult.Done<StatusResponse>(StatusResponse s))
-                            || !s.getStorageVersion().equals("3.7.0")) {
-                        return false;
-                    }
-                }
-            }
-            return true;
-        });
+        for (Node node : cluster.nodes()) {
+            Waiting.until("the storage version", WAIT_MAX, () -> node.status().filter(status -> status.getStorageVersion().equals("3.7.0")).isPresent());
+        }
         // the value is reported before it is committed, and a stop would lose it
         Waiting.pause(Duration.ofMillis(300));
     }
 
     /** A client for a member, without credentials. */
     EtcdClient client(int member) {
-        return new EtcdClient(setups.get(member).clientAddress(), "");
+        return new EtcdClient(cluster.address(member), "");
     }
 
     /** A page of the first member. */
     String page(String path) {
         try {
-            return Http1.get(setups.getFirst().clientPort(), path).text();
+            return Http1.get(cluster.setup(0).clientPort(), path).text();
         } catch (IOException down) {
             return ""; // callers poll
         }
     }
 
     void stop() {
-        running.forEach(RunningServer::stop);
+        cluster.nodes().stream().filter(Node::runs).forEach(Node::stop);
     }
 
     void kill() {
-        running.forEach(RunningServer::kill);
+        cluster.nodes().forEach(Node::kill);
     }
 
     void restart() throws StartFailure {
-        running.clear();
-        for (ServerSetup setup : setups) {
-            RunningServer server = servers.launch(setup);
-            running.add(server);
-            server.requireReady(START_MAX);
+        for (Node node : cluster.nodes()) {
+            node.launch(servers);
+            node.requireReady(START_MAX);
         }
     }
 
     void id(String name, long value) {
         variables.put(name, Long.toHexString(value));
         variables.put(name + ".dec", Long.toUnsignedString(value));
-    }
-
-    private String variable(String name) {
-        String value = variables.get(name);
-        if (value == null) throw new IllegalStateException("no variable " + name);
-        return value;
     }
 
     /** Substitutes values for the variables in the text. */
@@ -283,28 +222,15 @@ final class CaseBed implements AutoCloseable {
     }
 
     private static long idOf(String peerUrl) {
-        return sha1((peerUrl + "etcd-cluster").getBytes(StandardCharsets.UTF_8));
+        return MemberIds.member(List.of(peerUrl), MemberIds.DEFAULT_TOKEN);
     }
 
-    private static long clusterId(List<Long> members) {
-        StringBuilder hex = new StringBuilder();
-        members.stream()
-                .sorted(Comparator.comparing(id -> id, Long::compareUnsigned))
-                .forEach(id -> hex.append(HexFormat.of().toHexDigits(id)));
-        return sha1(HexFormat.of().parseHex(hex));
-    }
-
-    private static long sha1(byte[] bytes) {
-        try {
-            return java.nio.ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-1", e);
-        }
+    private static long clusterId(List<String> peers) {
+        return MemberIds.cluster(peers.stream().map(CaseBed::idOf).toList());
     }
 
     @Override
     public void close() {
-        running.forEach(RunningServer::close);
+        cluster.close();
     }
 }

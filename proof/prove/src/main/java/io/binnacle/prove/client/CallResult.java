@@ -1,5 +1,7 @@
 package io.binnacle.prove.client;
 
+import java.util.Optional;
+
 /**
  * The result of a call.
  *
@@ -15,6 +17,11 @@ public sealed interface CallResult<T> {
         public boolean unknownOutcome() {
             return code == 1 || code == 2 || code == 4 || code == 14;
         }
+    }
+
+    /** The response, or empty if the call failed. */
+    default Optional<T> found() {
+        return this instanceof Done<T>(T response) ? Optional.of(response) : Optional.empty();
     }
 
     /** Returns the response, or throws if the call failed. */

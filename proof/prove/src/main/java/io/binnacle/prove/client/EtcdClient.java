@@ -56,12 +56,14 @@ import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
 import io.binnacle.prove.wire.RawCalls;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +108,13 @@ public final class EtcdClient implements AutoCloseable {
                         .build());
     }
 
+    /** Shows the header of every later response, those of streams too, to this witness. It must be thread-safe. */
+    public EtcdClient showingHeadersTo(Consumer<ResponseHeader> witness) {
+        // Every response begins with its header, and this one has nothing else.
+        calls.showTo(bytes -> witness.accept(parsed(CompactionResponse.parser(), bytes).getHeader()));
+        return this;
+    }
+
     /** Tries to connect now instead of waiting out the backoff. */
     public void reconnect() {
         calls.reconnect();
@@ -135,9 +144,14 @@ public final class EtcdClient implements AutoCloseable {
         return answer;
     }
 
+    /** Calls the method that takes this request. */
+    public <T> CallResult<T> call(Message request, Parser<T> response) {
+        return call(Methods.path(request), request, response);
+    }
+
     /** Calls the method that takes this request, for a caller that does not read the response. */
     public CallResult<Empty> call(Message.Builder request) {
-        return call(Methods.path(request), request.build(), Empty.parser());
+        return call(request.build(), Empty.parser());
     }
 
     private static boolean needsLogin(CallResult<?> answer) {
@@ -166,8 +180,20 @@ public final class EtcdClient implements AutoCloseable {
         return calls.open(path, metadata, STREAM_MAX);
     }
 
+    /** Opens a stream with this watcher. Its first response says whether the watcher was created. */
+    public OpenCall watch(WatchCreateRequest.Builder watcher) {
+        OpenCall call = open("/etcdserverpb.Watch/Watch");
+        call.send(Kv.creation(watcher));
+        return call;
+    }
+
+    /** Opens a stream for renewals of leases. */
+    public OpenCall renewals() {
+        return open("/etcdserverpb.Lease/LeaseKeepAlive");
+    }
+
     public CallResult<PutResponse> put(PutRequest request) {
-        return call("/etcdserverpb.KV/Put", request, PutResponse.parser());
+        return call(request, PutResponse.parser());
     }
 
     public CallResult<PutResponse> put(String key, String value) {
@@ -179,102 +205,93 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     public CallResult<RangeResponse> range(RangeRequest request) {
-        return call("/etcdserverpb.KV/Range", request, RangeResponse.parser());
+        return call(request, RangeResponse.parser());
     }
 
     public CallResult<DeleteRangeResponse> delete(DeleteRangeRequest request) {
-        return call("/etcdserverpb.KV/DeleteRange", request, DeleteRangeResponse.parser());
+        return call(request, DeleteRangeResponse.parser());
     }
 
     public CallResult<TxnResponse> txn(TxnRequest request) {
-        return call("/etcdserverpb.KV/Txn", request, TxnResponse.parser());
+        return call(request, TxnResponse.parser());
     }
 
     public CallResult<CompactionResponse> compact(long revision, boolean physical) {
-        CompactionRequest request = CompactionRequest.newBuilder()
+        return call(CompactionRequest.newBuilder()
                 .setRevision(revision)
-                .setPhysical(physical)
-                .build();
-        return call("/etcdserverpb.KV/Compact", request, CompactionResponse.parser());
+                .setPhysical(physical).build(), CompactionResponse.parser());
     }
 
     /** HashKV at a revision; 0 is the newest. */
     public CallResult<HashKVResponse> hashKv(long revision) {
-        HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-        return call("/etcdserverpb.Maintenance/HashKV", request, HashKVResponse.parser());
+        return call(HashKVRequest.newBuilder().setRevision(revision).build(), HashKVResponse.parser());
     }
 
     public CallResult<StatusResponse> status() {
-        return call("/etcdserverpb.Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.parser());
+        return call(StatusRequest.getDefaultInstance(), StatusResponse.parser());
     }
 
     /** Grants a lease; with the id 0, the server chooses one. */
     public CallResult<LeaseGrantResponse> grant(long id, long seconds) {
         var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds);
-        return call("/etcdserverpb.Lease/LeaseGrant", request.build(), LeaseGrantResponse.parser());
+        return call(request.build(), LeaseGrantResponse.parser());
     }
 
     public CallResult<LeaseRevokeResponse> revoke(long id) {
         var request = LeaseRevokeRequest.newBuilder().setID(id);
-        return call("/etcdserverpb.Lease/LeaseRevoke", request.build(), LeaseRevokeResponse.parser());
+        return call(request.build(), LeaseRevokeResponse.parser());
     }
 
     public CallResult<LeaseLeasesResponse> leases() {
-        return call(
-                "/etcdserverpb.Lease/LeaseLeases",
-                LeaseLeasesRequest.getDefaultInstance(),
+        return call(LeaseLeasesRequest.getDefaultInstance(),
                 LeaseLeasesResponse.parser());
     }
 
     /** The response also lists the keys of the lease. */
     public CallResult<LeaseTimeToLiveResponse> timeToLive(long id) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true);
-        return call("/etcdserverpb.Lease/LeaseTimeToLive", request.build(), LeaseTimeToLiveResponse.parser());
+        return call(request.build(), LeaseTimeToLiveResponse.parser());
     }
 
     /** The members as this one knows them, without asking a quorum. */
     public CallResult<MemberListResponse> members() {
-        return call(
-                "/etcdserverpb.Cluster/MemberList",
-                MemberListRequest.getDefaultInstance(),
+        return call(MemberListRequest.getDefaultInstance(),
                 MemberListResponse.parser());
     }
 
     public CallResult<MemberAddResponse> addLearner(String peerUrl) {
         var request = MemberAddRequest.newBuilder().addPeerURLs(peerUrl).setIsLearner(true);
-        return call("/etcdserverpb.Cluster/MemberAdd", request.build(), MemberAddResponse.parser());
+        return call(request.build(), MemberAddResponse.parser());
     }
 
     public CallResult<MemberRemoveResponse> removeMember(long id) {
         var request = MemberRemoveRequest.newBuilder().setID(id);
-        return call("/etcdserverpb.Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser());
+        return call(request.build(), MemberRemoveResponse.parser());
     }
 
     public CallResult<MoveLeaderResponse> moveLeader(long id) {
         var request = MoveLeaderRequest.newBuilder().setTargetID(id);
-        return call("/etcdserverpb.Maintenance/MoveLeader", request.build(), MoveLeaderResponse.parser());
+        return call(request.build(), MoveLeaderResponse.parser());
     }
 
     public CallResult<DefragmentResponse> defragment() {
-        return call(
-                "/etcdserverpb.Maintenance/Defragment",
-                DefragmentRequest.getDefaultInstance(),
+        return call(DefragmentRequest.getDefaultInstance(),
                 DefragmentResponse.parser());
     }
 
     public CallResult<AuthUserAddResponse> addUser(String user, String password) {
         var request = AuthUserAddRequest.newBuilder().setName(user).setPassword(password);
-        return call("/etcdserverpb.Auth/UserAdd", request.build(), AuthUserAddResponse.parser());
+        return call(request.build(), AuthUserAddResponse.parser());
     }
 
     public CallResult<AuthRoleAddResponse> addRole(String role) {
         var request = AuthRoleAddRequest.newBuilder().setName(role);
-        return call("/etcdserverpb.Auth/RoleAdd", request.build(), AuthRoleAddResponse.parser());
+        return call(request.build(), AuthRoleAddResponse.parser());
     }
 
     public CallResult<AuthUserGrantRoleResponse> grantRole(String user, String role) {
         var request = AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role);
-        return call("/etcdserverpb.Auth/UserGrantRole", request.build(), AuthUserGrantRoleResponse.parser());
+        return call(request.build(), AuthUserGrantRoleResponse.parser());
     }
 
     public CallResult<Empty> permit(String role, Permission.Type type, String key, String end) {
@@ -283,27 +300,24 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     public CallResult<AuthUserListResponse> users() {
-        return call(
-                "/etcdserverpb.Auth/UserList", AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.parser());
+        return call(AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.parser());
     }
 
     public CallResult<AuthRoleListResponse> roles() {
-        return call(
-                "/etcdserverpb.Auth/RoleList", AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.parser());
+        return call(AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.parser());
     }
 
     public CallResult<AuthEnableResponse> enableAuth() {
-        return call(
-                "/etcdserverpb.Auth/AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser());
+        return call(AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser());
     }
 
     public CallResult<AuthenticateResponse> authenticate(String user, String password) {
         var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password);
-        return call("/etcdserverpb.Auth/Authenticate", request.build(), AuthenticateResponse.parser());
+        return call(request.build(), AuthenticateResponse.parser());
     }
 
     public CallResult<AlarmResponse> alarm(AlarmRequest request) {
-        return call("/etcdserverpb.Maintenance/Alarm", request, AlarmResponse.parser());
+        return call(request, AlarmResponse.parser());
     }
 
     /** Reads all keys and their metadata linearizably at the latest revision. */
@@ -338,13 +352,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Repeats an idempotent call until it succeeds. */
     public static <T> T await(String what, Supplier<CallResult<T>> call) {
-        long end = System.nanoTime() + AWAIT_MAX.toNanos();
-        CallResult<T> answer = call.get();
-        for (; answer instanceof CallResult.Failed<T>; answer = call.get()) {
-            if (System.nanoTime() > end) throw new IllegalStateException("timed out on " + what + ": " + answer);
-            Waiting.pause(BETWEEN);
-        }
-        return answer.orThrow();
+        return Waiting.answer(what, AWAIT_MAX, BETWEEN, call, CallResult.Done.class::isInstance).orThrow();
     }
 
     @Override

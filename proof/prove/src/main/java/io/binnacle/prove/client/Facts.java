@@ -80,7 +80,6 @@ public record Facts(
         TreeMap<String, String> users = new TreeMap<>();
         for (String user : client.users().orThrow().getUsersList()) {
             AuthUserGetResponse one = client.call(
-                            "/etcdserverpb.Auth/UserGet",
                             AuthUserGetRequest.newBuilder().setName(user).build(),
                             AuthUserGetResponse.parser())
                     .orThrow();
@@ -88,7 +87,6 @@ public record Facts(
         }
         for (String role : client.roles().orThrow().getRolesList()) {
             AuthRoleGetResponse one = client.call(
-                            "/etcdserverpb.Auth/RoleGet",
                             AuthRoleGetRequest.newBuilder().setRole(role).build(),
                             AuthRoleGetResponse.parser())
                     .orThrow();

@@ -2,10 +2,13 @@ package io.binnacle.prove.client;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
 import java.util.List;
@@ -38,12 +41,35 @@ public final class Kv {
 
     /** A count of the keys with this prefix, which must not be empty. */
     public static RangeRequest.Builder count(String prefix) {
+        return prefix(prefix).setCountOnly(true);
+    }
+
+    /** A read of the keys with this prefix, which must not be empty. */
+    public static RangeRequest.Builder prefix(String prefix) {
         byte[] end = Range.prefixEnd(Bytes.utf8(prefix)).toByteArray();
-        return get(prefix).setRangeEnd(ByteString.copyFrom(end)).setCountOnly(true);
+        return get(prefix).setRangeEnd(ByteString.copyFrom(end));
     }
 
     public static DeleteRangeRequest.Builder delete(String key) {
         return DeleteRangeRequest.newBuilder().setKey(bytes(key));
+    }
+
+    public static WatchCreateRequest.Builder watch(String key) {
+        return WatchCreateRequest.newBuilder().setKey(bytes(key));
+    }
+
+    public static WatchCreateRequest.Builder watch(String from, String end) {
+        return watch(from).setRangeEnd(bytes(end));
+    }
+
+    /** The message that adds this watcher to a stream. */
+    public static byte[] creation(WatchCreateRequest.Builder watcher) {
+        return WatchRequest.newBuilder().setCreateRequest(watcher).build().toByteArray();
+    }
+
+    /** The message that renews a lease. */
+    public static byte[] renewal(long lease) {
+        return LeaseKeepAliveRequest.newBuilder().setID(lease).build().toByteArray();
     }
 
     /** The put as part of a transaction. */

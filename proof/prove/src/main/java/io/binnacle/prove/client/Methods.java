@@ -1,11 +1,13 @@
 package io.binnacle.prove.client;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.MessageOrBuilder;
 import io.binnacle.api.health.HealthProto;
 import io.binnacle.api.wire.ApiDescriptors;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +22,8 @@ public final class Methods {
     private static final Map<String, MethodDescriptor> BY_PATH =
             ALL.stream().collect(Collectors.toUnmodifiableMap(Methods::path, method -> method));
 
+    private static final Map<Descriptor, String> PATHS = new ConcurrentHashMap<>();
+
     private Methods() {}
 
     public static String path(MethodDescriptor method) {
@@ -28,7 +32,7 @@ public final class Methods {
 
     /** The path of the method that takes this request. */
     public static String path(MessageOrBuilder request) {
-        return path(taking(request).getFirst());
+        return PATHS.computeIfAbsent(request.getDescriptorForType(), _ -> path(taking(request).getFirst()));
     }
 
     /** The methods that take this request. Where there are two, the unary one comes before the stream. */

@@ -1,9 +1,8 @@
 package io.binnacle.prove.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.prove.process.RealEtcd;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
@@ -15,9 +14,11 @@ import java.util.regex.Pattern;
 
 /** Queries and changes a cluster's membership with the real {@code etcdctl}. Not thread-safe. */
 public final class Membership {
-    private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Pattern INITIAL_CLUSTER = Pattern.compile("ETCD_INITIAL_CLUSTER=\"([^\"]*)\"");
     private static final Duration CHANGE_MAX = Duration.ofSeconds(40);
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
+    private static final Pattern TOO_EARLY = Pattern.compile("unhealthy cluster|not enough started members"
+            + "|in sync with leader|too many learner members|leader changed|request timed out");
 
     private final Cluster cluster;
     private final RealEtcd tools;
@@ -34,20 +35,8 @@ public final class Membership {
 
     /** Retries a change while the cluster reports that its members are not yet known to be ready. */
     private String change(int through, String... words) {
-        ToolRun[] last = new ToolRun[1];
-        Waiting.until("etcdctl " + String.join(" ", words), CHANGE_MAX, () -> {
-            last[0] = ctl(through, words);
-            String error = last[0].stderr();
-            boolean later = error.contains("unhealthy cluster")
-                    || error.contains("not enough started members")
-                    || error.contains("in sync with leader")
-                    || error.contains("too many learner members")
-                    || error.contains("leader changed")
-                    || error.contains("request timed out");
-            if (last[0].exit() != 0 && later) Waiting.pause(Duration.ofMillis(200));
-            return last[0].exit() == 0 || !later;
-        });
-        return last[0].output();
+        return Waiting.answer("etcdctl " + String.join(" ", words), CHANGE_MAX, BETWEEN_TRIES, () -> ctl(through, words),
+                run -> run.exit() == 0 || !TOO_EARLY.matcher(run.stderr()).find()).output();
     }
 
     /** Adds a member and returns the initial cluster setting to start it with. */
@@ -55,7 +44,11 @@ public final class Membership {
         List<String> words =
                 new ArrayList<>(List.of("member", "add", "m" + member, "--peer-urls=" + cluster.peerUrl(member)));
         if (learner) words.add("--learner");
-        String output = change(through, words.toArray(String[]::new));
+        return initialCluster(change(through, words.toArray(String[]::new)));
+    }
+
+    /** The value of {@code --initial-cluster} in the output of {@code etcdctl member add}. */
+    public static String initialCluster(String output) {
         Matcher found = INITIAL_CLUSTER.matcher(output);
         if (!found.find()) throw new IllegalStateException("no ETCD_INITIAL_CLUSTER in: " + output);
         return found.group(1);
@@ -83,13 +76,7 @@ public final class Membership {
     /** The member list as reported by the given member. */
     public List<JsonNode> list(int through) {
         String json = ctl(through, "member", "list", "-w", "json").output();
-        try {
-            List<JsonNode> members = new ArrayList<>();
-            JSON.readTree(json).path("members").forEach(members::add);
-            return members;
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no JSON: " + json, e);
-        }
+        return Texts.json(json).path("members").valueStream().toList();
     }
 
     /** Looks up a member's hexadecimal id by its name. */

@@ -2,8 +2,6 @@ package io.binnacle.prove.cluster;
 
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
@@ -11,11 +9,8 @@ import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +32,7 @@ public final class SteadyWriters implements AutoCloseable {
 
     private final List<List<EtcdClient>> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
-    private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
+    private final Acknowledged acknowledged = new Acknowledged(PREFIX);
     private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
     private final AtomicLong lastNanos = new AtomicLong(System.nanoTime());
     private final AtomicLong longestGapNanos = new AtomicLong();
@@ -68,7 +63,7 @@ public final class SteadyWriters implements AutoCloseable {
                 long began = System.nanoTime();
                 switch (members.get(member).put(put)) {
                     case CallResult.Done<PutResponse>(PutResponse response) -> {
-                        acknowledged.put(key, response.getHeader().getRevision());
+                        acknowledged.add(key, response);
                         noteAcknowledgement(began);
                         done = true;
                     }
@@ -115,7 +110,7 @@ public final class SteadyWriters implements AutoCloseable {
     }
 
     public int acknowledged() {
-        return acknowledged.size();
+        return acknowledged.keys().size();
     }
 
     /** Waits until this many further puts have been acknowledged. */
@@ -126,7 +121,7 @@ public final class SteadyWriters implements AutoCloseable {
 
     /** The revisions of all acknowledged puts. */
     public Collection<Long> revisions() {
-        return List.copyOf(acknowledged.values());
+        return acknowledged.revisions();
     }
 
     /** The number of attempts that failed with a retryable error. */
@@ -147,15 +142,7 @@ public final class SteadyWriters implements AutoCloseable {
 
     /** The acknowledged puts missing from this member. Call after {@link #stop}. */
     public List<String> lost(EtcdClient member) {
-        RangeResponse all = member.everything();
-        Map<String, KeyValue> present = new HashMap<>();
-        all.getKvsList().forEach(kv -> present.put(kv.getKey().toStringUtf8(), kv));
-        List<String> lost = new ArrayList<>();
-        acknowledged.forEach((key, revision) -> {
-            KeyValue kv = present.get(key);
-            if (kv == null || kv.getModRevision() < revision) lost.add(key + " at " + revision);
-        });
-        return lost;
+        return acknowledged.lost(member);
     }
 
     @Override

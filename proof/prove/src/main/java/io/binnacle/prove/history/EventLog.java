@@ -1,8 +1,6 @@
 package io.binnacle.prove.history;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.prove.client.EtcdClient;
@@ -31,25 +29,27 @@ public final class EventLog {
     public void resume(EtcdClient member) {
         if (watch != null) watch.cancel();
         member.awaitReads(); // also renews the token, which a stream cannot do
-        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
-                .setKey(Kv.bytes("\0"))
-                .setRangeEnd(Kv.bytes("\0"))
-                .setPrevKv(true)
-                .setStartRevision(revisions.size());
-        watch = member.open("/etcdserverpb.Watch/Watch");
-        watch.send(WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
-        if (!receive().getCreated()) throw new IllegalStateException("the watch was not confirmed first");
+        watch = member.watch(Kv.watch("\0", "\0").setPrevKv(true).setStartRevision(revisions.size()));
+        if (!parsed(next()).getCreated()) throw new IllegalStateException("the watch was not confirmed first");
     }
 
     /** Waits for a revision and returns its events. */
     public List<Event> at(long revision) {
-        while (revisions.size() <= revision) append(receive().getEventsList());
+        while (revisions.size() <= revision) append(parsed(next()).getEventsList());
         return revisions.get(Math.toIntExact(revision));
     }
 
-    /** Waits for a revision and describes its first event as {@link WatchFollower#event} does. */
+    /** Reads events until the member ends the watch, as it does by dying. */
+    public void followToEnd() {
+        for (Outcome next = next(); !(next instanceof Outcome.End); next = next()) append(parsed(next).getEventsList());
+    }
+
+    /** Waits for a revision and describes its first event, as {@code key=value} or {@code key deleted}. */
     public String text(long revision) {
-        return at(revision).stream().findFirst().map(WatchFollower::text).orElse("nothing");
+        if (at(revision).isEmpty()) return "nothing";
+        Event first = at(revision).getFirst();
+        String change = first.getType() == Event.EventType.PUT ? "=" + first.getKv().getValue().toStringUtf8() : " deleted";
+        return first.getKv().getKey().toStringUtf8() + change;
     }
 
     private void append(List<Event> events) {
@@ -67,8 +67,11 @@ public final class EventLog {
         }
     }
 
-    private WatchResponse receive() {
-        Outcome next = Objects.requireNonNull(watch).receive(EVENT_MAX);
+    private Outcome next() {
+        return Objects.requireNonNull(watch).receive(EVENT_MAX);
+    }
+
+    private WatchResponse parsed(Outcome next) {
         if (!(next instanceof Outcome.Message(byte[] bytes))) {
             throw new IllegalStateException("watching for revision " + revisions.size() + ": " + next);
         }

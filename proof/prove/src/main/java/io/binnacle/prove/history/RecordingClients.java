@@ -96,7 +96,7 @@ public final class RecordingClients {
         return List.copyOf(refusals);
     }
 
-    /** Whether an event, as formatted by {@link WatchFollower}, concerns a key that these clients use. */
+    /** Whether an event, as formatted by {@link EventLog#text}, concerns a key that these clients use. */
     static boolean isEvent(String event) {
         return EVENT.matcher(event).matches();
     }

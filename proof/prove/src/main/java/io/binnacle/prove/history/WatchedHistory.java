@@ -44,7 +44,7 @@ public final class WatchedHistory {
 
     /**
      * Describes any violation, or returns empty. {@code events} supplies the event for each revision up to the last, as
-     * {@link WatchFollower#event} does.
+     * {@link EventLog#text} does.
      */
     public Optional<String> wrong(LongFunction<String> events, long last) {
         for (long revision = 1; revision <= last; revision++) {
@@ -94,7 +94,7 @@ public final class WatchedHistory {
         };
     }
 
-    /** The event for a change, as formatted by {@link WatchFollower}. */
+    /** The event for a change, as formatted by {@link EventLog#text}. */
     public static String event(Operation.Input input) {
         return switch (input) {
             case Operation.Put(String key, String value) -> key + "=" + value;

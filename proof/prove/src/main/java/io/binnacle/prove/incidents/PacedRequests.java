@@ -1,19 +1,18 @@
 package io.binnacle.prove.incidents;
 
+import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Acknowledged;
 import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 
 /**
  * Sends fifty requests a second to the members in turn, without waiting for responses: puts of new keys, and reads of
@@ -37,7 +36,7 @@ final class PacedRequests implements AutoCloseable {
     private static final int UNAVAILABLE = 14;
 
     /** A request that has ended. */
-    record Request(int number, long sentNanos, long endedNanos, boolean put, Result result) {}
+    record Request( long sentNanos, long endedNanos, boolean put, Result result) {}
 
     enum Result {
         DONE,
@@ -49,6 +48,7 @@ final class PacedRequests implements AutoCloseable {
 
     private final List<EtcdClient> members;
     private final Queue<Request> ended = new ConcurrentLinkedQueue<>();
+    private final Acknowledged written = new Acknowledged(PREFIX);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Thread pacer;
     private volatile boolean stopping;
@@ -79,6 +79,7 @@ final class PacedRequests implements AutoCloseable {
             CallResult<?> answer = put ? member.put(PREFIX + number, "v") : member.get(KNOWN_KEY);
             boolean late = System.nanoTime() - sent > DEADLINE.toNanos();
             if (!(answer instanceof CallResult.Failed<?> failed)) {
+                if (answer.orThrow() instanceof PutResponse done) written.add(PREFIX + number, done);
                 result = answer.orThrow() instanceof RangeResponse read && !isRight(read)
                         ? Result.WRONG
                         : late ? Result.LATE : Result.DONE;
@@ -87,7 +88,7 @@ final class PacedRequests implements AutoCloseable {
             if (late || (failed.code() != UNAVAILABLE && !failed.message().contains("for learner"))) break;
             member.reconnect();
         }
-        return new Request(number, sent, System.nanoTime(), put, result);
+        return new Request( sent, System.nanoTime(), put, result);
     }
 
     static boolean isRight(RangeResponse read) {
@@ -140,7 +141,7 @@ final class PacedRequests implements AutoCloseable {
     Duration outage(long sinceNanos) {
         long last = sinceNanos;
         long nanos = 0;
-        for (long time : acknowledged().stream()
+        for (long time : ended.stream().filter(each -> each.put() && each.result() != Result.FAILED)
                 .mapToLong(Request::endedNanos)
                 .filter(time -> time - sinceNanos > 0)
                 .sorted()
@@ -153,29 +154,9 @@ final class PacedRequests implements AutoCloseable {
         return Duration.ofNanos(nanos + (lastSent - last > GAP_MAX.toNanos() ? lastSent - last : 0));
     }
 
-    private List<Request> acknowledged() {
-        return ended.stream()
-                .filter(each -> each.put() && each.result() != Result.FAILED)
-                .toList();
-    }
-
     /** How many acknowledged puts at least one of these members lacks. Call after {@link #stop}. */
     long lost(List<EtcdClient> serving) {
-        Set<String> lost = new HashSet<>();
-        for (EtcdClient member : serving) {
-            var all = Kv.get(PREFIX)
-                    .setRangeEnd(Kv.bytes(PREFIX + "~"))
-                    .setKeysOnly(true)
-                    .build();
-            Set<String> present = EtcdClient.await("the load's keys", () -> member.range(all)).getKvsList().stream()
-                    .map(pair -> pair.getKey().toStringUtf8())
-                    .collect(Collectors.toSet());
-            acknowledged().stream()
-                    .map(each -> PREFIX + each.number())
-                    .filter(key -> !present.contains(key))
-                    .forEach(lost::add);
-        }
-        return lost.size();
+        return serving.stream().flatMap(member -> written.lost(member).stream()).distinct().count();
     }
 
     /** Sends no more, and waits for what was sent. */

@@ -2,17 +2,16 @@ package io.binnacle.prove.incidents;
 
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.Member;
-import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.Membership;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.incidents.Incident.Trait;
 import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.RealEtcd;
-import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.SlowSync;
 import io.binnacle.prove.process.StartFailure;
@@ -40,15 +39,12 @@ final class Scene implements AutoCloseable {
     static final int QUOTA_BYTES = 32 << 20;
     static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private static final Duration RESTART_PAUSE = Duration.ofSeconds(2);
-
     private final Path directory;
     private final ServerCommand server;
     private final List<ServerCommand> commands;
     private final Cluster cluster;
     private final Membership membership;
     private final Set<Integer> writtenOff = new TreeSet<>();
-    private final long[] launchedNanos = new long[MEMBERS];
     private final ExecutorService badClients = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicBoolean badClientsRun = new AtomicBoolean(true);
     private int steps;
@@ -115,7 +111,7 @@ final class Scene implements AutoCloseable {
     }
 
     SlowSync disk(int member) {
-        return new SlowSync(Repository.root(), directory.resolve("delay" + member));
+        return SlowSync.of(directory.resolve("m" + member));
     }
 
     /** Expects nothing more of a member whose hardware is gone, except that it keeps no client waiting. */
@@ -125,22 +121,17 @@ final class Scene implements AutoCloseable {
 
     /** Starts a member, which the supervisor then keeps running. */
     void launch(int member) {
-        launchedNanos[member] = System.nanoTime();
         cluster.launch(member, commands.get(member));
     }
 
     /** Starts a member, and waits until it serves. */
     void start(int member, String... flags) throws StartFailure {
-        cluster.startWith(member, commands.get(member), List.of(flags));
-        client(member).reconnect();
+        cluster.start(member, commands.get(member), flags);
     }
 
     /** Restarts the members that have exited, as systemd and the kubelet do. */
     void supervise() {
-        for (int member : cluster.running()) {
-            boolean rested = System.nanoTime() - launchedNanos[member] > RESTART_PAUSE.toNanos();
-            if (cluster.process(member).exit() != null && (rested || launchedNanos[member] == 0)) launch(member);
-        }
+        cluster.nodes().forEach(Node::supervise);
     }
 
     /** Waits for this long, and meanwhile restarts the members that exit. */
@@ -205,7 +196,7 @@ final class Scene implements AutoCloseable {
                 return "m" + member + " has no status";
             if (status.getErrorsCount() > 0) return "m" + member + " reports " + status.getErrorsList();
             revision = Math.min(revision, status.getHeader().getRevision());
-            List<Member> listed = members(member);
+            List<Member> listed = cluster.node(member).members();
             Set<String> voters = listed.stream()
                     .filter(each -> !each.getIsLearner())
                     .map(each -> each.getPeerURLs(0))
@@ -222,16 +213,10 @@ final class Scene implements AutoCloseable {
         return hashes.size() == 1 ? "" : "the hashes differ";
     }
 
-    private List<Member> members(int member) {
-        return client(member).members() instanceof CallResult.Done<MemberListResponse>(var list)
-                ? list.getMembersList()
-                : List.of();
-    }
-
     /** Whether the observer reports a leader other than this member. */
     boolean isDeposed(int member, int observer) {
         return client(observer).status() instanceof CallResult.Done<StatusResponse>(var status)
-                && members(observer).stream()
+                && cluster.node(observer).members().stream()
                         .anyMatch(each -> each.getID() == status.getLeader()
                                 && !each.getName().equals("m" + member));
     }

@@ -79,10 +79,10 @@ final class SpaceIncidents {
 
     /** One connection to the leader lists 4 MB and writes, many calls at a time. */
     private static void flood(Scene scene) {
-        RangeRequest list = Kv.get(PREFIX).setRangeEnd(Kv.bytes(PREFIX + "~")).build();
+        RangeRequest list = Kv.prefix(PREFIX).build();
         EtcdClient client = scene.client(0);
         for (int call = 0; call < FLOOD_CALLS; call++) {
-            scene.repeatRequest(() -> client.call("/etcdserverpb.KV/Range", list, Empty.parser()));
+            scene.repeatRequest(() -> client.call( list, Empty.parser()));
             // An empty deletion goes through the log, but does not fill the database.
             scene.repeatRequest(() -> client.delete(Kv.delete(PREFIX + "absent").build()));
         }

@@ -146,9 +146,7 @@ public final class DefragKillProof {
     }
 
     private void check(Path database) {
-        tools.bbolt()
-                .ifPresent(
-                        bbolt -> ToolRun.of(bbolt, "check", database.toString()).output());
+        tools.checkPages(database);
         ToolRun.of(tools.utl(), "hashkv", database.toString(), "-w", "json").output();
     }
 

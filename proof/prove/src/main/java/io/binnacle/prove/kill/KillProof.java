@@ -1,10 +1,10 @@
 package io.binnacle.prove.kill;
 
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.history.EventLog;
 import io.binnacle.prove.history.Operation;
 import io.binnacle.prove.history.RecordingClients;
 import io.binnacle.prove.history.Store;
-import io.binnacle.prove.history.WatchFollower;
 import io.binnacle.prove.history.WatchedHistory;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -48,7 +48,7 @@ public final class KillProof {
         ServerProcess server = ServerProcess.start(command, setup);
         try {
             Random random = new Random(seed);
-            WatchFollower watcher = new WatchFollower(2); // the first change to an empty store has revision 2
+            EventLog watcher = new EventLog();
             for (int round = 1; round <= kills; round++) {
                 Store before;
                 try (EtcdClient probe = new EtcdClient(setup.clientAddress(), "")) {
@@ -72,15 +72,16 @@ public final class KillProof {
         return operations;
     }
 
-    private List<Operation> load(ServerProcess server, WatchFollower watcher, Random random, int round, long seen) {
+    private List<Operation> load(ServerProcess server, EventLog watcher, Random random, int round, long seen) {
         EtcdClient client = new EtcdClient(setup.clientAddress(), "");
         EtcdClient watching = new EtcdClient(setup.clientAddress(), "");
         try {
             RecordingClients clients = new RecordingClients(client);
             List<Throwable> trouble = new ArrayList<>();
+            watcher.resume(watching);
             Thread follower = Thread.ofVirtual()
                     .uncaughtExceptionHandler((_, e) -> trouble.add(e))
-                    .start(() -> watcher.follow(watching, Long.MAX_VALUE));
+                    .start(watcher::followToEnd);
             clients.start(CLIENTS, seed + round);
             Thread maintenance = Thread.ofVirtual()
                     .uncaughtExceptionHandler((_, e) -> trouble.add(e))
@@ -111,7 +112,7 @@ public final class KillProof {
         DefragKillProof.defragmentUntilGone(client);
     }
 
-    private Optional<String> verify(Store before, List<Operation> history, WatchFollower watcher) {
+    private Optional<String> verify(Store before, List<Operation> history, EventLog watcher) {
         List<Operation> all = new ArrayList<>(history);
         operations += history.size();
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
@@ -119,23 +120,26 @@ public final class KillProof {
             long call = System.nanoTime();
             Store after = RecordingClients.store(client);
             all.addAll(RecordingClients.asReads(after, call, System.nanoTime()));
-            watcher.follow(client, after.revision());
-            Optional<String> unseen = unseen(history, watcher);
-            watcher.forgetBefore(after.revision());
+            watcher.resume(client);
+            for (long revision = before.revision() + 1; revision <= after.revision(); revision++) {
+                if (watcher.at(revision).size() != 1) return Optional.of("one write caused " + watcher.at(revision));
+            }
+            Optional<String> unseen = unseen(history, watcher, after.revision());
             if (unseen.isPresent()) return unseen;
         }
         return WatchedHistory.judge(all, before);
     }
 
     /** Checks that every acknowledged change produced an event at its revision. */
-    private static Optional<String> unseen(List<Operation> history, WatchFollower watcher) {
+    private static Optional<String> unseen(List<Operation> history, EventLog watcher, long newest) {
         for (Operation operation : history) {
             Operation.Output output = operation.output();
             if (output == null || !output.changed()) continue;
             String expected = WatchedHistory.event(operation.input());
-            if (!expected.isEmpty() && !expected.equals(watcher.event(output.revision()))) {
+            String seen = output.revision() > newest ? "nothing" : watcher.text(output.revision());
+            if (!expected.isEmpty() && !expected.equals(seen)) {
                 return Optional.of("acknowledged " + expected + " at revision " + output.revision()
-                        + ", the watcher saw " + watcher.event(output.revision()));
+                        + ", the watcher saw " + seen);
             }
         }
         return Optional.empty();

@@ -69,11 +69,11 @@ final class Api {
     }
 
     JsonNode get(String path) {
-        return Patience.success(path, () -> tryGet(path)).json();
+        return Https.success(path, () -> tryGet(path)).json();
     }
 
     JsonNode apply(String path, String object) {
-        return Patience.success(path, () -> tryApply(path, object)).json();
+        return Https.success(path, () -> tryApply(path, object)).json();
     }
 
     static long version(JsonNode object) {

@@ -15,7 +15,7 @@ final class Backups {
         long written = Api.version(
                 plane.live().apply(Api.DEFAULT_NAMESPACE + "secrets/saved", "{apiVersion: v1, kind: Secret}"));
         backUp.run();
-        Patience.until(
+        Waiting.patiently(
                 "a full snapshot",
                 () -> !host.run("find /var/lib/etcdbrctl -name 'Full-*.gz'").isEmpty());
         Waiting.until(

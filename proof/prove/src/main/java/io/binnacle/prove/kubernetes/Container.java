@@ -60,7 +60,7 @@ final class Container {
         if (!process.waitFor(pod.grace())) {
             fault("outlasted its grace period");
             process.destroyForcibly();
-            Patience.until("the end of " + pod.name(), () -> !process.isAlive());
+            Waiting.patiently("the end of " + pod.name(), () -> !process.isAlive());
         }
         Kubelet.log("stopped " + pod.image());
     }

@@ -2,6 +2,7 @@ package io.binnacle.prove.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.prove.process.Texts;
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +85,7 @@ final class ControlPlane {
                 host.run("ls " + Kubelet.MANIFESTS + "/*.yaml").lines().toList()) {
             JsonNode mirror = new StaticPod(Texts.yaml(host.read(file))).mirror(node);
             String hash = "/metadata/annotations/kubernetes.io~1config.hash";
-            Patience.until(
+            Waiting.patiently(
                     Api.name(mirror),
                     () -> api.get(Api.SYSTEM_PODS + "/" + Api.name(mirror))
                             .at(hash)
@@ -105,7 +106,7 @@ final class ControlPlane {
                 metadata: {labels: {app: web}}
                 spec: {containers: [{name: web, image: "web:%d"}]}
             """.formatted(replicas, ++release));
-        Patience.until("the rollout of release " + release, () -> {
+        Waiting.patiently("the rollout of release " + release, () -> {
             retryAbandonedPods();
             JsonNode status = live.get(DEPLOYMENT).path("status");
             return status.path("observedGeneration").equals(applied.at("/metadata/generation"))

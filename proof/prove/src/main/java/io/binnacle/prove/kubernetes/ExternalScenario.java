@@ -1,6 +1,7 @@
 package io.binnacle.prove.kubernetes;
 
 import io.binnacle.base.Check;
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ final class ExternalScenario {
 
     /** Without a quorum, nothing may be written or read as current. */
     private void requireRefusal() {
-        Patience.until("all members to miss the leader", () -> hosts.stream().noneMatch(members::knowsLeader));
+        Waiting.patiently("all members to miss the leader", () -> hosts.stream().noneMatch(members::knowsLeader));
         Api api = plane.live();
         String secrets = Api.DEFAULT_NAMESPACE + "secrets?timeout=5s";
         for (Https.Reply reply :

@@ -1,5 +1,6 @@
 package io.binnacle.prove.kubernetes;
 
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.util.Locale;
 
@@ -44,7 +45,7 @@ final class FiguresScenario {
 
     private static void timeList(String what, Api api, String query) {
         String path = Api.DEFAULT_NAMESPACE + query;
-        Patience.until(what, () -> api.get(path).path("items").size() == PODS);
+        Waiting.patiently(what, () -> api.get(path).path("items").size() == PODS);
         Timing.report(what, LISTS, () -> {}, () -> api.tryGet(path).required(what));
     }
 }

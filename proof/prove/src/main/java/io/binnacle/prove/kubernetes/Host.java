@@ -4,6 +4,7 @@ import io.binnacle.base.Check;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class Host {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        Patience.until("systemd on " + name, () -> {
+        Waiting.patiently("systemd on " + name, () -> {
             Check.that(unshare.isAlive(), name + " did not boot: " + Texts.read(log));
             return unshare.children().anyMatch(child -> Files.exists(file(child, "/run/systemd/private")));
         });
@@ -119,6 +120,6 @@ final class Host {
     /** Ends all processes at once. */
     void kill() {
         init.destroyForcibly();
-        Patience.until("the end of " + name, () -> !unshare.isAlive());
+        Waiting.patiently("the end of " + name, () -> !unshare.isAlive());
     }
 }

@@ -3,6 +3,7 @@ package io.binnacle.prove.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.prove.process.Texts;
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** An HTTP client for which a server that is away is an ordinary reply. Thread-safe. */
 final class Https {
@@ -63,6 +65,11 @@ final class Https {
                 Texts.write(directory.resolve("tls.key"), key).toString(),
                 Texts.write(directory.resolve("ca.crt"), authority).toString(),
                 false));
+    }
+
+    /** Repeats a request until it succeeds. */
+    static Reply success(String what, Supplier<Reply> request) {
+        return Waiting.patiently(what, request, reply -> reply.ok() || reply.isMalformed()).required(what);
     }
 
     /** A body is JSON, except for PATCH, which is Kubernetes' server-side apply. */

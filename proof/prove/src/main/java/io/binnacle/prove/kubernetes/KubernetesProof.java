@@ -66,7 +66,7 @@ public final class KubernetesProof {
         Process process = new ProcessBuilder(command).inheritIO().start();
         Runnable end = () -> {
             process.children().forEach(ProcessHandle::destroyForcibly);
-            Patience.until("the end of all hosts", () -> !process.isAlive());
+            Waiting.patiently("the end of all hosts", () -> !process.isAlive());
             ToolRun.of("find", group.toString(), "-type", "d", "-delete");
         };
         Runtime.getRuntime().addShutdownHook(new Thread(end));

@@ -2,6 +2,7 @@ package io.binnacle.prove.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Check;
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class Members {
     /** Waits until one of the hosts leads. */
     Host leader(List<Host> hosts) {
         List<Host> leaders = new ArrayList<>();
-        Patience.until(
+        Waiting.patiently(
                 "a leader",
                 () -> leaders.addAll(hosts.stream().filter(this::leads).toList()));
         return leaders.getFirst();
@@ -79,14 +80,14 @@ final class Members {
     }
 
     void compact(Host host, long revision) {
-        Patience.until("the compaction to " + revision, () -> {
+        Waiting.patiently("the compaction to " + revision, () -> {
             Https.Reply reply = tryCall(host, "kv/compaction", "{\"revision\": " + revision + "}");
             return reply.ok() || reply.body().contains("has been compacted");
         });
     }
 
     void requireEqualHashes(List<Host> hosts) {
-        Patience.until("hashes after the same compaction", () -> {
+        Waiting.patiently("hashes after the same compaction", () -> {
             JsonNode revision =
                     call(hosts.getFirst(), "maintenance/status", "{}").requiredAt("/header/revision");
             List<JsonNode> hashes = hosts.stream()
@@ -110,12 +111,12 @@ final class Members {
     }
 
     private String metrics(Host host) {
-        return Patience.success("metrics", () -> https.send("GET", url(host.address(), "/metrics"), "", CALL_MAX))
+        return Https.success("metrics", () -> https.send("GET", url(host.address(), "/metrics"), "", CALL_MAX))
                 .body();
     }
 
     private JsonNode call(Host host, String method, String request) {
-        return Patience.success(method + " on " + host.name(), () -> tryCall(host, method, request))
+        return Https.success(method + " on " + host.name(), () -> tryCall(host, method, request))
                 .json();
     }
 

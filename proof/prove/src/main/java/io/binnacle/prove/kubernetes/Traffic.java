@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Check;
 import io.binnacle.prove.process.Loop;
 import io.binnacle.prove.process.Texts;
+import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -113,12 +114,12 @@ final class Traffic implements AutoCloseable {
 
     /** Checks that a paged list from each server is fresh, and equals what the watch says of that version. */
     void checkLists(List<Api> servers) {
-        Patience.until("lists that the watch has followed", () -> {
+        Waiting.patiently("lists that the watch has followed", () -> {
             long known = ledger.position();
             return servers.stream().map(this::list).toList().stream().allMatch(listing -> {
                 Check.that(listing.version >= known, "a list is older than " + known + ": " + listing);
                 Check.that(listing.state.getOrDefault("lasting", 0L) == lastingVersion, "an untouched object is gone");
-                Patience.until("the watch of " + kind.path, () -> ledger.position() >= listing.version);
+                Waiting.patiently("the watch of " + kind.path, () -> ledger.position() >= listing.version);
                 return ledger.checkList(listing.version, listing.state);
             });
         });
@@ -127,7 +128,7 @@ final class Traffic implements AutoCloseable {
     /** Waits until the store refuses to list this version. */
     static void awaitCompacted(Api api, long version) {
         String query = Kind.UNCACHED.query("resourceVersionMatch=Exact&resourceVersion=" + version);
-        Patience.until(
+        Waiting.patiently(
                 "the refusal of a compacted list", () -> api.tryGet(query).status() == GONE);
     }
 

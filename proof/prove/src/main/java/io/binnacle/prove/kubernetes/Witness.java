@@ -2,6 +2,7 @@ package io.binnacle.prove.kubernetes;
 
 import io.binnacle.base.Check;
 import io.binnacle.prove.process.Loop;
+import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ final class Witness implements AutoCloseable {
         Api api = plane.live();
         // An API server stays in this list by a lease of the store, which must expire if it dies.
         List<String> alive = plane.hosts().stream().map(Host::address).sorted().toList();
-        Patience.until(
+        Waiting.patiently(
                 "the service to list exactly " + alive,
                 () -> api.get(Api.DEFAULT_NAMESPACE + "endpoints/kubernetes").findValuesAsText("ip").stream()
                         .sorted()
@@ -99,7 +100,7 @@ final class Witness implements AutoCloseable {
     }
 
     private static void awaitRenewal(Api api, String lease, Instant since) {
-        Patience.until(
+        Waiting.patiently(
                 "the renewal of " + lease,
                 () -> Instant.parse(api.get(lease).at("/spec/renewTime").asText())
                         .isAfter(since));

@@ -2,8 +2,8 @@ package io.binnacle.prove.move;
 
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
-import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Http1;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The commands of {@code docs/operations/migration.md}, run with our tools inside this JVM. Not thread-safe. */
@@ -54,8 +53,7 @@ final class Runbook {
     /** Waits until every member reports this cluster version, such as {@code 3.6}. */
     void awaitClusterVersion(String version) {
         for (int member : cluster.running()) {
-            poll(
-                    "cluster version " + version + " at m" + member,
+            Waiting.answer("cluster version " + version + " at m" + member, STEP_MAX, BETWEEN,
                     () -> get(member, "/version"),
                     text -> text.contains("\"etcdcluster\":\"" + version + "."));
         }
@@ -85,15 +83,7 @@ final class Runbook {
     }
 
     private void await(String command, Predicate<ToolRun> done) {
-        poll("etcdctl " + command, () -> ctl(command), done);
-    }
-
-    private static <T> void poll(String what, Supplier<T> ask, Predicate<T> done) {
-        long end = System.nanoTime() + STEP_MAX.toNanos();
-        for (T last = ask.get(); !done.test(last); last = ask.get()) {
-            if (System.nanoTime() > end) throw new IllegalStateException("timed out on " + what + ": " + last);
-            Waiting.pause(BETWEEN);
-        }
+        Waiting.answer("etcdctl " + command, STEP_MAX, BETWEEN, () -> ctl(command), done);
     }
 
     private ToolRun ctl(String command) {

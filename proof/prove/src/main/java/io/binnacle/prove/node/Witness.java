@@ -3,7 +3,7 @@ package io.binnacle.prove.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Check;
 import io.binnacle.prove.process.Loop;
-import io.binnacle.prove.kubernetes.Patience;
+import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -66,7 +66,7 @@ final class Witness implements AutoCloseable {
     /** Checks that writes go on, that each pod has all of them, and that there is one cluster id and one hash. */
     String check(List<Pod> pods) {
         int before = acknowledged.size();
-        Patience.until("more writes", () -> acknowledged.size() > before + pods.size());
+        Waiting.patiently("more writes", () -> acknowledged.size() > before + pods.size());
         Map<String, Long> promised = Map.copyOf(acknowledged);
         String range = "{'key': '%s', 'range_end': '%s'}".formatted(JsonClient.base64("w"), JsonClient.base64("x"));
         String newest = "{'revision': " + Collections.max(promised.values()) + "}";

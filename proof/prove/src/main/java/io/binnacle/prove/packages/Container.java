@@ -5,15 +5,12 @@ import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A container, which may be started several times. */
 record Container(Podman podman, String id) {
-    static final Duration WAIT_MAX = Duration.ofMinutes(5);
-    static final Duration BETWEEN = Duration.ofMillis(250);
 
     ToolRun attempt(String... command) {
         return podman.attempt(
@@ -29,8 +26,7 @@ record Container(Podman podman, String id) {
     }
 
     void await(String script) {
-        Waiting.until(
-                script, WAIT_MAX, BETWEEN, () -> attempt("sh", "-c", script).exit() == 0);
+        Waiting.patiently(script, () -> attempt("sh", "-c", script).exit() == 0);
     }
 
     /** Runs the container's command to its successful end. */
@@ -50,7 +46,7 @@ record Container(Podman podman, String id) {
     }
 
     void awaitMember(long earlierStarts) {
-        Waiting.until("the member", WAIT_MAX, BETWEEN, () -> timesReady() > earlierStarts || !isRunning());
+        Waiting.patiently("the member", () -> timesReady() > earlierStarts || !isRunning());
         Claim.that(isRunning(), "the member has ended:\n" + log());
     }
 

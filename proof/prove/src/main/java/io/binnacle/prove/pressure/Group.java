@@ -1,8 +1,8 @@
 package io.binnacle.prove.pressure;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.base.Relay;
-import io.binnacle.base.Relay.Speed;
+import io.binnacle.base.TcpRelay;
+import io.binnacle.base.TcpRelay.Speed;
 import io.binnacle.prove.pressure.Role.Access;
 import io.binnacle.prove.pressure.Role.Pace;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class Group implements AutoCloseable {
     private static final ByteString NOISE = noise();
 
     private final List<Connection> connections = new ArrayList<>();
-    private final @Nullable Relay link;
+    private final @Nullable TcpRelay link;
     private final boolean paused;
     private final long readsFromNanos;
 
@@ -47,9 +47,9 @@ final class Group implements AutoCloseable {
         }
     }
 
-    private static Relay slowLink(InetSocketAddress server, Duration slow) throws IOException {
+    private static TcpRelay slowLink(InetSocketAddress server, Duration slow) throws IOException {
         long fastFromNanos = System.nanoTime() + slow.toNanos();
-        return new Relay(server.getPort()).atSpeed(() -> System.nanoTime() < fastFromNanos ? Speed.SLOW : Speed.FULL);
+        return new TcpRelay(server.getPort()).atSpeed(() -> System.nanoTime() < fastFromNanos ? Speed.SLOW : Speed.FULL);
     }
 
     Connection connection(int client) {

@@ -8,7 +8,7 @@ sealed interface Role {
     /** How clients take their responses. All read at full speed in the end, so that a seed stays short. */
     enum Pace {
         FAST,
-        /** Through a {@code Relay}. */
+        /** Through a {@code TcpRelay}. */
         SLOW,
         /** The same, but for longer than any patience of a member's. */
         LASTINGLY_SLOW,

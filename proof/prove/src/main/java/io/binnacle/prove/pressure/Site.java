@@ -8,7 +8,7 @@ import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.MemoryCgroup;
 import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerLog;
+import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class Site implements AutoCloseable {
     private static final int LOG_LINES_SHOWN = 5;
     private static final Pattern SLOW_CALL = Pattern.compile("took too long|request stats");
 
-    private record Running(String name, ProcessHandle process, ServerLog log, MemoryCgroup group) {}
+    private record Running(String name, ServerProcess process, MemoryCgroup group) {}
 
     private final ServerCommand server;
     private final Hardware hardware;
@@ -47,13 +47,12 @@ final class Site implements AutoCloseable {
         while (members.size() < (route == Route.FOLLOWER ? 3 : 1)) members.add(confined());
         cluster = Cluster.found(directory, members, List.of());
         for (int member = 0; member < members.size(); member++) {
-            var process = cluster.process(member);
-            running.add(new Running("m" + member, process.handle(), process.log(), groups.get(member)));
+            running.add(new Running("m" + member, cluster.process(member), groups.get(member)));
         }
         entrance = cluster.address((cluster.awaitLeader() + 1) % members.size());
         if (route == Route.PROXY) {
             proxy = ProxyProcess.start(confined(), entrance);
-            running.add(new Running("the proxy", proxy.handle(), proxy.log(), groups.getLast()));
+            running.add(new Running("the proxy", proxy.process(), groups.getLast()));
             entrance = proxy.address();
         }
         return new InetSocketAddress(
@@ -71,14 +70,14 @@ final class Site implements AutoCloseable {
     }
 
     boolean isRunning() {
-        return running.stream().allMatch(each -> each.process.isAlive());
+        return running.stream().allMatch(each -> each.process.exit() == null);
     }
 
     /** Why the site no longer serves a new client, or empty if it does. */
     Optional<String> outage() throws IOException {
         for (Running each : running) {
             if (each.group.hasKilled()) return Optional.of(each.name + " was killed for its memory");
-            if (!each.process.isAlive()) return Optional.of(each.name + " exited:\n" + each.log.tail(LOG_LINES_SHOWN));
+            if (each.process.exit() != null) return Optional.of(each.name + " exited:\n" + each.process.log().tail(LOG_LINES_SHOWN));
         }
         try (EtcdClient client = new EtcdClient(entrance, "")) {
             return client.get("afterwards") instanceof CallResult.Failed<?> failed
@@ -90,7 +89,7 @@ final class Site implements AutoCloseable {
     /** Whether a process of Binnacle has closed a connection for lack of room. */
     boolean hasEvicted() {
         return running.stream()
-                .flatMap(each -> each.log.lines().stream())
+                .flatMap(each -> each.process.log().lines().stream())
                 .anyMatch(line -> line.contains("unread responses; closing a connection"));
     }
 
@@ -98,7 +97,7 @@ final class Site implements AutoCloseable {
     String warnings() {
         StringBuilder text = new StringBuilder();
         for (Running each : running) {
-            List<String> lines = each.log.lines().stream()
+            List<String> lines = each.process.log().lines().stream()
                     .dropWhile(line -> !line.contains("serving client traffic") && !line.contains("started gRPC proxy"))
                     .filter(line -> !line.contains("\"level\":\"info\"")
                             && !SLOW_CALL.matcher(line).find())
@@ -112,10 +111,7 @@ final class Site implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (proxy != null) {
-            proxy.handle().destroyForcibly();
-            proxy.close();
-        }
+        if (proxy != null) proxy.process().kill();
         if (cluster != null) cluster.close();
         for (MemoryCgroup group : groups) group.close();
     }

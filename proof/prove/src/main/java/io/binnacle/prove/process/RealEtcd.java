@@ -53,10 +53,14 @@ public record RealEtcd(String version, Path directory) {
         return directory.resolve("etcdutl").toString();
     }
 
-    /** The path of {@code bbolt}, which checks a database file; older builds of the tools lack it. */
-    public Optional<String> bbolt() {
+    /** Runs {@code bbolt check} on a database file. Older builds of the tools lack it, which only CI minds. */
+    public void checkPages(Path database) {
         Path tool = directory.resolve("bbolt");
-        return Files.isExecutable(tool) ? Optional.of(tool.toString()) : Optional.empty();
+        if (Files.isExecutable(tool)) {
+            ToolRun.of(tool.toString(), "check", database.toString()).output();
+        } else if (Repository.mustNotSkip()) {
+            throw new IllegalStateException("bbolt is not among the built tools; run proof/interop/build");
+        }
     }
 
     /** Runs its {@code etcdctl}, which must succeed, and returns the output. */

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 public final class ServerLog {
     private static final int LINES_MAX = 4000;
     private static final long END_SECONDS_MAX = 5;
+    private static final Duration LINE_MAX = Duration.ofMinutes(1);
 
     private final Deque<String> lines = new ArrayDeque<>(); // guarded by itself; at most LINES_MAX
     private final CompletableFuture<String> ready = new CompletableFuture<>();
@@ -96,6 +97,11 @@ public final class ServerLog {
     /** Whether any retained line contains the text. */
     public boolean contains(String text) {
         return lines().stream().anyMatch(line -> line.contains(text));
+    }
+
+    /** Waits for a line with this text. A member queues its lines, so an answer can overtake one. */
+    public void await(String text) {
+        Waiting.until(text, LINE_MAX, () -> contains(text));
     }
 
     /** How many retained lines contain the text. */

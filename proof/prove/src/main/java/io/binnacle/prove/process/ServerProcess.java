@@ -1,5 +1,6 @@
 package io.binnacle.prove.process;
 
+import io.binnacle.base.Check;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,11 +22,14 @@ public final class ServerProcess implements RunningServer {
     private static final Duration STOP_MAX = Duration.ofSeconds(30);
 
     private final ServerCommand command;
-    private final ServerSetup setup;
+    
+    /** Null for a proxy. */
+    private final @Nullable ServerSetup setup;
+
     private final Process process;
     private final ServerLog log;
 
-    private ServerProcess(ServerCommand command, ServerSetup setup, Process process, ServerLog log) {
+    private ServerProcess(ServerCommand command, @Nullable ServerSetup setup, Process process, ServerLog log) {
         this.command = command;
         this.setup = setup;
         this.process = process;
@@ -50,8 +54,19 @@ public final class ServerProcess implements RunningServer {
 
     /** The same, with another target for its output. {@link #log} stays empty unless that is a pipe. */
     public static ServerProcess launch(ServerCommand command, ServerSetup setup, ProcessBuilder.Redirect output) {
+        return launch(command, setup, setup.arguments(), output);
+    }
+
+    /** Starts a server that is no member, and waits until it serves. */
+    static ServerProcess startOther(ServerCommand command, List<String> arguments) throws StartFailure {
+        ServerProcess server = launch(command, null, arguments, ProcessBuilder.Redirect.PIPE);
+        server.requireReady(READY_MAX);
+        return server;
+    }
+
+    private static ServerProcess launch(ServerCommand command, @Nullable ServerSetup setup, List<String> arguments, ProcessBuilder.Redirect output) {
         List<String> line = new ArrayList<>(command.command());
-        line.addAll(setup.arguments());
+        line.addAll(arguments);
         ProcessBuilder builder =
                 new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output);
         ToolRun.cleanEnvironment(builder);
@@ -147,7 +162,7 @@ public final class ServerProcess implements RunningServer {
     }
 
     public ServerSetup setup() {
-        return setup;
+        return Check.present(setup);
     }
 
     public ServerCommand command() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One member's data directory, listen addresses and identity.
@@ -91,7 +92,7 @@ public record ServerSetup(
                 "--initial-cluster-state=" + state,
                 "--initial-advertise-peer-urls=" + peerUrl(),
                 "--advertise-client-urls=http://" + clientAddress());
-        return new ServerSetup(dataDir, host, clientPort, peerPort, named, flags);
+        return withIdentity(named);
     }
 
     public String peerUrl() {
@@ -100,6 +101,15 @@ public record ServerSetup(
 
     public ServerSetup withFlags(List<String> others) {
         return new ServerSetup(dataDir, host, clientPort, peerPort, identity, others);
+    }
+
+    /** The same, with further flags, which override the earlier ones. */
+    public ServerSetup plus(List<String> more) {
+        return withFlags(Stream.concat(flags.stream(), more.stream()).toList());
+    }
+
+    public ServerSetup withIdentity(List<String> other) {
+        return new ServerSetup(dataDir, host, clientPort, peerPort, other, flags);
     }
 
     /** {@code host:port} of the client API. */

@@ -12,6 +12,11 @@ import java.time.Duration;
  * @param file holds the current delay, and is read at each sync
  */
 public record SlowSync(Path repository, Path file) {
+    /** The disk of the member with this data directory. */
+    public static SlowSync of(Path dataDir) {
+        return new SlowSync(Repository.root(), dataDir.resolveSibling(dataDir.getFileName() + ".delay"));
+    }
+
     /** The server, with syncs that obey this delay. */
     public ServerCommand wrap(ServerCommand server) {
         return server.under(repository.resolve("proof/interop/slowsync").toString(), file.toString());

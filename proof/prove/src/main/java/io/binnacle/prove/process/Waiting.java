@@ -3,6 +3,8 @@ package io.binnacle.prove.process;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Helpers for waiting on another process. Thread-safe. */
 public final class Waiting {
@@ -20,6 +22,11 @@ public final class Waiting {
         until(what, PATIENCE, BETWEEN_PATIENT, condition);
     }
 
+    /** The same, for an answer. */
+    public static <T> T patiently(String what, Supplier<T> ask, Predicate<T> wanted) {
+        return answer(what, PATIENCE, BETWEEN_PATIENT, ask, wanted);
+    }
+
     /**
      * Polls the condition at short intervals until it holds.
      *
@@ -31,10 +38,16 @@ public final class Waiting {
 
     /** Polls at the given interval, for conditions that are costly to test. */
     public static void until(String what, Duration most, Duration between, BooleanSupplier condition) {
+        answer(what, most, between, condition::getAsBoolean, holds -> holds);
+    }
+
+    /** Asks until the answer is as wanted, and returns that. A timeout shows the last answer. */
+    public static <T> T answer(String what, Duration most, Duration between, Supplier<T> ask, Predicate<T> wanted) {
         long end = System.nanoTime() + most.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new IllegalStateException("timed out after " + most + " waiting for: " + what);
+        for (T last = ask.get(); ; last = ask.get()) {
+            if (wanted.test(last)) return last;
+            if (System.nanoTime() - end > 0) {
+                throw new IllegalStateException("timed out after " + most + " waiting for: " + what + "; got " + last);
             }
             pause(between);
         }

@@ -5,7 +5,6 @@ import io.binnacle.prove.client.Facts;
 import io.binnacle.prove.client.RandomWrites;
 import io.binnacle.prove.cluster.Downgrade;
 import io.binnacle.prove.process.RealEtcd;
-import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -125,12 +124,7 @@ public final class SwapProof {
      */
     private void soundFile(boolean killed) {
         String db = database();
-        Optional<String> bbolt = newer.bbolt();
-        if (bbolt.isPresent()) {
-            ToolRun.of(bbolt.get(), "check", db).output();
-        } else if (Repository.mustNotSkip()) {
-            throw new IllegalStateException("bbolt is not among the built tools; run proof/interop/build");
-        }
+        newer.checkPages(Path.of(db));
         String status =
                 ToolRun.of(newer.utl(), "snapshot", "status", db, "-w", "json").output();
         String hash = ToolRun.of(newer.utl(), "hashkv", db, "-w", "json").output();

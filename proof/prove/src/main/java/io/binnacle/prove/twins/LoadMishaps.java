@@ -1,10 +1,8 @@
 package io.binnacle.prove.twins;
 
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
@@ -25,17 +23,17 @@ final class LoadMishaps {
     private LoadMishaps() {}
 
     /** A follower's disk stalls for longer than a lease lasts whose holder has only that endpoint. */
-    static void stallOne(TwinSite site, List<TwinHost> order, SplittableRandom random)
+    static void stallOne(TwinSite site, List<Node> order, SplittableRandom random)
             throws IOException, TwinSite.Failed {
-        TwinHost leader = site.leader(order);
-        TwinHost victim = site.except(leader).get(random.nextInt(2));
-        var renewal = LeaseKeepAliveRequest.newBuilder().setID(lease(victim, 8)).build();
-        OpenCall holder = victim.client.open("/etcdserverpb.Lease/LeaseKeepAlive");
+        Node leader = site.leader(order);
+        Node victim = site.except(leader).get(random.nextInt(2));
+        byte[] renewal = Kv.renewal(lease(victim, 8));
+        OpenCall holder = victim.client().renewals();
         site.during(1, () -> {}); // etcd renews nothing if the stall catches a commit of its database
         victim.delaySyncs(STALL);
         site.during(14, () -> {
             site.put(leader);
-            holder.send(renewal.toByteArray());
+            holder.send(renewal);
             holder.receive(Duration.ofSeconds(1));
         });
         holder.cancel();
@@ -44,26 +42,22 @@ final class LoadMishaps {
     }
 
     /** All disks stall, as on shared storage. No member could serve a watch better than another. */
-    static void stallAll(TwinSite site, List<TwinHost> order, SplittableRandom random)
+    static void stallAll(TwinSite site, List<Node> order, SplittableRandom random)
             throws IOException, TwinSite.Failed {
-        TwinHost host = order.getFirst();
-        OpenCall watch = host.client.open("/etcdserverpb.Watch/Watch");
-        watch.send(WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Kv.bytes("quiet")))
-                .build()
-                .toByteArray());
+        Node host = order.getFirst();
+        OpenCall watch = host.client().watch(Kv.watch("quiet"));
         site.observe("the watch begins", watch.receive(Duration.ofSeconds(10)) instanceof Outcome.Message);
-        for (TwinHost each : order) each.delaySyncs(STALL);
+        for (Node each : order) each.delaySyncs(STALL);
         site.write(host, random.nextInt(6, 12));
-        for (TwinHost each : order) each.delaySyncs(Duration.ZERO);
+        for (Node each : order) each.delaySyncs(Duration.ZERO);
         site.observe("the watch is open", watch.receive(Duration.ZERO) instanceof Outcome.Silence);
         watch.cancel();
     }
 
     /** The leader's disk is slow for a while, and nobody renews a lease. */
-    static void slowLeader(TwinSite site, List<TwinHost> order, SplittableRandom random)
+    static void slowLeader(TwinSite site, List<Node> order, SplittableRandom random)
             throws IOException, TwinSite.Failed {
-        TwinHost leader = site.leader(order);
+        Node leader = site.leader(order);
         lease(leader, 14);
         site.write(leader, 4);
         leader.delaySyncs(Duration.ofMillis(random.nextInt(100, 200)));
@@ -74,13 +68,13 @@ final class LoadMishaps {
     }
 
     /** The leader dies under writers that wait for the server's own timeout. */
-    static void killLeader(TwinSite site, List<TwinHost> order, SplittableRandom random) throws TwinSite.Failed {
-        TwinHost leader = site.leader(order);
-        List<TwinHost> rest = site.except(leader);
-        TwinHost through = rest.get(random.nextInt(2));
+    static void killLeader(TwinSite site, List<Node> order, SplittableRandom random) throws TwinSite.Failed {
+        Node leader = site.leader(order);
+        List<Node> rest = site.except(leader);
+        Node through = rest.get(random.nextInt(2));
         lease(through, 600);
         site.write(through, 2);
-        try (EtcdClient patient = EtcdClient.impatient(through.address(), Duration.ofSeconds(20));
+        try (EtcdClient patient = through.connect( Duration.ofSeconds(20));
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             patient.awaitReads();
             leader.kill();
@@ -90,36 +84,36 @@ final class LoadMishaps {
             site.leader(rest);
             site.observe("under a new leader", rest);
         }
-        leader.start();
+        site.start(leader);
     }
 
     /** The leader dies while every disk is so slow that a vote takes about an election timeout. */
-    static void electSlowly(TwinSite site, List<TwinHost> order, SplittableRandom random)
+    static void electSlowly(TwinSite site, List<Node> order, SplittableRandom random)
             throws IOException, TwinSite.Failed {
-        TwinHost leader = site.leader(order);
+        Node leader = site.leader(order);
         Duration delay = Duration.ofMillis(random.nextInt(700, 900));
-        for (TwinHost each : order) each.delaySyncs(delay);
+        for (Node each : order) each.delaySyncs(delay);
         leader.kill();
         site.eventually(
-                "a leader is elected", () -> site.except(leader).stream().anyMatch(TwinHost::leads));
-        for (TwinHost each : order) each.delaySyncs(Duration.ZERO);
-        leader.start();
+                "a leader is elected", () -> site.except(leader).stream().anyMatch(Node::leads));
+        for (Node each : order) each.delaySyncs(Duration.ZERO);
+        site.start(leader);
     }
 
     /** The store lives at 85 to 99% of its quota, through a restart, until the operator follows etcd's runbook. */
-    static void fill(TwinSite site, List<TwinHost> order, SplittableRandom random) throws IOException, TwinSite.Failed {
+    static void fill(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed {
         site.withStandby("the operator heeds the status", TwinStandby::heedStatus);
-        TwinHost host = order.getFirst();
+        Node host = order.getFirst();
         String prefix = TwinSite.PREFIX + "large";
-        long wantedBytes = TwinHost.QUOTA_BYTES / 100L * random.nextInt(85, 100);
+        long wantedBytes = TwinSite.QUOTA_BYTES / 100L * random.nextInt(85, 100);
         for (int number = 0;
-                number < TwinHost.QUOTA_BYTES / VALUE_BYTES && host.status().getDbSize() < wantedBytes;
+                number < TwinSite.QUOTA_BYTES / VALUE_BYTES && host.awaitStatus().getDbSize() < wantedBytes;
                 number++) {
-            host.client.put(prefix + number, "x".repeat(VALUE_BYTES));
+            host.client().put(prefix + number, "x".repeat(VALUE_BYTES));
             Waiting.pause(Duration.ofMillis(15)); // the size is that of the last commit
         }
         site.observe("nearly full", order);
-        order.forEach(TwinHost::start);
+        order.forEach(site::start);
         site.observe("restarted", order);
         site.write(host, 3);
         site.observe("still nearly full", order);
@@ -128,21 +122,21 @@ final class LoadMishaps {
                 host,
                 "compaction",
                 "--physical",
-                Long.toString(host.status().getHeader().getRevision()));
+                Long.toString(host.awaitStatus().getHeader().getRevision()));
         site.etcdctl(host, "defrag", "--cluster");
     }
 
     /** Grants a lease, attaches a key, and returns its id. */
-    private static long lease(TwinHost through, int seconds) {
-        long id = EtcdClient.await("a lease", () -> through.client.grant(0, seconds))
+    private static long lease(Node through, int seconds) {
+        long id = EtcdClient.await("a lease", () -> through.client().grant(0, seconds))
                 .getID();
         EtcdClient.await(
                 "a put",
-                () -> through.client.put(Kv.put(LEASED, "v").setLease(id).build()));
+                () -> through.client().put(Kv.put(LEASED, "v").setLease(id).build()));
         return id;
     }
 
-    private static boolean isLeased(TwinHost host) {
-        return host.client.awaitGet(LEASED).getCount() > 0;
+    private static boolean isLeased(Node host) {
+        return host.client().awaitGet(LEASED).getCount() > 0;
     }
 }

@@ -3,11 +3,10 @@ package io.binnacle.prove.twins;
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
@@ -43,25 +42,25 @@ final class MemberMishaps {
     private MemberMishaps() {}
 
     /** Adds three voters that never start. All three would cost the quorum. */
-    static void addAtOnce(TwinSite site, List<TwinHost> order, SplittableRandom random)
+    static void addAtOnce(TwinSite site, List<Node> order, SplittableRandom random)
             throws IOException, TwinSite.Failed {
         overlap(site, leaderFirst(site, order), List.of(addition(), addition(), addition()));
     }
 
     /** Each member is asked to remove the next. All three removals would leave nobody. */
-    static void removeAtOnce(TwinSite site, List<TwinHost> order, SplittableRandom random)
+    static void removeAtOnce(TwinSite site, List<Node> order, SplittableRandom random)
             throws IOException, TwinSite.Failed {
-        List<TwinHost> hosts = leaderFirst(site, order);
+        List<Node> hosts = leaderFirst(site, order);
         overlap(site, hosts, List.of(removal(hosts.get(1)), removal(hosts.get(2)), removal(hosts.get(0))));
     }
 
     /** Promotes a learner, removes a follower and adds a voter that never starts, in any order. */
-    static void promoteAmongOthers(TwinSite site, List<TwinHost> order, SplittableRandom random)
+    static void promoteAmongOthers(TwinSite site, List<Node> order, SplittableRandom random)
             throws IOException, TwinSite.Failed {
         site.joinAsLearner(Stream.concat(order.stream(), Stream.of(site.spare)).toList());
-        List<TwinHost> hosts = leaderFirst(site, order);
+        List<Node> hosts = leaderFirst(site, order);
         List<Message.Builder> changes = new ArrayList<>(List.of(
-                MemberPromoteRequest.newBuilder().setID(id(site.spare)),
+                MemberPromoteRequest.newBuilder().setID(site.spare.memberId()),
                 removal(hosts.get(random.nextInt(1, hosts.size()))),
                 addition()));
         Collections.shuffle(changes, random);
@@ -69,9 +68,9 @@ final class MemberMishaps {
     }
 
     /** First lets the members be connected for long enough that a change is allowed. */
-    private static List<TwinHost> leaderFirst(TwinSite site, List<TwinHost> order) throws TwinSite.Failed {
+    private static List<Node> leaderFirst(TwinSite site, List<Node> order) throws TwinSite.Failed {
         site.write(order.getFirst(), TwinSite.HEALTH_INTERVAL.toSecondsPart());
-        TwinHost leader = site.leader(order);
+        Node leader = site.leader(order);
         return order.stream()
                 .sorted(Comparator.comparing(host -> host != leader))
                 .toList();
@@ -82,15 +81,11 @@ final class MemberMishaps {
                 .addPeerURLs("http://" + ServerSetup.LOOPBACK + ":" + ServerSetup.freePort());
     }
 
-    private static Message.Builder removal(TwinHost host) {
-        return MemberRemoveRequest.newBuilder().setID(id(host));
+    private static Message.Builder removal(Node host) {
+        return MemberRemoveRequest.newBuilder().setID(host.memberId());
     }
 
-    private static long id(TwinHost host) {
-        return host.status().getHeader().getMemberId();
-    }
-
-    private static void overlap(TwinSite site, List<TwinHost> hosts, List<Message.Builder> changes)
+    private static void overlap(TwinSite site, List<Node> hosts, List<Message.Builder> changes)
             throws IOException, TwinSite.Failed {
         site.asOnePoint("the cluster outlives changes that overlap", () -> {
             List<Member> before = members(site);
@@ -105,9 +100,9 @@ final class MemberMishaps {
     }
 
     /** Sends each change through its host, and waits for all answers. The first host leads. */
-    private static void send(List<TwinHost> hosts, List<Message.Builder> changes) throws IOException {
+    private static void send(List<Node> hosts, List<Message.Builder> changes) throws IOException {
         List<EtcdClient> clients = hosts.stream()
-                .map(host -> EtcdClient.impatient(host.address(), CALL_MAX))
+                .map(host -> host.connect( CALL_MAX))
                 .toList();
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
             clients.forEach(EtcdClient::status); // connects
@@ -131,19 +126,18 @@ final class MemberMishaps {
                 "somebody serves",
                 () -> site.hosts.stream()
                         .anyMatch(host -> site.put(host)
-                                && host.client.members() instanceof CallResult.Done<MemberListResponse>(var list)
-                                && listed.addAll(list.getMembersList())));
+                                && listed.addAll(host.members())));
         listed.removeIf(site::isStandby);
         return listed;
     }
 
     /** Removes whoever is none of the three hosts, and adds those of them again that were removed. */
     private static void putRight(TwinSite site, List<Member> members) throws IOException, TwinSite.Failed {
-        List<TwinHost> cluster = new ArrayList<>(site.hosts);
+        List<Node> cluster = new ArrayList<>(site.hosts);
         cluster.removeIf(host -> members.stream().noneMatch(host::is));
-        List<TwinHost> removed =
+        List<Node> removed =
                 site.hosts.stream().filter(host -> !cluster.contains(host)).toList();
-        removed.forEach(TwinHost::kill);
+        removed.forEach(Node::kill);
         site.observe("the remaining members serve", cluster);
         List<Member> extra = members.stream()
                 .filter(member -> cluster.stream().noneMatch(host -> host.is(member)))
@@ -153,7 +147,7 @@ final class MemberMishaps {
             site.etcdctl(cluster.getFirst(), "member", "remove", Long.toHexString(member.getID()));
         }
         site.spare.wipe();
-        for (TwinHost host : removed) {
+        for (Node host : removed) {
             cluster.add(host);
             site.join(cluster);
         }

@@ -1,5 +1,6 @@
 package io.binnacle.prove.twins;
 
+import io.binnacle.prove.cluster.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +31,7 @@ enum Mishap {
      * therefore not depend on what the servers do.
      */
     interface Play {
-        void on(TwinSite site, List<TwinHost> order, SplittableRandom random) throws IOException, TwinSite.Failed;
+        void on(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed;
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // a reference to a static method has no state
@@ -41,7 +42,7 @@ enum Mishap {
     }
 
     void play(TwinSite site, SplittableRandom random) throws IOException, TwinSite.Failed {
-        List<TwinHost> order = new ArrayList<>(site.hosts);
+        List<Node> order = new ArrayList<>(site.hosts);
         Collections.shuffle(order, random);
         site.withStandby("before " + this, TwinStandby::beginTrouble);
         play.on(site, order, random);

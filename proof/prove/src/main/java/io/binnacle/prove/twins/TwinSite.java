@@ -3,21 +3,26 @@ package io.binnacle.prove.twins;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.base.MemberIds;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Acknowledged;
+import io.binnacle.prove.cluster.Membership;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.SlowSync;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -28,8 +33,10 @@ import org.jspecify.annotations.Nullable;
 /** Three hosts that run one kind of server, their operator, and a client that knows what it wrote. Not thread-safe. */
 final class TwinSite implements AutoCloseable {
     static final String PREFIX = "/app/";
+    static final int QUOTA_BYTES = 16_000_000;
 
     private static final Duration SERVE_MAX = Duration.ofSeconds(40);
+    private static final Duration CALL_MAX = Duration.ofSeconds(1);
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(100);
     /** Two rounds of an election. */
     private static final Duration SLACK = Duration.ofSeconds(4);
@@ -53,41 +60,64 @@ final class TwinSite implements AutoCloseable {
         void run(TwinStandby standby) throws IOException, Failed;
     }
 
-    final List<TwinHost> hosts = new ArrayList<>();
+    final List<Node> hosts = new ArrayList<>();
     /** A fourth machine, which is no member. */
-    final TwinHost spare;
+    final Node spare;
 
     final List<TwinObservation> observations = new ArrayList<>();
-    /** The acknowledged keys that must survive. A mishap takes out those that it destroys on purpose. */
-    final Set<String> mustSurvive = new HashSet<>();
+    Acknowledged writes = new Acknowledged(PREFIX);
 
     String token = "etcd-cluster";
-    /** The id that every answer to the site's writes and reads must have. */
-    long clusterId;
 
+    private final ServerCommand server;
     private final Path directory;
     private final RealEtcd tools;
     private @Nullable TwinStandby standby;
-    /** Who has answered with another cluster's id; empty if nobody has. */
-    private String stranger = "";
 
-    private int writes;
+    private int puts;
     private long observedNanos = System.nanoTime();
     /** When the members that started last will have served for the health interval. */
     private long healthyNanos = observedNanos;
 
     TwinSite(ServerCommand server, String peerHost, RealEtcd tools, Path directory) throws IOException {
-        this.directory = directory;
+        this.server = server;
+        this.directory = Files.createDirectories(directory);
         this.tools = tools;
-        for (String name : List.of("m1", "m2", "m3")) {
-            hosts.add(new TwinHost(name, peerHost, directory.resolve(name), server));
-        }
-        this.spare = new TwinHost("spare", peerHost, directory.resolve("spare"), server);
+        for (String name : List.of("m1", "m2", "m3")) hosts.add(machine(name, peerHost));
+        this.spare = machine("spare", peerHost);
+    }
+
+    /** Its member listens on loopback, and tells its peers that it is at {@code peerHost}. */
+    Node machine(String name, String peerHost) {
+        ServerSetup plain = ServerSetup.recorded(directory.resolve(name), List.of()).withIdentity(List.of());
+        List<String> advertised = List.of("--advertise-client-urls=http://" + plain.clientAddress());
+        return new Node(name, peerHost, plain.plus(advertised), CALL_MAX);
+    }
+
+    /** Starts the site's server in place of the host's member. The flags hold until it is killed. */
+    void start(Node host, String... flags) {
+        start(host, server, flags);
+    }
+
+    static void start(Node host, ServerCommand server, String... flags) {
+        host.launch(SlowSync.of(host.dataDir()).wrap(server).under("env", "ETCD_QUOTA_BACKEND_BYTES=" + QUOTA_BYTES), flags);
+    }
+
+    /** Gives a host the flags of a founder of this cluster, and the id that its answers must then have. */
+    private void configure(Node host, List<Node> cluster, long clusterId) {
+        String members = cluster.stream().map(each -> each.name() + "=" + each.peerUrl()).collect(Collectors.joining(","));
+        host.configure(host.setup().withIdentity(List.of("--name=" + host.name(), "--initial-advertise-peer-urls=" + host.peerUrl(), "--initial-cluster-token=" + token, "--initial-cluster=" + members)));
+        host.expectCluster(clusterId);
+    }
+
+    /** The acknowledged keys that must survive. A mishap takes out those that it destroys on purpose. */
+    Set<String> mustSurvive() {
+        return writes.keys();
     }
 
     /** Provides a host for a standby, whose troubles the seed draws. */
     void provideStandby(ServerCommand server, long seed) throws IOException {
-        standby = new TwinStandby(this, server, directory.resolve("far"), seed);
+        standby = new TwinStandby(this, server, directory, seed);
     }
 
     /** Runs the steps if this site has a standby. Every site records the point, so that the lists stay aligned. */
@@ -107,52 +137,51 @@ final class TwinSite implements AutoCloseable {
 
     /** Founds the cluster with its first hosts, and adds the others one by one. */
     void found(int founders) throws IOException, Failed {
-        List<TwinHost> first = hosts.subList(0, founders);
-        for (TwinHost host : first) {
-            host.configure(first, token);
-            host.start();
+        List<Node> first = hosts.subList(0, founders);
+        for (Node host : first) {
+            configure(host, first, clusterOf(first, token));
+            start(host);
         }
-        expectClusterOf(first, token);
         observe("founded", first);
         for (int size = founders + 1; size <= hosts.size(); size++) join(hosts.subList(0, size));
     }
 
-    /** From now on, answers must come from the cluster that these hosts found with this token. */
-    void expectClusterOf(List<TwinHost> founders, String founding) {
-        clusterId = MemberIds.cluster(founders.stream()
+    /** The id of the cluster that these hosts found with this token. */
+    static long clusterOf(List<Node> founders, String founding) {
+        return MemberIds.cluster(founders.stream()
                 .map(host -> MemberIds.member(List.of(host.peerUrl()), founding))
                 .toList());
     }
 
     /** Adds the last of these hosts to the cluster of the others. */
-    void join(List<TwinHost> cluster) throws IOException, Failed {
+    void join(List<Node> cluster) throws IOException, Failed {
         add(cluster, false);
-        observe(cluster.getLast().name + " has joined", cluster, standby == null ? Duration.ZERO : standby.joinDelay());
+        observe(cluster.getLast().name() + " has joined", cluster, standby == null ? Duration.ZERO : standby.joinDelay());
     }
 
     /** Adds the last of these hosts as a learner, and waits until it serves reads. */
-    void joinAsLearner(List<TwinHost> cluster) throws IOException, Failed {
+    void joinAsLearner(List<Node> cluster) throws IOException, Failed {
         add(cluster, true);
         RangeRequest local = Kv.get(PREFIX).setSerializable(true).build();
         eventually("the learner serves", () -> {
-            cluster.getLast().client.reconnect();
-            return cluster.getLast().client.range(local) instanceof CallResult.Done;
+            cluster.getLast().client().reconnect();
+            return cluster.getLast().client().range(local) instanceof CallResult.Done;
         });
     }
 
-    private void add(List<TwinHost> cluster, boolean learner) throws IOException, Failed {
-        TwinHost host = cluster.getLast();
+    private void add(List<Node> cluster, boolean learner) throws IOException, Failed {
+        Node host = cluster.getLast();
         host.wipe();
         String printed = etcdctl(
                 cluster.getFirst(),
                 "member",
                 "add",
-                host.name,
+                host.name(),
                 "--peer-urls=" + host.peerUrl(),
                 "--learner=" + learner);
-        host.configure(cluster, token);
-        String members = printed.replaceAll("(?s).*ETCD_INITIAL_CLUSTER=\"(.*?)\".*", "$1"); // a standby is among them
-        host.start("--initial-cluster-state=existing", "--initial-cluster=" + members);
+        configure(host, cluster, cluster.getFirst().expectedCluster());
+        String members = Membership.initialCluster(printed); // a standby is among them
+        start(host, "--initial-cluster-state=existing", "--initial-cluster=" + members);
     }
 
     /** Runs steps that may differ between the sites. They leave one observation: their failure, or else the claim. */
@@ -169,35 +198,35 @@ final class TwinSite implements AutoCloseable {
     }
 
     /** Saves a snapshot, and returns the keys that it must hold. */
-    Set<String> save(TwinHost from) throws Failed {
+    Set<String> save(Node from) throws Failed {
         etcdctl(from, "get", PREFIX); // a snapshot is not linearizable
         etcdctl(from, "snapshot", "save", directory.resolve("saved").toString());
-        return Set.copyOf(mustSurvive);
+        return Set.copyOf(mustSurvive());
     }
 
     /** Restores the snapshot from {@link #save} on a host, and starts its member. */
-    void restore(TwinHost host) throws IOException {
+    void restore(Node host) throws IOException {
         host.wipe();
-        host.configure(hosts, token);
-        expectClusterOf(hosts, token);
+        configure(host, hosts, clusterOf(hosts, token));
         List<String> line = new ArrayList<>(List.of(
                 tools.utl(),
                 "snapshot",
                 "restore",
                 directory.resolve("saved").toString(),
-                "--data-dir=" + host.data()));
-        line.addAll(host.identity());
+                "--data-dir=" + host.dataDir()));
+        line.addAll(host.setup().identity());
         ToolRun.of(line).output();
-        host.start();
+        start(host);
     }
 
     /**
      * Repeats a command until it succeeds, and returns its output. Refusals as "unhealthy cluster" are not timed before
      * {@link #healthyNanos}, since a slow join uses up the health interval and a fast one does not.
      */
-    String run(String tool, TwinHost at, String... words) throws Failed {
+    String run(String tool, Node at, String... words) throws Failed {
         List<String> line = new ArrayList<>(List.of(tool, "--endpoints=" + at.address(), "--command-timeout=20s"));
         line.addAll(List.of(words));
+        at.status(); // a tool does not show which cluster has answered
         AtomicLong began = new AtomicLong(System.nanoTime());
         List<ToolRun> runs = new ArrayList<>();
         boolean done = within(SERVE_MAX, () -> {
@@ -217,31 +246,31 @@ final class TwinSite implements AutoCloseable {
         return runs.getLast().stdout();
     }
 
-    String etcdctl(TwinHost at, String... words) throws Failed {
+    String etcdctl(Node at, String... words) throws Failed {
         return run(tools.ctl(), at, words);
     }
 
     /** Waits for a leader among these hosts. */
-    TwinHost leader(List<TwinHost> among) throws Failed {
-        List<TwinHost> found = new ArrayList<>();
+    Node leader(List<Node> among) throws Failed {
+        List<Node> found = new ArrayList<>();
         long began = System.nanoTime();
         BooleanSupplier led =
-                () -> found.addAll(among.stream().filter(TwinHost::leads).toList());
+                () -> found.addAll(among.stream().filter(Node::leads).toList());
         observeSince(began, "somebody leads", within(SERVE_MAX, led));
         return found.getFirst();
     }
 
     /** The three hosts and the spare. */
-    List<TwinHost> machines() {
+    List<Node> machines() {
         return Stream.concat(hosts.stream(), Stream.of(spare)).toList();
     }
 
-    List<TwinHost> except(TwinHost host) {
+    List<Node> except(Node host) {
         return hosts.stream().filter(each -> each != host).toList();
     }
 
     /** Writes through a host for this long. */
-    void write(TwinHost through, int seconds) {
+    void write(Node through, int seconds) {
         during(seconds, () -> put(through));
     }
 
@@ -258,7 +287,7 @@ final class TwinSite implements AutoCloseable {
         for (long end = System.nanoTime() + time.toNanos();
                 System.nanoTime() - end < 0;
                 Waiting.pause(BETWEEN_WRITES)) {
-            hosts.forEach(TwinHost::supervise);
+            hosts.forEach(Node::supervise);
             if (standby != null) standby.supervise();
             if (condition.getAsBoolean()) return true;
         }
@@ -266,35 +295,30 @@ final class TwinSite implements AutoCloseable {
     }
 
     /** Writes a new key, and returns whether that was acknowledged. */
-    boolean put(TwinHost through) {
-        String key = PREFIX + writes++;
-        if (through.client.put(key, "v") instanceof CallResult.Done<PutResponse>(var done)) {
-            checkCluster(through, done.getHeader());
-            return mustSurvive.add(key);
+    boolean put(Node through) {
+        String key = PREFIX + puts++;
+        if (through.client().put(key, "v") instanceof CallResult.Done<PutResponse>(var done)) {
+            writes.add(key, done);
+            return true;
         }
-        through.client.reconnect();
+        through.client().reconnect();
         return false;
     }
 
-    private void checkCluster(TwinHost host, ResponseHeader answer) {
-        if (answer.getClusterId() == clusterId) return;
-        stranger = "%s has answered as cluster %x, not %x".formatted(host.name, answer.getClusterId(), clusterId);
-    }
-
     /** Records how soon these hosts accept writes, and how many of the keys that must survive they lack. */
-    void observe(String point, List<TwinHost> expected) throws Failed {
+    void observe(String point, List<Node> expected) throws Failed {
         observe(point, expected, Duration.ZERO);
     }
 
-    private void observe(String point, List<TwinHost> expected, Duration allowance) throws Failed {
+    private void observe(String point, List<Node> expected, Duration allowance) throws Failed {
         long began = System.nanoTime();
         Set<String> lost = new HashSet<>();
-        List<TwinHost> waiting = new ArrayList<>(expected);
+        List<Node> waiting = new ArrayList<>(expected);
         within(SERVE_MAX, () -> waiting.removeIf(host -> put(host) && findLost(host, lost)) && waiting.isEmpty());
         boolean started = hosts.stream().anyMatch(host -> host.hasStartedSince(observedNanos));
         observedNanos = System.nanoTime();
         if (started) healthyNanos = observedNanos + HEALTH_INTERVAL.toNanos();
-        String failure = waiting.isEmpty() ? "" : waiting.getFirst().name + " does not serve";
+        String failure = waiting.isEmpty() ? "" : waiting.getFirst().name() + " does not serve";
         record(
                 point,
                 failure,
@@ -319,34 +343,24 @@ final class TwinSite implements AutoCloseable {
     }
 
     private void record(String point, String failure, int lost, Duration took, Duration slack) throws Failed {
-        String logs = Stream.concat(
-                        machines().stream(), Stream.ofNullable(standby).map(far -> far.host))
-                .map(host -> "\n" + host.name + ":\n" + host.log())
-                .collect(Collectors.joining());
-        TwinObservation observation =
-                new TwinObservation(point, stranger.isEmpty() ? failure : stranger, lost, took, slack, logs);
+        List<Node> all = Stream.concat(machines().stream(), Stream.ofNullable(standby).map(far -> far.host)).toList();
+        String logs = all.stream().map(Node::log).collect(Collectors.joining());
+        String stranger = all.stream().map(Node::stranger).filter(text -> !text.isEmpty()).findFirst().orElse("");
+        TwinObservation observation = new TwinObservation(point, failure, lost, stranger, took, slack, logs);
         observations.add(observation);
         if (!observation.isGood()) throw new Failed();
     }
 
     /** Returns false if the host does not answer. */
-    private boolean findLost(TwinHost host, Set<String> lost) {
-        RangeRequest all = Kv.get(PREFIX)
-                .setRangeEnd(Kv.bytes(PREFIX + "~"))
-                .setKeysOnly(true)
-                .build();
-        if (!(host.client.range(all) instanceof CallResult.Done<RangeResponse>(var read))) return false;
-        checkCluster(host, read.getHeader());
-        Set<String> missing = new HashSet<>(mustSurvive);
-        read.getKvsList().forEach(pair -> missing.remove(pair.getKey().toStringUtf8()));
-        lost.addAll(missing);
-        return true;
+    private boolean findLost(Node host, Set<String> lost) {
+        Optional<List<String>> found = writes.findLost(host.client()).found();
+        found.ifPresent(lost::addAll);
+        return found.isPresent();
     }
 
     @Override
     public void close() throws IOException {
-        hosts.forEach(TwinHost::close);
-        spare.close();
+        machines().forEach(Node::close);
         if (standby != null) standby.close();
     }
 }

@@ -3,11 +3,12 @@ package io.binnacle.prove.twins;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.base.Relay;
-import io.binnacle.base.Relay.Speed;
+import io.binnacle.base.TcpRelay;
+import io.binnacle.base.TcpRelay.Speed;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
@@ -85,14 +86,15 @@ final class TwinStandby implements AutoCloseable {
     /** How often each condition has come about, in all scripts of this process. */
     private static final Map<Condition, Integer> STRUCK = new ConcurrentHashMap<>();
 
-    final TwinHost host;
+    final Node host;
+    private final ServerCommand far;
     private final TwinSite site;
     private final long seed;
     private final SplittableRandom random;
     /** What {@code add-standby} has printed; the member starts with it. */
     private final Path settings;
 
-    private final List<Relay> links = new ArrayList<>();
+    private final List<TcpRelay> links = new ArrayList<>();
     private volatile Speed speed = Speed.FULL;
     private Condition condition = new Condition(Trouble.SLOW, Phase.CURRENT);
     private boolean strikeIsDue;
@@ -104,13 +106,13 @@ final class TwinStandby implements AutoCloseable {
         this.seed = seed;
         this.random = new SplittableRandom(seed).split();
         this.settings = directory.resolve("settings");
-        Path names = Files.writeString(Files.createDirectories(directory).resolve("hosts"), LINE + " " + VOTERS_HOST);
-        ServerCommand far = server.withJvmOptions("-Djdk.net.hosts.file=" + names)
+        Path names = Files.writeString(directory.resolve("hosts"), LINE + " " + VOTERS_HOST);
+        this.far = server.withJvmOptions("-Djdk.net.hosts.file=" + names)
                 .under("bash", "-c", "set -a; . \"$0\"; exec \"$@\"", settings.toString());
-        this.host = new TwinHost("far", LINE, directory, far);
-        for (TwinHost each :
+        this.host = site.machine("far", LINE);
+        for (Node each :
                 Stream.concat(site.machines().stream(), Stream.of(host)).toList()) {
-            links.add(new Relay(new InetSocketAddress(LINE, each.peerPort), each.peerPort).atSpeed(() -> speed));
+            links.add(new TcpRelay(new InetSocketAddress(LINE, each.setup().peerPort()), each.setup().peerPort()).atSpeed(() -> speed));
         }
     }
 
@@ -139,24 +141,25 @@ final class TwinStandby implements AutoCloseable {
                         voter(),
                         "member",
                         "add-standby",
-                        host.name,
+                        host.name(),
                         "--peer-urls=" + host.peerUrl(),
                         "--max-learners=" + LEARNERS_MAX));
         removed = false;
-        host.start();
+        host.expectCluster(voter().expectedCluster());
+        TwinSite.start(host, far);
         awaitCurrent();
     }
 
-    private TwinHost voter() {
+    private Node voter() {
         return site.hosts.getFirst();
     }
 
     private void awaitCurrent() throws TwinSite.Failed {
-        long revision = voter().client.awaitPut("mark", "v").getHeader().getRevision();
+        long revision = voter().client().awaitPut("mark", "v").getHeader().getRevision();
         RangeRequest local = Kv.get("mark").setSerializable(true).build();
         await("the standby follows", () -> {
-            host.client.reconnect();
-            return host.client.range(local) instanceof CallResult.Done<RangeResponse>(var read)
+            host.client().reconnect();
+            return host.client().range(local) instanceof CallResult.Done<RangeResponse>(var read)
                     && read.getHeader().getRevision() >= revision;
         });
     }
@@ -181,24 +184,24 @@ final class TwinStandby implements AutoCloseable {
 
     private void returnFromOutage() throws TwinSite.Failed {
         host.kill();
-        TwinHost leader = site.leader(site.hosts);
+        Node leader = site.leader(site.hosts);
         if (condition.phase == Phase.CATCHING_UP) {
             for (int piece = 0; piece < PIECES; piece++) lengthenLog(leader, PIECE);
         } else {
-            for (long piece = leader.status().getDbSizeInUse() / PIECE.length(); piece < PIECES; piece++) {
+            for (long piece = leader.awaitStatus().getDbSizeInUse() / PIECE.length(); piece < PIECES; piece++) {
                 String key = "ballast" + piece;
-                EtcdClient.await("a put", () -> leader.client.put(key, PIECE));
+                EtcdClient.await("a put", () -> leader.client().put(key, PIECE));
             }
             trimLog(leader);
         }
         speed = Speed.SLOW;
-        host.start();
+        TwinSite.start(host, far);
         String sign = condition.phase == Phase.RECEIVING ? "receiving database snapshot" : "established TCP streaming";
         await("the standby is " + condition.phase, () -> host.process().log().contains(sign));
     }
 
     /** The leader keeps its whole log until 30 s after it last sent its database. */
-    private void trimLog(TwinHost leader) throws TwinSite.Failed {
+    private void trimLog(Node leader) throws TwinSite.Failed {
         try (ExecutorService writers =
                 Executors.newFixedThreadPool(WRITERS, Thread.ofVirtual().factory())) {
             for (int entry = 0; entry < ENTRIES_KEPT; entry++) writers.execute(() -> lengthenLog(leader, "x"));
@@ -216,8 +219,8 @@ final class TwinStandby implements AutoCloseable {
         return DeleteRangeRequest.newBuilder().setKey(Kv.bytes(absentKey)).build();
     }
 
-    private static void lengthenLog(TwinHost leader, String absentKey) {
-        EtcdClient.await("a deletion", () -> leader.client.delete(deletion(absentKey)));
+    private static void lengthenLog(Node leader, String absentKey) {
+        EtcdClient.await("a deletion", () -> leader.client().delete(deletion(absentKey)));
     }
 
     /**
@@ -226,7 +229,7 @@ final class TwinStandby implements AutoCloseable {
      */
     private void unstickJoiners() {
         if (site.machines().stream().anyMatch(each -> each.log().endsWith("too many requests\"}"))) {
-            for (TwinHost each : site.hosts) each.client.delete(deletion("x"));
+            for (Node each : site.hosts) each.client().delete(deletion("x"));
         }
     }
 
@@ -261,7 +264,7 @@ final class TwinStandby implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        host.start();
+        TwinSite.start(host, far);
     }
 
     /**
@@ -277,7 +280,7 @@ final class TwinStandby implements AutoCloseable {
     }
 
     private void remove() throws TwinSite.Failed {
-        site.run(BINNACLE, voter(), "member", "remove-standby", host.name);
+        site.run(BINNACLE, voter(), "member", "remove-standby", host.name());
         removed = true;
     }
 
@@ -289,7 +292,7 @@ final class TwinStandby implements AutoCloseable {
         site.write(voter(), MEETING_SECONDS);
         site.observe("the standby has met the voters", site.hosts);
         if (leftBehind || removed || condition.trouble == Trouble.WIPED) {
-            var members = EtcdClient.await("the members", voter().client::members);
+            var members = EtcdClient.await("the members", voter().client()::members);
             if (members.getMembersList().stream().anyMatch(host::is)) remove();
             join();
         } else {
@@ -301,6 +304,6 @@ final class TwinStandby implements AutoCloseable {
     @Override
     public void close() throws IOException {
         host.close();
-        for (Relay link : links) link.close();
+        for (TcpRelay link : links) link.close();
     }
 }

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>The seed chooses the mishaps, and the hosts that they hit.
  *   <li>Each site records, at fixed points, whether it serves, how soon, and which writes it has lost.
- *   <li>The server fails if it lost a write, or if at some point etcd served and it did not, or much later.
+ *   <li>The server fails if it lost a write, if an answer had the id of another cluster, or if at some point etcd
+ *       served and it did not, or much later.
  *   <li>The standby fails if at some point etcd alone served and lost nothing, and etcd beside it did worse.
  * </ol>
  *
@@ -123,7 +124,7 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
                 site.withStandby("the standby has joined", TwinStandby::join);
                 for (Mishap mishap : script()) mishap.play(site, random);
             } catch (TwinSite.Failed recorded) {
-                return site.observations;
+                // it is the last observation
             }
             return site.observations;
         } catch (IOException failed) {

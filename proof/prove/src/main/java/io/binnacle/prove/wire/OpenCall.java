@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One call in progress. One thread sends and one receives; gRPC's own threads fill the receive queue. */
@@ -25,12 +26,13 @@ public final class OpenCall {
         this.call = call;
     }
 
-    static OpenCall start(ClientCall<byte[], byte[]> call, Metadata headers) {
+    static OpenCall start(ClientCall<byte[], byte[]> call, Metadata headers, Consumer<byte[]> witness) {
         OpenCall open = new OpenCall(call);
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
                     public void onMessage(byte[] message) {
+                        witness.accept(message);
                         open.arrived.add(new Outcome.Message(message));
                     }
 

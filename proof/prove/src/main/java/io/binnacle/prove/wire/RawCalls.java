@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * gRPC calls with raw byte messages, on one connection to one server. Thread-safe.
@@ -43,6 +44,7 @@ public final class RawCalls implements AutoCloseable {
 
     private final ManagedChannel channel;
     private final CallOptions options;
+    private volatile Consumer<byte[]> witness = _ -> {};
 
     /** Connects when the first call is made; calls wait for the connection. {@code address} is {@code host:port}. */
     public RawCalls(String address) {
@@ -63,6 +65,11 @@ public final class RawCalls implements AutoCloseable {
                 .disableRetry()
                 .directExecutor() // listeners only fill a queue
                 .build();
+    }
+
+    /** Shows every response of later calls to this witness too, on gRPC's threads. */
+    public void showTo(Consumer<byte[]> next) {
+        witness = next;
     }
 
     /** Makes a unary call and returns the response message or an error status. */
@@ -97,7 +104,7 @@ public final class RawCalls implements AutoCloseable {
                 .build();
         ClientCall<byte[], byte[]> call =
                 channel.newCall(method, options.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS));
-        return OpenCall.start(call, headers(metadata));
+        return OpenCall.start(call, headers(metadata), witness);
     }
 
     private static Metadata headers(Map<String, String> metadata) {

@@ -2,15 +2,12 @@ package io.binnacle.prove.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import java.nio.file.Files;
@@ -24,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClusterIT {
     private static final int KEYS = 200_000;
     private static final int TXN_KEYS = 1_000;
-    /** As both key and range end, selects all keys. */
-    private static final ByteString ANY = ByteString.copyFrom(new byte[1]);
 
     @Test
     @FullTest
@@ -86,9 +81,7 @@ final class ClusterIT {
                 long term = client.status().orThrow().getRaftTerm();
 
                 long begun = System.nanoTime();
-                long deleted = client.delete(DeleteRangeRequest.newBuilder()
-                                .setKey(ANY)
-                                .setRangeEnd(ANY)
+                long deleted = client.delete(Kv.delete("\0").setRangeEnd(Kv.bytes("\0"))
                                 .build())
                         .orThrow()
                         .getDeleted();
@@ -106,8 +99,7 @@ final class ClusterIT {
     private static TxnRequest puts(int from) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (int number = from; number < from + TXN_KEYS; number++) {
-            txn.addSuccess(RequestOp.newBuilder()
-                    .setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k" + number))));
+            txn.addSuccess(Kv.op(Kv.put("k" + number, "")));
         }
         return txn.build();
     }

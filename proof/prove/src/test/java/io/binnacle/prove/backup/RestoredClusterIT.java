@@ -7,14 +7,15 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.process.ProcessTool;
-import io.binnacle.prove.process.Tool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Tool;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -109,14 +110,10 @@ final class RestoredClusterIT {
                             folder.flags("--data-dir=m" + member, name, peer, cluster, past.flag(), "--mark-compacted"))
                     .output();
         }
-        try (var _ = ServerProcess.launch(Needs.etcd37().server(), setups.getFirst());
-                var _ = ServerProcess.start(Needs.ourServer(), setups.getLast());
-                EtcdClient theirs = new EtcdClient(setups.getFirst().clientAddress(), "");
-                EtcdClient ours = new EtcdClient(setups.getLast().clientAddress(), "")) {
-            long revision = ours.awaitPut("new", "").getHeader().getRevision();
-            assertThat(theirs.awaitReads()).isGreaterThan(2_000_000_000L);
-            assertThat(theirs.hashKv(revision).orThrow().getHash())
-                    .isEqualTo(ours.hashKv(revision).orThrow().getHash());
+        try (Cluster mixed = Cluster.start(setups, List.of(Needs.etcd37().server(), Needs.ourServer()))) {
+            long revision = mixed.client(1).awaitPut("new", "").getHeader().getRevision();
+            assertThat(mixed.client(0).awaitReads()).isGreaterThan(2_000_000_000L);
+            mixed.requireEqualHashes(revision);
         }
     }
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
@@ -80,16 +78,11 @@ final class StaleWatchIT {
 
     /** Watches as a watch cache does, and returns the first response after the confirmation. */
     private static WatchResponse watchAfter(EtcdClient client, long revision) throws IOException {
-        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
-                .setKey(Kv.bytes(PODS))
-                .setRangeEnd(Kv.bytes(PODS_END))
+        OpenCall watch = client.watch(Kv.watch(PODS, PODS_END)
                 .setStartRevision(revision + 1)
                 .setPrevKv(true)
-                .setProgressNotify(true);
-        OpenCall watch = client.open("/etcdserverpb.Watch/Watch");
+                .setProgressNotify(true));
         try {
-            watch.send(
-                    WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
             assertThat(next(watch).getCreated()).isTrue();
             return next(watch);
         } finally {

@@ -137,7 +137,7 @@ class AmnesiaIT {
     void aDamagedLeaderIsTheOneThatTheAlarmNamesAndServesNoValue(boolean mixed) throws Exception {
         try (Cluster cluster = found(ours, peer(mixed), peer(mixed), List.of())) {
             damage(cluster);
-            cluster.startWith(0, ours, List.of("--corrupt-check-time=1s", NO_REPAIR));
+            cluster.start(0, ours, "--corrupt-check-time=1s", NO_REPAIR);
             Membership membership = new Membership(cluster, Needs.etcd37());
             long id = cluster.client(0).awaitHeader().getMemberId();
             membership.moveLeader(cluster.awaitLeader(), 0);
@@ -192,7 +192,7 @@ class AmnesiaIT {
             cluster.kill(0);
             cluster.stop(1);
 
-            cluster.startWith(1, ours, List.of("--force-new-cluster"));
+            cluster.start(1, ours, "--force-new-cluster");
             put(cluster.client(1), "forced");
             cluster.stop(1);
             cluster.start(1, peer(mixed));

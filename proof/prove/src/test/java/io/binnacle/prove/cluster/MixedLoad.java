@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.api.v3lockpb.LockRequest;
@@ -65,15 +63,11 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
 
     /** The watcher may be the first of its event loop, and must get the very next event. */
     private void putWatched(long lease) throws IOException {
-        OpenCall watch = any().open("/etcdserverpb.Watch/Watch");
-        var create = WatchCreateRequest.newBuilder()
-                .setKey(Kv.bytes(name))
+        EtcdClient watching = any();
+        var create = Kv.watch(name)
                 .addFilters(WatchCreateRequest.FilterType.NODELETE);
         long from = any().get(name).orThrow().getHeader().getRevision() + 1;
-        watch.send(WatchRequest.newBuilder()
-                .setCreateRequest(create.setStartRevision(from))
-                .build()
-                .toByteArray());
+        OpenCall watch = watching.watch(create.setStartRevision(from));
         long written = any().put(Kv.put(name, "").setLease(lease).build())
                 .orThrow()
                 .getHeader()
@@ -86,8 +80,8 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
     }
 
     private void renew(long lease) throws IOException {
-        OpenCall renewals = any().open("/etcdserverpb.Lease/LeaseKeepAlive");
-        renewals.send(LeaseKeepAliveRequest.newBuilder().setID(lease).build().toByteArray());
+        OpenCall renewals = any().renewals();
+        renewals.send(Kv.renewal(lease));
         assertThat(next(renewals, LeaseKeepAliveResponse.parser()).getTTL()).isEqualTo(TTL_SECONDS);
         renewals.cancel();
         assertThat(any().timeToLive(lease).orThrow().getKeysList()).containsExactly(Kv.bytes(name));
@@ -117,7 +111,7 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
                 .setLease(lease)
                 .build();
         LockResponse held =
-                any().call("/v3lockpb.Lock/Lock", lock, LockResponse.parser()).orThrow();
+                any().call( lock, LockResponse.parser()).orThrow();
         any().put(LOCKED, plusOne(any().get(LOCKED).orThrow().getKvs(0))).orThrow();
         any().call(UnlockRequest.newBuilder().setKey(held.getKey())).orThrow();
     }

@@ -3,8 +3,6 @@ package io.binnacle.prove.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
@@ -44,11 +42,7 @@ final class PlannedRestartIT {
             for (int round = 0; round < 4; round++) {
                 int leader = cluster.awaitLeader();
                 cluster.client(leader).awaitReads();
-                OpenCall watch = cluster.client(leader).open("/etcdserverpb.Watch/Watch");
-                watch.send(WatchRequest.newBuilder()
-                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Kv.bytes("k")))
-                        .build()
-                        .toByteArray());
+                OpenCall watch = cluster.client(leader).watch(Kv.watch("k"));
                 assertThat(watch.receive(WAIT_MAX)).isInstanceOf(Outcome.Message.class);
                 try (Writers writers = new Writers(cluster, leader, "round" + round)) {
                     writers.awaitMore();

@@ -3,7 +3,6 @@ package io.binnacle.prove.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
@@ -36,18 +35,9 @@ final class ProgressWatch {
     private boolean lastSeen;
 
     ProgressWatch(EtcdClient client, String key, String lastKey) {
-        this.call = client.open("/etcdserverpb.Watch/Watch");
+        this.call = client.watch(Kv.watch("\0", "\0").setStartRevision(2));
         this.lastKey = lastKey;
-        create(WatchCreateRequest.newBuilder().setKey(Kv.bytes("\0")).setRangeEnd(Kv.bytes("\0")));
-        create(WatchCreateRequest.newBuilder().setKey(Kv.bytes(key)));
-    }
-
-    private void create(WatchCreateRequest.Builder watcher) {
-        send(WatchRequest.newBuilder().setCreateRequest(watcher.setStartRevision(2)));
-    }
-
-    private void send(WatchRequest.Builder request) {
-        call.send(request.build().toByteArray());
+        call.send(Kv.creation(Kv.watch(key).setStartRevision(2)));
     }
 
     /** Reads until both watchers are known to have passed the put of the last key. */
@@ -56,7 +46,7 @@ final class ProgressWatch {
             Outcome next = call.receive(ASK_AGAIN);
             assertThat(next).isNotInstanceOf(Outcome.End.class);
             if (next instanceof Outcome.Message(byte[] bytes) && !take(WatchResponse.parseFrom(bytes))) continue;
-            send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()));
+            call.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build().toByteArray());
         }
         call.cancel();
         return this;

@@ -2,10 +2,10 @@ package io.binnacle.prove.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.wire.OpenCall;
@@ -60,9 +60,9 @@ final class RenewalsIT {
     }
 
     private static void renewAll(EtcdClient client) throws Exception {
-        OpenCall call = client.open("/etcdserverpb.Lease/LeaseKeepAlive");
+        OpenCall call = client.renewals();
         for (int at = 0; at < RENEWALS; at++) {
-            call.send(LeaseKeepAliveRequest.newBuilder().setID(idAt(at)).build().toByteArray());
+            call.send(Kv.renewal(idAt(at)));
         }
         call.halfClose();
         for (int at = 0; at < RENEWALS; at++) {

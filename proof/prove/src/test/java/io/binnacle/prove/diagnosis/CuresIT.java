@@ -55,13 +55,7 @@ final class CuresIT {
 
     /** Runs until the output has this text, since elections take their time. */
     private static ToolRun await(String text, String line) {
-        long deadline = System.nanoTime() + SETTLE_MAX.toNanos();
-        while (true) {
-            ToolRun run = run(Binnacle::run, line);
-            if (run.stdout().contains(text)) return run;
-            assertThat(deadline - System.nanoTime()).as("%s in %s", text, run).isPositive();
-            Waiting.pause(Duration.ofMillis(200));
-        }
+        return Waiting.answer(text, SETTLE_MAX, Duration.ofMillis(200), () -> run(Binnacle::run, line), run -> run.stdout().contains(text));
     }
 
     @LongTest

@@ -2,12 +2,9 @@ package io.binnacle.prove.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Skip;
 import io.binnacle.prove.Needs;
@@ -15,6 +12,7 @@ import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -25,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,15 +36,8 @@ final class FullDiskIT {
     private static final Duration PUT_MAX = Duration.ofSeconds(15);
     private static final int PUTS_MAX = 400;
 
-    private static ByteString key(int number) {
-        return ByteString.copyFromUtf8("k" + number);
-    }
-
     private static CallResult<PutResponse> put(EtcdClient client, int number, int bytes) {
-        return client.put(PutRequest.newBuilder()
-                .setKey(key(number))
-                .setValue(ByteString.copyFrom(new byte[bytes]))
-                .build());
+        return client.put(Kv.putZeros("k" + number, bytes).build());
     }
 
     @Test
@@ -84,7 +74,7 @@ final class FullDiskIT {
             assertThat(put(client, 0, 1)).as("the alarm outlives a restart").isInstanceOf(CallResult.Failed.class);
 
             client.delete(Kv.delete("k")
-                            .setRangeEnd(ByteString.copyFromUtf8("l"))
+                            .setRangeEnd(Kv.bytes("l"))
                             .build())
                     .orThrow();
             long revision = client.everything().getHeader().getRevision();
@@ -121,7 +111,7 @@ final class FullDiskIT {
         Path small = Files.createDirectory(temp.resolve("m1"));
         mount(small, MEGABYTES.getFirst());
         try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of())) {
-            lead(cluster, 1); // losing the leader is the worst case
+            cluster.lead(1); // losing the leader is the worst case
             EtcdClient client = cluster.client(0);
             int accepted = 0;
             for (; cluster.process(1).exit() == null && accepted < PUTS_MAX; accepted++) putAtLast(client, accepted);
@@ -137,13 +127,6 @@ final class FullDiskIT {
         } finally {
             ToolRun.of("umount", small.toString()).output();
         }
-    }
-
-    private static void lead(Cluster cluster, int member) {
-        int leader = cluster.awaitLeader();
-        if (leader == member) return;
-        long id = cluster.client(member).status().orThrow().getHeader().getMemberId();
-        cluster.client(leader).moveLeader(id).orThrow();
     }
 
     /** A put may be lost with the leader it was forwarded to, in which case the client times out and retries. */
@@ -217,9 +200,7 @@ final class FullDiskIT {
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
             for (int number = 0; number < accepted; number++) {
-                assertThat(client.range(RangeRequest.newBuilder()
-                                        .setKey(key(number))
-                                        .build())
+                assertThat(client.get("k" + number)
                                 .orThrow()
                                 .getKvs(0)
                                 .getValue()
@@ -229,14 +210,7 @@ final class FullDiskIT {
             }
             server.stop();
         }
-        Optional<String> bbolt = Needs.etcd37().bbolt();
-        if (bbolt.isPresent()) {
-            ToolRun.of(
-                            bbolt.get(),
-                            "check",
-                            setup.dataDir().resolve("member/snap/db").toString())
-                    .output();
-        }
+        Needs.etcd37().checkPages(MemberDamage.database(setup.dataDir()));
         return exit;
     }
 }

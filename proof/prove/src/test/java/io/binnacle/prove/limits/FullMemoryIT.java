@@ -2,7 +2,6 @@ package io.binnacle.prove.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
@@ -18,7 +17,6 @@ import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
-import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Http1;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
@@ -79,7 +77,7 @@ final class FullMemoryIT {
             assertThat(run(Etcdctl::run, "endpoint status", 0)).contains(NO_MEMORY);
             assertThat(run(Etcdctl::run, "endpoint health", 1)).contains("Active Alarm(s): NOSPACE");
             assertThat(run(Binnacle::run, "status", 3)).contains("refuses puts").doesNotContain("NOSPACE");
-            awaitLine(member, "memory is full");
+            member.log().await( "memory is full");
 
             long revision = 0;
             for (int key = 0; key < keys / 4; key++)
@@ -91,7 +89,7 @@ final class FullMemoryIT {
             assertThat(status("/health")).isEqualTo(200);
             run(Etcdctl::run, "endpoint health", 0);
             run(Binnacle::run, "status", 0);
-            awaitLine(member, "memory has room again");
+            member.log().await( "memory has room again");
         }
     }
 
@@ -171,8 +169,8 @@ final class FullMemoryIT {
     }
 
     private long keepAlive(long id) throws Exception {
-        OpenCall call = client.open("/etcdserverpb.Lease/LeaseKeepAlive");
-        call.send(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray());
+        OpenCall call = client.renewals();
+        call.send(Kv.renewal(id));
         Outcome.Message answer = (Outcome.Message) call.receive(WAIT_MAX);
         call.cancel();
         return LeaseKeepAliveResponse.parseFrom(answer.bytes()).getTTL();
@@ -191,10 +189,6 @@ final class FullMemoryIT {
 
     private Scrape metrics() {
         return Objects.requireNonNull(Scrape.of(Http1.text(setup.clientPort(), "/metrics")));
-    }
-
-    private static void awaitLine(ServerProcess member, String text) {
-        Waiting.until(text, WAIT_MAX, () -> member.log().contains(text));
     }
 
     /** What a full collection leaves of the classes that have at least this many instances. */

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
@@ -219,13 +217,7 @@ final class HardwareIT {
     }
 
     private static OpenCall watch(EtcdClient client, int from, int to, long revision) throws IOException {
-        OpenCall call = client.open("/etcdserverpb.Watch/Watch");
-        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
-                .setKey(Kv.bytes(key(from)))
-                .setRangeEnd(Kv.bytes(key(to)))
-                .setStartRevision(revision)
-                .setPrevKv(true);
-        call.send(WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
+        OpenCall call = client.watch(Kv.watch(key(from), key(to)).setStartRevision(revision).setPrevKv(true));
         assertThat(WatchResponse.parseFrom(call.message(ANSWER_MAX)).getCreated())
                 .isTrue();
         return call;

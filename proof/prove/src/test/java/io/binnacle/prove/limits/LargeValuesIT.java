@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.LongTest;
@@ -247,11 +245,7 @@ final class LargeValuesIT {
     }
 
     private static void watch(OpenCall call, String key, long revision) throws IOException {
-        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
-                .setKey(Kv.bytes(key))
-                .setStartRevision(revision)
-                .setPrevKv(true);
-        call.send(WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
+        call.send(Kv.creation(Kv.watch(key).setStartRevision(revision).setPrevKv(true)));
         assertThat(WatchResponse.parseFrom(call.message(Duration.ofMinutes(1))).getCreated())
                 .isTrue();
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
@@ -100,7 +99,7 @@ final class MemoryLimitIT {
             keys = fill(0, 5_000_000, 0);
             assertThat(keys).isGreaterThan(limitMiB * 2_000);
             assertThat(member.anonymousMiB()).isLessThan(limitMiB);
-            awaitLine(member, "the key index has no room");
+            member.log().await( "the key index has no room");
             member.kill();
         }
         try (ServerProcess _ = ServerProcess.start(within(limitMiB), setup)) {
@@ -228,17 +227,12 @@ final class MemoryLimitIT {
             for (int round = 0; round < 600; round++)
                 Waiting.until(
                         "room", Duration.ofMinutes(1), Duration.ofMillis(100), () -> fill(0, KEYS_PER_TXN, 0) > 0);
-            awaitLine(member, "old values fill the key index");
+            member.log().await( "old values fill the key index");
         }
     }
 
     private static ServerCommand within(int limitMiB) {
         return new Hardware(64, limitMiB).runs(Needs.ourServer());
-    }
-
-    /** A member queues its log lines, so an answer can overtake one. */
-    private static void awaitLine(ServerProcess member, String text) {
-        Waiting.until(text, Duration.ofMinutes(1), () -> member.log().contains(text));
     }
 
     private static String key(int number) {
@@ -303,9 +297,7 @@ final class MemoryLimitIT {
     /** Opens a watch on a connection of its own, and reads only its first answer. */
     private void watch(String end) throws IOException {
         WatchRequest.Builder create = WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder()
-                        .setKey(Kv.bytes(key(watches.size())))
-                        .setRangeEnd(Kv.bytes(end)));
+                .setCreateRequest(Kv.watch(key(watches.size()), end));
         watches.add(RawRequests.connect(setup.clientPort()));
         watches.getLast().getOutputStream().write(RawRequests.http2(Read.grpc("watch", "Watch/Watch", create), 1));
         RawRequests.awaitHeaders(new DataInputStream(watches.getLast().getInputStream()), 1);

@@ -15,7 +15,6 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
@@ -128,10 +127,7 @@ final class SmallHeapIT {
     @Test
     void aMemberSurvivesLargeWritesThatWaitForAQuorum(@TempDir Path temp) throws Exception {
         ServerSetup setup = ServerSetup.recorded(temp, List.of());
-        PutRequest large = PutRequest.newBuilder()
-                .setKey(ONE.getKey())
-                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
-                .build();
+        PutRequest large = Kv.putZeros("k0", VALUE_BYTES).build();
         MemberAddRequest absentVoter = MemberAddRequest.newBuilder()
                 .addPeerURLs("http://127.0.0.1:" + ServerSetup.freePort())
                 .build();
@@ -139,7 +135,7 @@ final class SmallHeapIT {
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "");
                 ExecutorService threads = Executors.newFixedThreadPool(REQUESTS)) {
             client.awaitReads();
-            client.call("/etcdserverpb.Cluster/MemberAdd", absentVoter, MemberAddResponse.parser())
+            client.call( absentVoter, MemberAddResponse.parser())
                     .orThrow();
             Callable<String> write = () -> {
                 try (EtcdClient own = new EtcdClient(setup.clientAddress(), "")) {
@@ -228,11 +224,7 @@ final class SmallHeapIT {
             client.awaitReads();
             OpenCall watchers = client.open(WATCH.path());
             for (int count = 0; !reached(metricsPort, "watcher_bytes"); count++) {
-                ByteString key = ByteString.copyFromUtf8(count + "k".repeat(400_000));
-                watchers.send(WatchRequest.newBuilder()
-                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
-                        .build()
-                        .toByteArray());
+                watchers.send(Kv.creation(Kv.watch(count + "k".repeat(400_000))));
                 assertThat(watchers.receive(Duration.ofMinutes(1))).isInstanceOf(Outcome.Message.class);
             }
             for (int count = 0; count < 6; count++) send(sockets, setup.clientPort(), http2(WATCH, 4_000));

@@ -16,6 +16,8 @@ import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;
@@ -28,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -101,15 +104,9 @@ final class ReleasedDataIT {
     @MethodSource("clusters")
     void aClusterServesWhatItsReleaseStored(Path recorded, @TempDir Path temp) throws Exception {
         unpack(recorded.resolve("data.tar.gz"), temp);
-        List<ServerProcess> servers = new ArrayList<>();
-        try {
-            for (int number = 0; number < 3; number++) {
-                servers.add(ServerProcess.launch(Needs.ourServer(), ofThree(temp, number)));
-            }
-            for (ServerProcess server : servers) server.requireReady(READY_MAX);
-            for (ServerProcess server : servers) assertServed(facts(recorded), server);
-        } finally {
-            servers.forEach(ServerProcess::close);
+        List<ServerSetup> setups = List.of(ofThree(temp, 0), ofThree(temp, 1), ofThree(temp, 2));
+        try (Cluster cluster = Cluster.start(setups, Collections.nCopies(3, Needs.ourServer()))) {
+            for (Node node : cluster.nodes()) assertServed(facts(recorded), node.process());
         }
     }
 

@@ -8,6 +8,7 @@ import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.ProcessTool;
@@ -22,7 +23,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -123,25 +123,14 @@ final class SnapshotIT {
     void threeMembersWithNewNamesBeginWithOneSnapshot() throws Exception {
         RealEtcd etcd = Needs.etcd37();
         List<ServerSetup> setups = restoreThree(etcd);
-        try (ServerProcess one = ServerProcess.launch(Needs.ourServer(), setups.get(0));
-                ServerProcess two = ServerProcess.launch(etcd.server(), setups.get(1));
-                ServerProcess three = ServerProcess.launch(Needs.ourServer(), setups.get(2))) {
-            List<String> endpoints = new ArrayList<>();
-            for (ServerProcess server : List.of(one, two, three)) {
-                server.requireReady(Duration.ofMinutes(2));
-                endpoints.add(server.setup().clientAddress());
-            }
-            String all = "--endpoints=" + String.join(",", endpoints);
+        try (Cluster cluster = Cluster.start(setups, List.of(Needs.ourServer(), etcd.server(), Needs.ourServer()))) {
+            String all = "--endpoints=" + String.join(",", cluster.addresses());
             good(CTL, "put after restore " + all);
-            List<Long> hashes = new ArrayList<>();
-            for (String endpoint : endpoints) {
+            for (String endpoint : cluster.addresses()) {
                 assertThat(good(CTL, "get after --print-value-only --endpoints=" + endpoint))
                         .isEqualTo("restore\n");
-                try (EtcdClient client = new EtcdClient(endpoint, "")) {
-                    hashes.add((long) client.hashKv(0).orThrow().getHash());
-                }
             }
-            assertThat(hashes).as("hashes").allMatch(hashes.getFirst()::equals);
+            cluster.requireEqualHashes();
             assertThat(good(CTL, "member list " + all)).contains(", m0, ", ", m1, ", ", m2, ");
         }
     }

@@ -3,7 +3,7 @@ package io.binnacle.etcd.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Ports;
-import io.binnacle.base.Relay;
+import io.binnacle.base.TcpRelay;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.etcd.MemberUnderTest;
@@ -68,7 +68,7 @@ class ProxyProcessTest {
                         "--listen-client-urls=https://127.0.0.1:" + client,
                         "--auto-tls",
                         "--advertise-client-urls=https://127.0.0.1:" + client);
-                Relay way = new Relay(client).silentAtFirst(SLOWNESS)) {
+                TcpRelay way = new TcpRelay(client).silentAtFirst(SLOWNESS)) {
             assertThat(member.ready()).isCompleted();
 
             HttpResponse<String> health = firstHealth("https://127.0.0.1:" + way.port());

@@ -18,6 +18,7 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.base.Seed;
+import io.binnacle.base.TcpRelay;
 import io.binnacle.client.Call;
 import io.binnacle.etcd.MemberUnderTest;
 import io.binnacle.server.boot.EmbeddedMember;
@@ -105,7 +106,7 @@ class LeasingKvTest {
 
     @Test
     void whatIsHeldIsReadWithoutTheCluster() throws Exception {
-        try (Relay network = new Relay(port);
+        try (TcpRelay network = new TcpRelay(port);
                 ProxyUnderTest proxy = proxy(network.port())) {
             assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "1")))
                             .getHeader()

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
-import io.binnacle.base.Relay;
 import io.binnacle.base.Seed;
 import io.binnacle.member.replication.transport.Transport;
 import io.binnacle.member.state.commands.SemVer;
+import io.binnacle.base.TcpRelay;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;
@@ -151,8 +151,8 @@ class RaftTransportTest {
         SplittableRandom random = new SplittableRandom(seed);
         try (TestMember a = TestMember.start(1, folder);
                 TestMember b = TestMember.start(2, folder);
-                Relay toA = breaking(a.port, seed);
-                Relay toB = breaking(b.port, seed + 1)) {
+                TcpRelay toA = breaking(a.port, seed);
+                TcpRelay toB = breaking(b.port, seed + 1)) {
             a.transport.addPeer(2, List.of("http://127.0.0.1:" + toB.port()));
             b.transport.addPeer(1, List.of("http://127.0.0.1:" + toA.port()));
             long number = 0;
@@ -479,8 +479,8 @@ class RaftTransportTest {
         }
     }
 
-    private static Relay breaking(int port, long seed) throws IOException {
+    private static TcpRelay breaking(int port, long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
-        return new Relay(port).breakingAfter(() -> random.nextInt(100, 60_000));
+        return new TcpRelay(port).breakingAfter(() -> random.nextInt(100, 60_000));
     }
 }

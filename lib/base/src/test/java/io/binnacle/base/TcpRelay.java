@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * off. gRPC's own flow control takes whole messages, so a client that used it to be slow would look like one that has
  * stopped reading. Thread-safe.
  */
-public final class Relay implements AutoCloseable {
+public final class TcpRelay implements AutoCloseable {
     /** What the relay passes. */
     public enum Speed {
         FULL,
@@ -49,11 +49,11 @@ public final class Relay implements AutoCloseable {
     private volatile @Nullable LongSupplier budgets;
 
     /** Listens on a port of the system's choice. */
-    public Relay(int serverPort) throws IOException {
+    public TcpRelay(int serverPort) throws IOException {
         this(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), serverPort);
     }
 
-    public Relay(InetSocketAddress entrance, int serverPort) throws IOException {
+    public TcpRelay(InetSocketAddress entrance, int serverPort) throws IOException {
         server = new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort);
         listener = new ServerSocket(entrance.getPort(), BACKLOG, entrance.getAddress());
         Thread.startVirtualThread(this::accept);
@@ -64,25 +64,25 @@ public final class Relay implements AutoCloseable {
     }
 
     /** Many threads ask for the speed, before each piece. */
-    public Relay atSpeed(Supplier<Speed> current) {
+    public TcpRelay atSpeed(Supplier<Speed> current) {
         speed = current;
         return this;
     }
 
     /** Each new connection passes nothing for this long. */
-    public Relay silentAtFirst(Duration time) {
+    public TcpRelay silentAtFirst(Duration time) {
         silence = time;
         return this;
     }
 
     /** Delays all data, without limiting the bandwidth. */
-    public Relay withRoundTrip(Duration time) {
+    public TcpRelay withRoundTrip(Duration time) {
         oneWay = time.dividedBy(2);
         return this;
     }
 
     /** Breaks each new connection once so many bytes have passed one way. Null spares all, the open ones too. */
-    public Relay breakingAfter(@Nullable LongSupplier bytes) {
+    public TcpRelay breakingAfter(@Nullable LongSupplier bytes) {
         budgets = bytes;
         return this;
     }
