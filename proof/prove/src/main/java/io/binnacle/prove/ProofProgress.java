@@ -9,16 +9,12 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/** Which parts of a proof's count held or failed, and on which commits. One line each in a file. Not thread-safe. */
+/** Which parts of a proof's count have held, and on which commits. One line each in a file. Not thread-safe. */
 final class ProofProgress {
-    static final String HOLDS = "holds";
-    private static final String FAILED = " failed";
 
     private final Path file;
     private final BitSet held = new BitSet();
-    private final BitSet failedFrom = new BitSet();
     private final Set<String> commits = new LinkedHashSet<>();
 
     /** A stretch of the count, starting at offset {@code from}. */
@@ -30,8 +26,8 @@ final class ProofProgress {
         Files.readAllLines(file).forEach(this::note);
     }
 
-    void add(Part part, String commit, boolean hasHeld) throws IOException {
-        String line = part.from() + " " + part.count() + " " + commit + (hasHeld ? "" : FAILED);
+    void add(Part part, String commit) throws IOException {
+        String line = part.from() + " " + part.count() + " " + commit ;
         Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         note(line);
     }
@@ -39,21 +35,8 @@ final class ProofProgress {
     private void note(String line) {
         String[] words = line.split(" ", -1);
         int from = Integer.parseInt(words[0]);
-        if (line.endsWith(FAILED)) {
-            failedFrom.set(from);
-        } else {
-            held.set(from, from + Integer.parseInt(words[1]));
-            commits.add(words[2]);
-        }
-    }
-
-    /** The verdict of a run without a failure. It names the parts that had failed in earlier runs. */
-    String verdict(long firstSeed, int count) {
-        if (done() < count) return HOLDS + " so far, " + done() + " of " + count;
-        if (failedFrom.isEmpty()) return HOLDS;
-        return failedFrom.stream()
-                .mapToObj(from -> Long.toString(firstSeed + from))
-                .collect(Collectors.joining(", ", HOLDS + " after a repeat (seed ", ")"));
+        held.set(from, from + Integer.parseInt(words[1]));
+        commits.add(words[2]);
     }
 
     int done() {

@@ -1,5 +1,6 @@
 package io.binnacle.prove;
 
+import io.binnacle.base.Check;
 import io.binnacle.prove.incidents.IncidentsProof;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Hardware;
@@ -17,19 +18,22 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionService;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * The command behind {@code bin/prove}. Runs a proof at its full count, resuming where an earlier run of the same
  * commit stopped, and records its seeds and verdict in the table in {@code docs/proof.md}. Progress within a proof
- * is saved in a file under {@code proof/prove/target}, so many short runs can add up to a full count.
+ * is saved in a file under {@code proof/prove/target}, so many short runs can add up to a full count. A failure goes
+ * into the page at once, and so outlives that folder.
  */
 public final class Prove {
     private static final String USAGE = """
@@ -185,7 +189,7 @@ public final class Prove {
                     : Optional.empty();
             if (recorded.isPresent()) {
                 System.out.println(proof.word() + ", as recorded: " + recorded.orElseThrow());
-                proved &= recorded.orElseThrow().startsWith(ProofProgress.HOLDS);
+                proved &= recorded.orElseThrow().startsWith(RunTable.HOLDS);
                 continue;
             }
             if (options.isTimeUp()) {
@@ -225,24 +229,25 @@ public final class Prove {
         int count = options.countOf(proof);
         String name = "%s-%s-%d-%d"
                 .formatted(options.rowOf(proof).replace(" ", ""), commit(options.begunOn), options.seed, count);
-        Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/prove"));
-        Path file = folder.resolve(
-                options.resumes() ? name : name + "-" + ProcessHandle.current().pid());
+        Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/progress"));
+        // A run that keeps no failures must not count towards a row.
+        if (!options.record) name += options.resumes() ? "-unrecorded" : "-" + ProcessHandle.current().pid();
+        Path file = folder.resolve(name);
         ProofProgress progress = new ProofProgress(file);
         long started = System.nanoTime();
         boolean held = runParts(proof, server, options, progress, count, commit);
         if (!options.resumes()) Files.deleteIfExists(file);
         int done = progress.done();
-        String verdict = held ? progress.verdict(options.seed, count) : "REFUTED after " + done;
         String commits = held ? progress.commits() : commit;
-        System.out.println(proof.word() + " on " + server.name() + ", " + commits + ", seeds from " + options.seed
-                + ": " + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)");
+        String verdict = held ? RunTable.HOLDS + (done < count ? " so far, " + done + " of " + count : "") : "REFUTED after " + done;
         if (options.record && (!held || done == count)) {
             RunTable table = readTable(options);
-            table.put(options.rowOf(proof), options.seed, count, verdict, commits);
+            verdict = table.put(options.rowOf(proof), options.seed, count, done, commits);
             write(table);
         }
-        return held;
+        System.out.println(proof.word() + " on " + server.name() + ", " + commits + ", seeds from " + options.seed
+                + ": " + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)");
+        return verdict.startsWith(RunTable.HOLDS);
     }
 
     private static RunTable readTable(Options options) throws IOException {
@@ -253,7 +258,23 @@ public final class Prove {
         Files.writeString(Repository.root().resolve(PAGE), table.page());
     }
 
-    private record Verdict(ProofProgress.Part part, Optional<String> wrong) {}
+    /** A part that has thrown has failed too. */
+    private static Optional<String> wrong(Future<Optional<String>> ended) {
+        if (ended.state() == Future.State.SUCCESS) return ended.resultNow();
+        ended.exceptionNow().printStackTrace(System.out);
+        return Optional.of("it threw " + ended.exceptionNow());
+    }
+
+    /** Prints a part's failure, and keeps it in the page. */
+    private static void fail(Proof proof, ProofProgress.Part part, String wrong, Options options, String commit) throws IOException {
+        long seed = options.seed + part.from();
+        System.out.println("FAILED --seed " + seed + ": " + wrong);
+        System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s".formatted(proof.word(), seed, part.count(), options.toRepeat()));
+        if (!options.record) return;
+        RunTable table = readTable(options);
+        table.addFailure(options.rowOf(proof), seed, commit, wrong);
+        write(table);
+    }
 
     /** Runs the missing parts, starting the next as soon as one ends. Returns whether all of them held. */
     private static boolean runParts(
@@ -265,31 +286,29 @@ public final class Prove {
         Path temp = Files.createTempDirectory("prove");
         boolean held = true;
         try (ExecutorService threads = Executors.newFixedThreadPool(options.parallel)) {
-            CompletionService<Verdict> verdicts = new ExecutorCompletionService<>(threads);
-            for (int running = 0; running > 0 || !parts.isEmpty(); running--) {
-                for (; running < options.parallel && !parts.isEmpty(); running++) {
+            CompletionService<Optional<String>> verdicts = new ExecutorCompletionService<>(threads);
+            Map<Future<?>, ProofProgress.Part> running = new HashMap<>();
+            while (!running.isEmpty() || !parts.isEmpty()) {
+                while (running.size() < options.parallel && !parts.isEmpty()) {
                     ProofProgress.Part part = parts.pop();
                     long seed = options.seed + part.from();
                     ServerCommand placed = options.placed(proof, server, seed);
-                    var _ = verdicts.submit(() -> new Verdict(part, proof.run(placed, temp, seed, part.count())));
+                    running.put(verdicts.submit(() -> proof.run(placed, temp, seed, part.count())), part);
                 }
-                Verdict verdict = verdicts.take().get();
-                progress.add(verdict.part, commit, verdict.wrong.isEmpty());
-                if (verdict.wrong.isEmpty()) {
+                Future<Optional<String>> ended = verdicts.take();
+                ProofProgress.Part part = Check.present(running.remove(ended));
+                Optional<String> wrong = wrong(ended);
+                if (wrong.isEmpty()) {
+                    progress.add(part, commit);
                     System.out.println(proof.word() + " on " + server.name() + ": " + progress.done() + " of " + count);
                 } else {
                     held = false;
-                    long seed = options.seed + verdict.part.from();
-                    System.out.println("FAILED --seed " + seed + ": " + verdict.wrong.orElseThrow());
-                    System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s"
-                            .formatted(proof.word(), seed, verdict.part.count(), options.toRepeat()));
+                    fail(proof, part, wrong.orElseThrow(), options, commit);
                     if (!options.keepGoing) parts.clear();
                 }
                 if (options.isTimeUp()) parts.clear();
             }
             return held;
-        } catch (ExecutionException e) {
-            throw new IOException("a part of " + proof.word() + " threw", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

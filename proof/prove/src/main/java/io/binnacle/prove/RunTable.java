@@ -1,21 +1,51 @@
 package io.binnacle.prove;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The last section of {@code docs/proof.md}: one commit above one table, with a row for every proof. A row that was run
  * on other commits names them. Not thread-safe.
+ *
+ * <p>Every part that fails gets a row in a second table. The failure is open until somebody writes its cause into that
+ * row. While it is open, it outlives every repeat and every new table, and its proof does not hold. This goes for all
+ * failures, since a failure's text does not show for certain whether data was lost.
  */
 final class RunTable {
+    static final String HOLDS = "holds";
+
     private static final String HEADING = "## Results\n";
     private static final Pattern COMMIT = Pattern.compile("(?m)^Commit `(\\w+)`");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\| (.*) \\|$");
 
+    private static final String FAILURES = "| failed proof | seed | commit | what failed | cause |\n";
+    private static final String OPEN = "not shown";
+    private static final int TEXT_MAX = 240;
+
+    private record Failure(String proof, String seed, String commit, String what, String cause) {
+        static Failure read(String row) {
+            String[] cells = row.strip().split("\\s*\\|\\s*", -1);
+            if (cells.length != 7) throw new IllegalArgumentException("docs/proof.md: a failure needs five cells: " + row);
+            return new Failure(cells[1].replace("`", ""), cells[2], cells[3], cells[4], cells[5]);
+        }
+
+        boolean isOpen() {
+            return cause.isEmpty() || cause.startsWith(OPEN);
+        }
+
+        String row() {
+            return "| " + String.join(" | ", "`" + proof + "`", seed, commit, what, cause) + " |\n";
+        }
+    }
+
     private final String above;
+    private final List<Failure> failures = new ArrayList<>();
     /** The other cells of each row, by its first. */
     private final Map<String, String> rows = new LinkedHashMap<>();
 
@@ -26,7 +56,9 @@ final class RunTable {
         int heading = page.indexOf(HEADING);
         if (heading < 0) throw new IllegalArgumentException("docs/proof.md lacks the line " + HEADING.strip());
         above = page.substring(0, heading);
-        String section = page.substring(heading);
+        int second = page.indexOf(FAILURES, heading);
+        String section = page.substring(heading, second < 0 ? page.length() : second);
+        page.substring(heading + section.length()).lines().skip(2).filter(line -> !line.isBlank()).map(Failure::read).forEach(failures::add);
         commit = otherwise;
         clear();
         Matcher named = COMMIT.matcher(section);
@@ -36,14 +68,32 @@ final class RunTable {
         }
     }
 
-    /** Makes this the table of that commit. The rows of another commit's table are dropped. */
+    /** Makes this the table of that commit. Of another commit's table, only the open failures stay. */
     void moveTo(String proved) {
-        if (!commit.equals(proved)) clear();
+        if (commit.equals(proved)) return;
         commit = proved;
+        failures.removeIf(failure -> !failure.isOpen());
+        clear();
     }
 
-    void put(String proof, long seed, int count, String verdict, String commits) {
+    /** Keeps the beginning of a part's report, without the members' logs. */
+    void addFailure(String proof, long seed, String onCommit, String report) {
+        String text = report.strip().lines().takeWhile(line -> !line.startsWith("---")).collect(Collectors.joining(" ")).replace('|', '/').replace('`', '\'');
+        String what = "`" + (text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text) + "`";
+        failures.add(new Failure(proof, Long.toString(seed), onCommit, what, OPEN));
+    }
+
+    /** Records that so much of the count has held, and returns the verdict. */
+    String put(String proof, long seed, int count, int held, String commits) {
+        List<Failure> own = failures.stream().filter(failure -> failure.proof.equals(proof)).toList();
+        List<Failure> open = own.stream().filter(Failure::isOpen).toList();
+        String verdict = own.isEmpty() ? HOLDS : HOLDS + " after a failure whose cause is named below";
+        if (!open.isEmpty()) {
+            verdict = "REFUTED: %s (seed %s); cause not shown. %d of %d have held".formatted(
+                    open.getFirst().what, open.stream().map(Failure::seed).distinct().collect(Collectors.joining(", ")), held, count);
+        }
         rows.put(proof, extent(seed, count) + verdict + (commits.equals(commit) ? "" : ", run on " + commits));
+        return verdict;
     }
 
     /** The verdict of the proof, if it was run from this seed and at this count. */
@@ -65,6 +115,8 @@ final class RunTable {
             |---|---:|---:|---|
             """.formatted(commit));
         rows.forEach((proof, cells) -> page.append("| `" + proof + "` | " + cells + " |\n"));
+        if (!failures.isEmpty()) page.append("\n" + FAILURES + "|---|---:|---|---|---|\n");
+        failures.forEach(failure -> page.append(failure.row()));
         return page.toString();
     }
 

@@ -1,10 +1,12 @@
 package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.prove.process.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class RunTableTest {
@@ -33,7 +35,7 @@ class RunTableTest {
     @Test
     void aProofThatIsRunAgainAfterAFixNamesItsCommit() {
         RunTable table = new RunTable(pageOfAaa(), "bbb");
-        table.put("kill", 1, 300, "holds", "bbb");
+        table.put("kill", 1, 300, 300,  "bbb");
 
         assertThat(table.page()).isEqualTo(pageOfAaa().replace("holds", "holds, run on bbb"));
     }
@@ -47,6 +49,48 @@ class RunTableTest {
     }
 
     @Test
+    void aFailureOutlivesRepeatsAndNewCommitsWhileItsCauseIsNotShown() {
+        RunTable table = new RunTable(pageWithAFailure(), "bbb");
+        table.moveTo("bbb");
+
+        assertThat(table.put("kill", 1, 300, 300, "bbb")).isEqualTo("REFUTED: `round 3: 7 writes lost / 'k'` (seed 11); cause not shown. 300 of 300 have held");
+        assertThat(table.put("swap", 1, 100, 100, "bbb")).isEqualTo("holds");
+        assertThat(table.page()).endsWith("| `kill` | 11 | aaa | `round 3: 7 writes lost / 'k'` | not shown |\n");
+        assertThat(new RunTable(table.page(), "bbb").page()).isEqualTo(table.page());
+    }
+
+    @Test
+    void aFailureWhoseCauseIsNamedStaysOnlyInItsOwnTable() {
+        RunTable table = new RunTable(pageWithAFailure().replace("| not shown |", "| a clash of ports |"), "aaa");
+
+        assertThat(table.put("kill", 1, 300, 300, "aaa")).isEqualTo("holds after a failure whose cause is named below");
+        assertThat(table.page()).contains("7 writes lost", "a clash of ports");
+        table.moveTo("bbb");
+        assertThat(table.put("kill", 1, 300, 300, "bbb")).isEqualTo("holds");
+        assertThat(table.page()).doesNotContain("7 writes lost");
+    }
+
+    @Test
+    void aFailureThatWasEditedOutOfShapeIsNotDropped() {
+        assertThatThrownBy(() -> new RunTable(pageWithAFailure().replace("| not shown |", "|"), "aaa"))
+                .hasMessageContainingAll("five cells", "7 writes lost");
+    }
+
+    @Test
+    void noProofOfTheRealPageHoldsBesideAnOpenFailure() throws IOException {
+        String page = Files.readString(Repository.root().resolve("docs/proof.md"));
+        assertThat(new RunTable(page, "aaa").page()).isEqualTo(page);
+        Pattern.compile("(?m)^(\\| `[^`]+` \\|).*\\| not shown[^|]*\\|$").matcher(page).results()
+                .forEach(open -> assertThat(page).doesNotContainPattern(Pattern.quote(open.group(1)) + " \\d+ \\| \\d+ \\| holds"));
+    }
+
+    private static String pageWithAFailure() {
+        RunTable table = new RunTable(pageOfAaa(), "aaa");
+        table.addFailure("kill", 11, "aaa", "\nround 3:\n7 writes lost | `k`\n--- m0, running\na line of the log");
+        return table.page();
+    }
+
+    @Test
     void theRealPageEndsWithTheSectionThatIsRewritten() throws IOException {
         assertThat(Files.readAllLines(Repository.root().resolve("docs/proof.md")))
                 .filteredOn(line -> line.startsWith("#"))
@@ -55,7 +99,7 @@ class RunTableTest {
 
     private static String pageOfAaa() {
         RunTable table = new RunTable(ABOVE + "\n| `fuzz` | older |\n", "aaa");
-        table.put("kill", 1, 300, "holds", "aaa");
+        table.put("kill", 1, 300, 300,  "aaa");
         return table.page();
     }
 }
