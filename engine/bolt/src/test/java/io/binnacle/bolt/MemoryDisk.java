@@ -19,9 +19,9 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A disk whose pages are views of the file, as those of a mapping are. {@link SimDisk} hands out copies, which would hide
- * a writer that overwrites a page that somebody still holds. It records writes and syncs, and can fail on demand. Only
- * one thread may write.
+ * A disk whose pages are views of the file, as those of a mapping are. {@link SimDisk} hands out copies, which would
+ * hide a writer that overwrites a page that somebody still holds. This one also records writes and syncs, and can fail
+ * on demand. Only one thread may write.
  */
 final class MemoryDisk extends ForwardingDisk {
 

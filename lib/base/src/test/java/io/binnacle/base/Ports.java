@@ -33,7 +33,8 @@ public final class Ports implements AutoCloseable {
 
     private static final int PORTS = 15_900;
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
-    private static final Ports OF_THIS_PROCESS = new Ports(ProcessHandle.current().pid());
+    private static final Ports OF_THIS_PROCESS =
+            new Ports(ProcessHandle.current().pid());
 
     private final Deque<DatagramSocket> claims = new ArrayDeque<>();
     private int nextOffset;

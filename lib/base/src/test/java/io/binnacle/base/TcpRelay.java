@@ -126,7 +126,8 @@ public final class TcpRelay implements AutoCloseable {
         byte[] piece = new byte[4 * PIECE_BYTES];
         Semaphore room = new Semaphore(DELAYED_PIECES_MAX);
         try (to;
-                ScheduledExecutorService later = Executors.newScheduledThreadPool(1, Thread.ofVirtual().factory())) {
+                ScheduledExecutorService later =
+                        Executors.newScheduledThreadPool(1, Thread.ofVirtual().factory())) {
             to.setTcpNoDelay(true);
             for (long leftBytes = budgetBytes; ; ) {
                 boolean slow = speed.get() != Speed.FULL;

@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
 public final class ManualLoop implements Loop {
     private record Due(long nanos, long number, Runnable task) {}
 
-    private final NavigableSet<Due> waiting = new ConcurrentSkipListSet<>(Comparator.comparingLong(Due::nanos).thenComparingLong(Due::number));
+    private final NavigableSet<Due> waiting =
+            new ConcurrentSkipListSet<>(Comparator.comparingLong(Due::nanos).thenComparingLong(Due::number));
     private final AtomicLong numbers = new AtomicLong();
     private final LongSupplier outerNanos;
     private final boolean inTurns;

@@ -1,11 +1,11 @@
 package io.binnacle.prove;
 
-import io.binnacle.prove.backup.BackupProof;
-import io.binnacle.prove.cases.ToolCases;
 import io.binnacle.prove.availability.MixedProof;
-import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.availability.PartitionProof;
 import io.binnacle.prove.availability.RestartProofs;
+import io.binnacle.prove.backup.BackupProof;
+import io.binnacle.prove.cases.ToolCases;
+import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.ctl.CtlScenario;
 import io.binnacle.prove.extremes.ExtremesProof;
 import io.binnacle.prove.frames.FramesProof;
@@ -253,7 +253,8 @@ public enum Proof {
         return text(wrong);
     }
 
-    public static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory) throws IOException, StartFailure {
+    public static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory)
+            throws IOException, StartFailure {
         List<String> script = CtlScenario.script();
         Map<String, String> expected = new CtlScenario(
                         tools, tools.server(), Files.createDirectory(directory.resolve("expected")))

@@ -27,7 +27,7 @@ final class ProofProgress {
     }
 
     void add(Part part, String commit) throws IOException {
-        String line = part.from() + " " + part.count() + " " + commit ;
+        String line = part.from() + " " + part.count() + " " + commit;
         Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         note(line);
     }

@@ -231,7 +231,10 @@ public final class Prove {
                 .formatted(options.rowOf(proof).replace(" ", ""), commit(options.begunOn), options.seed, count);
         Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/progress"));
         // A run that keeps no failures must not count towards a row.
-        if (!options.record) name += options.resumes() ? "-unrecorded" : "-" + ProcessHandle.current().pid();
+        if (!options.record)
+            name += options.resumes()
+                    ? "-unrecorded"
+                    : "-" + ProcessHandle.current().pid();
         Path file = folder.resolve(name);
         ProofProgress progress = new ProofProgress(file);
         long started = System.nanoTime();
@@ -239,7 +242,9 @@ public final class Prove {
         if (!options.resumes()) Files.deleteIfExists(file);
         int done = progress.done();
         String commits = held ? progress.commits() : commit;
-        String verdict = held ? RunTable.HOLDS + (done < count ? " so far, " + done + " of " + count : "") : "REFUTED after " + done;
+        String verdict = held
+                ? RunTable.HOLDS + (done < count ? " so far, " + done + " of " + count : "")
+                : "REFUTED after " + done;
         if (options.record && (!held || done == count)) {
             RunTable table = readTable(options);
             verdict = table.put(options.rowOf(proof), options.seed, count, done, commits);
@@ -266,10 +271,12 @@ public final class Prove {
     }
 
     /** Prints a part's failure, and keeps it in the page. */
-    private static void fail(Proof proof, ProofProgress.Part part, String wrong, Options options, String commit) throws IOException {
+    private static void fail(Proof proof, ProofProgress.Part part, String wrong, Options options, String commit)
+            throws IOException {
         long seed = options.seed + part.from();
         System.out.println("FAILED --seed " + seed + ": " + wrong);
-        System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s".formatted(proof.word(), seed, part.count(), options.toRepeat()));
+        System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s"
+                .formatted(proof.word(), seed, part.count(), options.toRepeat()));
         if (!options.record) return;
         RunTable table = readTable(options);
         table.addFailure(options.rowOf(proof), seed, commit, wrong);

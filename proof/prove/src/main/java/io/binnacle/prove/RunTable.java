@@ -31,7 +31,8 @@ final class RunTable {
     private record Failure(String proof, String seed, String commit, String what, String cause) {
         static Failure read(String row) {
             String[] cells = row.strip().split("\\s*\\|\\s*", -1);
-            if (cells.length != 7) throw new IllegalArgumentException("docs/proof.md: a failure needs five cells: " + row);
+            if (cells.length != 7)
+                throw new IllegalArgumentException("docs/proof.md: a failure needs five cells: " + row);
             return new Failure(cells[1].replace("`", ""), cells[2], cells[3], cells[4], cells[5]);
         }
 
@@ -58,7 +59,12 @@ final class RunTable {
         above = page.substring(0, heading);
         int second = page.indexOf(FAILURES, heading);
         String section = page.substring(heading, second < 0 ? page.length() : second);
-        page.substring(heading + section.length()).lines().skip(2).filter(line -> !line.isBlank()).map(Failure::read).forEach(failures::add);
+        page.substring(heading + section.length())
+                .lines()
+                .skip(2)
+                .filter(line -> !line.isBlank())
+                .map(Failure::read)
+                .forEach(failures::add);
         commit = otherwise;
         clear();
         Matcher named = COMMIT.matcher(section);
@@ -78,19 +84,29 @@ final class RunTable {
 
     /** Keeps the beginning of a part's report, without the members' logs. */
     void addFailure(String proof, long seed, String onCommit, String report) {
-        String text = report.strip().lines().takeWhile(line -> !line.startsWith("---")).collect(Collectors.joining(" ")).replace('|', '/').replace('`', '\'');
+        String text = report.strip()
+                .lines()
+                .takeWhile(line -> !line.startsWith("---"))
+                .collect(Collectors.joining(" "))
+                .replace('|', '/')
+                .replace('`', '\'');
         String what = "`" + (text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text) + "`";
         failures.add(new Failure(proof, Long.toString(seed), onCommit, what, OPEN));
     }
 
     /** Records that so much of the count has held, and returns the verdict. */
     String put(String proof, long seed, int count, int held, String commits) {
-        List<Failure> own = failures.stream().filter(failure -> failure.proof.equals(proof)).toList();
+        List<Failure> own =
+                failures.stream().filter(failure -> failure.proof.equals(proof)).toList();
         List<Failure> open = own.stream().filter(Failure::isOpen).toList();
         String verdict = own.isEmpty() ? HOLDS : HOLDS + " after a failure whose cause is named below";
         if (!open.isEmpty()) {
-            verdict = "REFUTED: %s (seed %s); cause not shown. %d of %d have held".formatted(
-                    open.getFirst().what, open.stream().map(Failure::seed).distinct().collect(Collectors.joining(", ")), held, count);
+            verdict = "REFUTED: %s (seed %s); cause not shown. %d of %d have held"
+                    .formatted(
+                            open.getFirst().what,
+                            open.stream().map(Failure::seed).distinct().collect(Collectors.joining(", ")),
+                            held,
+                            count);
         }
         rows.put(proof, extent(seed, count) + verdict + (commits.equals(commit) ? "" : ", run on " + commits));
         return verdict;

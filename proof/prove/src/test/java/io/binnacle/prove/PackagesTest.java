@@ -25,7 +25,9 @@ final class PackagesTest {
         try (Stream<Path> files = Files.find(root, 2, (file, found) -> found.isRegularFile())) {
             assertThat(files.map(root::relativize).filter(file -> file.getNameCount() == 2))
                     .isNotEmpty()
-                    .allSatisfy(file -> assertThat(USE.matcher(Texts.read(root.resolve(file))).results().map(use -> use.group(1)))
+                    .allSatisfy(file -> assertThat(USE.matcher(Texts.read(root.resolve(file)))
+                                    .results()
+                                    .map(use -> use.group(1)))
                             .allMatch(used -> SHARED.contains(used) || file.startsWith(used)));
         }
     }

@@ -35,7 +35,7 @@ class RunTableTest {
     @Test
     void aProofThatIsRunAgainAfterAFixNamesItsCommit() {
         RunTable table = new RunTable(pageOfAaa(), "bbb");
-        table.put("kill", 1, 300, 300,  "bbb");
+        table.put("kill", 1, 300, 300, "bbb");
 
         assertThat(table.page()).isEqualTo(pageOfAaa().replace("holds", "holds, run on bbb"));
     }
@@ -53,7 +53,8 @@ class RunTableTest {
         RunTable table = new RunTable(pageWithAFailure(), "bbb");
         table.moveTo("bbb");
 
-        assertThat(table.put("kill", 1, 300, 300, "bbb")).isEqualTo("REFUTED: `round 3: 7 writes lost / 'k'` (seed 11); cause not shown. 300 of 300 have held");
+        assertThat(table.put("kill", 1, 300, 300, "bbb"))
+                .isEqualTo("REFUTED: `round 3: 7 writes lost / 'k'` (seed 11); cause not shown. 300 of 300 have held");
         assertThat(table.put("swap", 1, 100, 100, "bbb")).isEqualTo("holds");
         assertThat(table.page()).endsWith("| `kill` | 11 | aaa | `round 3: 7 writes lost / 'k'` | not shown |\n");
         assertThat(new RunTable(table.page(), "bbb").page()).isEqualTo(table.page());
@@ -80,8 +81,11 @@ class RunTableTest {
     void noProofOfTheRealPageHoldsBesideAnOpenFailure() throws IOException {
         String page = Files.readString(Repository.root().resolve("docs/proof.md"));
         assertThat(new RunTable(page, "aaa").page()).isEqualTo(page);
-        Pattern.compile("(?m)^(\\| `[^`]+` \\|).*\\| not shown[^|]*\\|$").matcher(page).results()
-                .forEach(open -> assertThat(page).doesNotContainPattern(Pattern.quote(open.group(1)) + " \\d+ \\| \\d+ \\| holds"));
+        Pattern.compile("(?m)^(\\| `[^`]+` \\|).*\\| not shown[^|]*\\|$")
+                .matcher(page)
+                .results()
+                .forEach(open -> assertThat(page)
+                        .doesNotContainPattern(Pattern.quote(open.group(1)) + " \\d+ \\| \\d+ \\| holds"));
     }
 
     private static String pageWithAFailure() {
@@ -99,7 +103,7 @@ class RunTableTest {
 
     private static String pageOfAaa() {
         RunTable table = new RunTable(ABOVE + "\n| `fuzz` | older |\n", "aaa");
-        table.put("kill", 1, 300, 300,  "aaa");
+        table.put("kill", 1, 300, 300, "aaa");
         return table.page();
     }
 }

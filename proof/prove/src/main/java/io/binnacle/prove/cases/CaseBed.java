@@ -75,7 +75,10 @@ final class CaseBed implements AutoCloseable {
 
     /** The recordings have members in the order of their ids, and ids of 16 digits. */
     private void cluster() throws StartFailure {
-        List<String> urls = Stream.generate(() -> Stream.generate(CaseBed::freePeer).limit(3).sorted(Comparator.comparing(CaseBed::idOf, Long::compareUnsigned)).toList())
+        List<String> urls = Stream.generate(() -> Stream.generate(CaseBed::freePeer)
+                        .limit(3)
+                        .sorted(Comparator.comparing(CaseBed::idOf, Long::compareUnsigned))
+                        .toList())
                 .limit(PORT_TRIES_MAX)
                 .filter(CaseBed::haveLongIds)
                 .findFirst()
@@ -106,17 +109,17 @@ final class CaseBed implements AutoCloseable {
         id("learner", id);
         id("id2", id);
         launch(nextMember(second, "m1=" + peer + ",m2=" + second, "existing"));
-        Waiting.until(
-                "the learner is published and caught up",
-                WAIT_MAX,
-                this::learnerIsInStep);
+        Waiting.until("the learner is published and caught up", WAIT_MAX, this::learnerIsInStep);
     }
 
     private boolean learnerIsInStep() {
         Optional<Long> leaders = cluster.node(0).status().map(StatusResponse::getRaftIndex);
         return leaders.isPresent()
                 && leaders.equals(cluster.node(1).status().map(StatusResponse::getRaftIndex))
-                && cluster.node(0).members().stream().filter(member -> !member.getName().isEmpty()).count() == 2;
+                && cluster.node(0).members().stream()
+                                .filter(member -> !member.getName().isEmpty())
+                                .count()
+                        == 2;
     }
 
     private static String freePeer() {
@@ -172,7 +175,12 @@ final class CaseBed implements AutoCloseable {
     /** Waits until every member has stored its storage version. */
     void settled() {
         for (Node node : cluster.nodes()) {
-            Waiting.until("the storage version", WAIT_MAX, () -> node.status().filter(status -> status.getStorageVersion().equals("3.7.0")).isPresent());
+            Waiting.until(
+                    "the storage version",
+                    WAIT_MAX,
+                    () -> node.status()
+                            .filter(status -> status.getStorageVersion().equals("3.7.0"))
+                            .isPresent());
         }
         // the value is reported before it is committed, and a stop would lose it
         Waiting.pause(Duration.ofMillis(300));

@@ -111,7 +111,8 @@ public final class EtcdClient implements AutoCloseable {
     /** Shows the header of every later response, those of streams too, to this witness. It must be thread-safe. */
     public EtcdClient showingHeadersTo(Consumer<ResponseHeader> witness) {
         // Every response begins with its header, and this one has nothing else.
-        calls.showTo(bytes -> witness.accept(parsed(CompactionResponse.parser(), bytes).getHeader()));
+        calls.showTo(bytes ->
+                witness.accept(parsed(CompactionResponse.parser(), bytes).getHeader()));
         return this;
     }
 
@@ -217,9 +218,12 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     public CallResult<CompactionResponse> compact(long revision, boolean physical) {
-        return call(CompactionRequest.newBuilder()
-                .setRevision(revision)
-                .setPhysical(physical).build(), CompactionResponse.parser());
+        return call(
+                CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(physical)
+                        .build(),
+                CompactionResponse.parser());
     }
 
     /** HashKV at a revision; 0 is the newest. */
@@ -243,8 +247,7 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     public CallResult<LeaseLeasesResponse> leases() {
-        return call(LeaseLeasesRequest.getDefaultInstance(),
-                LeaseLeasesResponse.parser());
+        return call(LeaseLeasesRequest.getDefaultInstance(), LeaseLeasesResponse.parser());
     }
 
     /** The response also lists the keys of the lease. */
@@ -255,8 +258,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** The members as this one knows them, without asking a quorum. */
     public CallResult<MemberListResponse> members() {
-        return call(MemberListRequest.getDefaultInstance(),
-                MemberListResponse.parser());
+        return call(MemberListRequest.getDefaultInstance(), MemberListResponse.parser());
     }
 
     public CallResult<MemberAddResponse> addLearner(String peerUrl) {
@@ -275,8 +277,7 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     public CallResult<DefragmentResponse> defragment() {
-        return call(DefragmentRequest.getDefaultInstance(),
-                DefragmentResponse.parser());
+        return call(DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser());
     }
 
     public CallResult<AuthUserAddResponse> addUser(String user, String password) {
@@ -352,7 +353,8 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Repeats an idempotent call until it succeeds. */
     public static <T> T await(String what, Supplier<CallResult<T>> call) {
-        return Waiting.answer(what, AWAIT_MAX, BETWEEN, call, CallResult.Done.class::isInstance).orThrow();
+        return Waiting.answer(what, AWAIT_MAX, BETWEEN, call, CallResult.Done.class::isInstance)
+                .orThrow();
     }
 
     @Override

@@ -80,15 +80,13 @@ public record Facts(
         TreeMap<String, String> users = new TreeMap<>();
         for (String user : client.users().orThrow().getUsersList()) {
             AuthUserGetResponse one = client.call(
-                            AuthUserGetRequest.newBuilder().setName(user).build(),
-                            AuthUserGetResponse.parser())
+                            AuthUserGetRequest.newBuilder().setName(user).build(), AuthUserGetResponse.parser())
                     .orThrow();
             users.put("user " + user, one.getRolesList().toString());
         }
         for (String role : client.roles().orThrow().getRolesList()) {
             AuthRoleGetResponse one = client.call(
-                            AuthRoleGetRequest.newBuilder().setRole(role).build(),
-                            AuthRoleGetResponse.parser())
+                            AuthRoleGetRequest.newBuilder().setRole(role).build(), AuthRoleGetResponse.parser())
                     .orThrow();
             // Sorted, because etcd promises no order among the permissions that begin at one key.
             List<String> permissions = one.getPermList().stream()

@@ -32,7 +32,8 @@ public final class Methods {
 
     /** The path of the method that takes this request. */
     public static String path(MessageOrBuilder request) {
-        return PATHS.computeIfAbsent(request.getDescriptorForType(), _ -> path(taking(request).getFirst()));
+        return PATHS.computeIfAbsent(
+                request.getDescriptorForType(), _ -> path(taking(request).getFirst()));
     }
 
     /** The methods that take this request. Where there are two, the unary one comes before the stream. */

@@ -38,12 +38,16 @@ public final class Acknowledged {
     /** The puts that this member lacks, or why it does not answer. */
     public CallResult<List<String>> findLost(EtcdClient member) {
         Map<String, Long> lost = new TreeMap<>(revisions);
-        CallResult<RangeResponse> read = member.range(Kv.prefix(prefix).setKeysOnly(true).build());
-        if (read instanceof CallResult.Failed<?>(int code, String message)) return new CallResult.Failed<>(code, message);
+        CallResult<RangeResponse> read =
+                member.range(Kv.prefix(prefix).setKeysOnly(true).build());
+        if (read instanceof CallResult.Failed<?>(int code, String message))
+            return new CallResult.Failed<>(code, message);
         for (KeyValue pair : read.orThrow().getKvsList()) {
             lost.computeIfPresent(pair.getKey().toStringUtf8(), (_, put) -> pair.getModRevision() < put ? put : null);
         }
-        return new CallResult.Done<>(lost.entrySet().stream().map(put -> put.getKey() + " at " + put.getValue()).toList());
+        return new CallResult.Done<>(lost.entrySet().stream()
+                .map(put -> put.getKey() + " at " + put.getValue())
+                .toList());
     }
 
     /** The same, for a member that must answer soon. */

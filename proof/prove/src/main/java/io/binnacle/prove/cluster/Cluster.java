@@ -1,5 +1,6 @@
 package io.binnacle.prove.cluster;
 
+import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
@@ -32,6 +33,11 @@ public final class Cluster implements AutoCloseable {
 
     private final List<Node> nodes = new ArrayList<>();
 
+    /** A cluster of these members, none of which runs yet. */
+    public Cluster(List<ServerSetup> setups) {
+        setups.forEach(this::add);
+    }
+
     /**
      * Creates a loopback cluster with one member per command and waits until all are serving.
      *
@@ -45,11 +51,6 @@ public final class Cluster implements AutoCloseable {
     public static Cluster found(Path directory, List<ServerCommand> commands, List<String> hosts, List<String> flags)
             throws StartFailure {
         return start(ServerSetup.cluster(member -> directory.resolve("m" + member), hosts, flags), commands);
-    }
-
-    /** A cluster of these members, none of which runs yet. */
-    public Cluster(List<ServerSetup> setups) {
-        setups.forEach(this::add);
     }
 
     /** Starts one member for each command, on the first setups, and waits until all are serving. */
@@ -83,7 +84,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Makes a place for a further member. */
     public Node add(ServerSetup setup) {
-        nodes.add(new Node("m" + size(), setup.host(), setup,  PROBE_MAX));
+        nodes.add(new Node("m" + size(), setup.host(), setup, PROBE_MAX));
         return nodes.getLast();
     }
 
@@ -172,7 +173,14 @@ public final class Cluster implements AutoCloseable {
     /** Assigns a new peer port to a stopped member. */
     public void move(int member) {
         ServerSetup old = setup(member);
-        node(member).configure(new ServerSetup(old.dataDir(), old.host(), old.clientPort(), ServerSetup.freePort(), old.identity(), old.flags()));
+        node(member)
+                .configure(new ServerSetup(
+                        old.dataDir(),
+                        old.host(),
+                        old.clientPort(),
+                        ServerSetup.freePort(),
+                        old.identity(),
+                        old.flags()));
     }
 
     /** Starts Binnacle inside this JVM in a stopped member's place. It has no log and cannot be killed. */
@@ -189,7 +197,9 @@ public final class Cluster implements AutoCloseable {
     /** Waits for a member to exit on its own and returns its exit code. */
     public int awaitEnd(int member) {
         Integer exit = process(member).awaitExit(SETTLE_MAX);
-        if (exit == null) throw new IllegalStateException("m" + member + " still runs" + node(member).log());
+        if (exit == null)
+            throw new IllegalStateException(
+                    "m" + member + " still runs" + node(member).log());
         kill(member);
         return exit;
     }
@@ -215,7 +225,7 @@ public final class Cluster implements AutoCloseable {
         node(member).launch(command);
     }
 
-    /** Restarts a member on its existing data, and waits until it serves. The flags are for this start only. */
+    /** Restarts a member on its existing data, and waits until it serves. The flags hold until it is ended. */
     public void start(int member, ServerCommand command, String... flags) throws StartFailure {
         node(member).launch(command, flags);
         node(member).requireReady(SETTLE_MAX);
@@ -232,7 +242,13 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until all running members report the same leader, and returns it. */
     public int awaitLeader() {
-        return Waiting.answer("all members agree on a leader", SETTLE_MAX, Duration.ofMillis(150), this::leader, Optional::isPresent).orElseThrow();
+        return Waiting.answer(
+                        "all members agree on a leader",
+                        SETTLE_MAX,
+                        Duration.ofMillis(150),
+                        this::leader,
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     /** Transfers leadership to a member, trying again if an election intervenes. */
@@ -266,7 +282,12 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until all running members have the same revision and hash. There must be no concurrent writes. */
     public void awaitEqualHashes() {
-        Waiting.answer("equal hashes on all members", SETTLE_MAX, Duration.ofMillis(25), this::hashes, all -> Set.copyOf(all).size() == 1 && !all.contains(""));
+        Waiting.answer(
+                "equal hashes on all members",
+                SETTLE_MAX,
+                Duration.ofMillis(25),
+                this::hashes,
+                all -> Set.copyOf(all).size() == 1 && !all.contains(""));
     }
 
     /** Requires equal hashes at the current revision. Writes may go on, compactions may not. */
@@ -292,8 +313,13 @@ public final class Cluster implements AutoCloseable {
     /** The revision and hash of each running member; empty for a member that does not return them. */
     private List<String> hashes() {
         return running().stream()
-                .map(member -> client(member).hashKv(0).found().map(hash -> hash.getHeader().getRevision() + "/" + hash.getHash() + "/" + hash.getCompactRevision()).orElse(""))
+                .map(member ->
+                        client(member).hashKv(0).found().map(Cluster::text).orElse(""))
                 .toList();
+    }
+
+    private static String text(HashKVResponse hash) {
+        return hash.getHeader().getRevision() + "/" + hash.getHash() + "/" + hash.getCompactRevision();
     }
 
     @Override

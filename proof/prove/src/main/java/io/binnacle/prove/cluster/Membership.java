@@ -35,8 +35,14 @@ public final class Membership {
 
     /** Retries a change while the cluster reports that its members are not yet known to be ready. */
     private String change(int through, String... words) {
-        return Waiting.answer("etcdctl " + String.join(" ", words), CHANGE_MAX, BETWEEN_TRIES, () -> ctl(through, words),
-                run -> run.exit() == 0 || !TOO_EARLY.matcher(run.stderr()).find()).output();
+        return Waiting.answer(
+                        "etcdctl " + String.join(" ", words),
+                        CHANGE_MAX,
+                        BETWEEN_TRIES,
+                        () -> ctl(through, words),
+                        run -> run.exit() == 0
+                                || !TOO_EARLY.matcher(run.stderr()).find())
+                .output();
     }
 
     /** Adds a member and returns the initial cluster setting to start it with. */

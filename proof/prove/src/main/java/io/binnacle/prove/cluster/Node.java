@@ -200,7 +200,9 @@ public final class Node implements AutoCloseable {
     }
 
     public boolean leads() {
-        return status().filter(status -> status.getLeader() == status.getHeader().getMemberId()).isPresent();
+        return status().filter(
+                        status -> status.getLeader() == status.getHeader().getMemberId())
+                .isPresent();
     }
 
     /** The members that it knows of; none if it does not answer. */
@@ -212,7 +214,8 @@ public final class Node implements AutoCloseable {
     public String log() {
         if (!(server instanceof ServerProcess process)) return "";
         String state = process.exit() == null ? "running" : "exited with " + process.exit();
-        return "\n--- %s, %s, %s\n%s".formatted(name, process.command().name(), state, process.log().tail(LOG_LINES_SHOWN));
+        return "\n--- %s, %s, %s\n%s"
+                .formatted(name, process.command().name(), state, process.log().tail(LOG_LINES_SHOWN));
     }
 
     boolean isEmbedded() {

@@ -41,14 +41,17 @@ public final class EventLog {
 
     /** Reads events until the member ends the watch, as it does by dying. */
     public void followToEnd() {
-        for (Outcome next = next(); !(next instanceof Outcome.End); next = next()) append(parsed(next).getEventsList());
+        for (Outcome next = next(); !(next instanceof Outcome.End); next = next())
+            append(parsed(next).getEventsList());
     }
 
     /** Waits for a revision and describes its first event, as {@code key=value} or {@code key deleted}. */
     public String text(long revision) {
         if (at(revision).isEmpty()) return "nothing";
         Event first = at(revision).getFirst();
-        String change = first.getType() == Event.EventType.PUT ? "=" + first.getKv().getValue().toStringUtf8() : " deleted";
+        String change = first.getType() == Event.EventType.PUT
+                ? "=" + first.getKv().getValue().toStringUtf8()
+                : " deleted";
         return first.getKv().getKey().toStringUtf8() + change;
     }
 

@@ -36,7 +36,7 @@ final class PacedRequests implements AutoCloseable {
     private static final int UNAVAILABLE = 14;
 
     /** A request that has ended. */
-    record Request( long sentNanos, long endedNanos, boolean put, Result result) {}
+    record Request(long sentNanos, long endedNanos, boolean put, Result result) {}
 
     enum Result {
         DONE,
@@ -88,7 +88,7 @@ final class PacedRequests implements AutoCloseable {
             if (late || (failed.code() != UNAVAILABLE && !failed.message().contains("for learner"))) break;
             member.reconnect();
         }
-        return new Request( sent, System.nanoTime(), put, result);
+        return new Request(sent, System.nanoTime(), put, result);
     }
 
     static boolean isRight(RangeResponse read) {
@@ -141,7 +141,8 @@ final class PacedRequests implements AutoCloseable {
     Duration outage(long sinceNanos) {
         long last = sinceNanos;
         long nanos = 0;
-        for (long time : ended.stream().filter(each -> each.put() && each.result() != Result.FAILED)
+        for (long time : ended.stream()
+                .filter(each -> each.put() && each.result() != Result.FAILED)
                 .mapToLong(Request::endedNanos)
                 .filter(time -> time - sinceNanos > 0)
                 .sorted()
@@ -156,7 +157,10 @@ final class PacedRequests implements AutoCloseable {
 
     /** How many acknowledged puts at least one of these members lacks. Call after {@link #stop}. */
     long lost(List<EtcdClient> serving) {
-        return serving.stream().flatMap(member -> written.lost(member).stream()).distinct().count();
+        return serving.stream()
+                .flatMap(member -> written.lost(member).stream())
+                .distinct()
+                .count();
     }
 
     /** Sends no more, and waits for what was sent. */

@@ -82,7 +82,7 @@ final class SpaceIncidents {
         RangeRequest list = Kv.prefix(PREFIX).build();
         EtcdClient client = scene.client(0);
         for (int call = 0; call < FLOOD_CALLS; call++) {
-            scene.repeatRequest(() -> client.call( list, Empty.parser()));
+            scene.repeatRequest(() -> client.call(list, Empty.parser()));
             // An empty deletion goes through the log, but does not fill the database.
             scene.repeatRequest(() -> client.delete(Kv.delete(PREFIX + "absent").build()));
         }

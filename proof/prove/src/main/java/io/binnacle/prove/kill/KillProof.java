@@ -138,8 +138,8 @@ public final class KillProof {
             String expected = WatchedHistory.event(operation.input());
             String seen = output.revision() > newest ? "nothing" : watcher.text(output.revision());
             if (!expected.isEmpty() && !expected.equals(seen)) {
-                return Optional.of("acknowledged " + expected + " at revision " + output.revision()
-                        + ", the watcher saw " + seen);
+                return Optional.of(
+                        "acknowledged " + expected + " at revision " + output.revision() + ", the watcher saw " + seen);
             }
         }
         return Optional.empty();

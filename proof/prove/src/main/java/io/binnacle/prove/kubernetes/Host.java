@@ -45,7 +45,15 @@ final class Host {
         this.name = name;
         this.directory = directory;
         ServerCommand boot = new ServerCommand(
-                        name, "", List.of("sh", "-c", Texts.resource(Host.class, "boot.sh"), "boot.sh", directory.toString(), name))
+                        name,
+                        "",
+                        List.of(
+                                "sh",
+                                "-c",
+                                Texts.resource(Host.class, "boot.sh"),
+                                "boot.sh",
+                                directory.toString(),
+                                name))
                 .under("unshare", "--mount", "--uts", "--ipc", "--cgroup", "--pid", "--kill-child", "--mount-proc");
         List<String> command = site.network()
                 .inside(number, boot)

@@ -69,7 +69,8 @@ final class Https {
 
     /** Repeats a request until it succeeds. */
     static Reply success(String what, Supplier<Reply> request) {
-        return Waiting.patiently(what, request, reply -> reply.ok() || reply.isMalformed()).required(what);
+        return Waiting.patiently(what, request, reply -> reply.ok() || reply.isMalformed())
+                .required(what);
     }
 
     /** A body is JSON, except for PATCH, which is Kubernetes' server-side apply. */

@@ -45,7 +45,8 @@ record Images(Path directory) {
             Check.that(Files.exists(image), "no archive holds " + pod.image());
             JsonNode config = Texts.json(Texts.read(image.resolve("config"))).required("config");
             Check.that(config.path("User").asText().matches("(0(:0)?)?"), "only root can read kubeadm's keys");
-            words.addAll(List.of("unshare", "--mount", "sh", "-c", Texts.resource(Images.class, "container.sh"), "container.sh"));
+            words.addAll(List.of(
+                    "unshare", "--mount", "sh", "-c", Texts.resource(Images.class, "container.sh"), "container.sh"));
             words.add(image.resolve("root").toString());
             words.addAll(pod.mounts());
             words.add("--");

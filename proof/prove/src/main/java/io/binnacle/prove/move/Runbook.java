@@ -53,7 +53,10 @@ final class Runbook {
     /** Waits until every member reports this cluster version, such as {@code 3.6}. */
     void awaitClusterVersion(String version) {
         for (int member : cluster.running()) {
-            Waiting.answer("cluster version " + version + " at m" + member, STEP_MAX, BETWEEN,
+            Waiting.answer(
+                    "cluster version " + version + " at m" + member,
+                    STEP_MAX,
+                    BETWEEN,
                     () -> get(member, "/version"),
                     text -> text.contains("\"etcdcluster\":\"" + version + "."));
         }

@@ -1,8 +1,8 @@
 package io.binnacle.prove.node;
 
 import io.binnacle.base.Check;
-import io.binnacle.prove.process.Loop;
 import io.binnacle.prove.process.CertificateFolder;
+import io.binnacle.prove.process.Loop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -66,7 +66,8 @@ record Operator(Container member) {
     }
 
     private static String await(Supplier<String> log, BooleanSupplier alive, Pattern ready) {
-        Waiting.patiently(ready.pattern(),
+        Waiting.patiently(
+                ready.pattern(),
                 () -> !alive.getAsBoolean() || ready.matcher(log.get()).find());
         Matcher found = ready.matcher(log.get());
         Claim.that(found.find(), "the program has ended:\n" + log.get());

@@ -49,7 +49,8 @@ final class Group implements AutoCloseable {
 
     private static TcpRelay slowLink(InetSocketAddress server, Duration slow) throws IOException {
         long fastFromNanos = System.nanoTime() + slow.toNanos();
-        return new TcpRelay(server.getPort()).atSpeed(() -> System.nanoTime() < fastFromNanos ? Speed.SLOW : Speed.FULL);
+        return new TcpRelay(server.getPort())
+                .atSpeed(() -> System.nanoTime() < fastFromNanos ? Speed.SLOW : Speed.FULL);
     }
 
     Connection connection(int client) {

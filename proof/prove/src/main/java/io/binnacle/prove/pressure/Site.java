@@ -77,7 +77,8 @@ final class Site implements AutoCloseable {
     Optional<String> outage() throws IOException {
         for (Running each : running) {
             if (each.group.hasKilled()) return Optional.of(each.name + " was killed for its memory");
-            if (each.process.exit() != null) return Optional.of(each.name + " exited:\n" + each.process.log().tail(LOG_LINES_SHOWN));
+            if (each.process.exit() != null)
+                return Optional.of(each.name + " exited:\n" + each.process.log().tail(LOG_LINES_SHOWN));
         }
         try (EtcdClient client = new EtcdClient(entrance, "")) {
             return client.get("afterwards") instanceof CallResult.Failed<?> failed

@@ -22,7 +22,7 @@ public final class ServerProcess implements RunningServer {
     private static final Duration STOP_MAX = Duration.ofSeconds(30);
 
     private final ServerCommand command;
-    
+
     /** Null for a proxy. */
     private final @Nullable ServerSetup setup;
 
@@ -64,7 +64,11 @@ public final class ServerProcess implements RunningServer {
         return server;
     }
 
-    private static ServerProcess launch(ServerCommand command, @Nullable ServerSetup setup, List<String> arguments, ProcessBuilder.Redirect output) {
+    private static ServerProcess launch(
+            ServerCommand command,
+            @Nullable ServerSetup setup,
+            List<String> arguments,
+            ProcessBuilder.Redirect output) {
         List<String> line = new ArrayList<>(command.command());
         line.addAll(arguments);
         ProcessBuilder builder =

@@ -24,8 +24,7 @@ final class DataMishaps {
     private DataMishaps() {}
 
     /** Restores all hosts, at once or in turn beside the old members. */
-    static void restore(TwinSite site, List<Node> order, SplittableRandom random)
-            throws IOException, TwinSite.Failed {
+    static void restore(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed {
         prepareRestore(site, order, random);
         boolean inTurn = random.nextBoolean();
         if (!inTurn) order.forEach(Node::kill);
@@ -59,8 +58,7 @@ final class DataMishaps {
     }
 
     /** Puts some or all hosts back on images of different ages. If they are a majority, the newest starts first. */
-    static void rollBack(TwinSite site, List<Node> order, SplittableRandom random)
-            throws IOException, TwinSite.Failed {
+    static void rollBack(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed {
         List<Node> victims = order.subList(0, Math.min(order.size(), random.nextInt(1, 5)));
         boolean ofDisks = random.nextInt(4) > 0;
         Set<String> kept = Set.of();
@@ -92,7 +90,13 @@ final class DataMishaps {
         member.pause();
         try {
             Waiting.until("the member to stop", Duration.ofSeconds(30), member::isPaused);
-            ToolRun.of("cp", "-a", "--sparse=always", host.dataDir().toString(), image(host).toString()).output();
+            ToolRun.of(
+                            "cp",
+                            "-a",
+                            "--sparse=always",
+                            host.dataDir().toString(),
+                            image(host).toString())
+                    .output();
             if (ofDisk && Files.deleteIfExists(image(host).resolve(GUARD))) {
                 Files.createLink(image(host).resolve(GUARD), host.dataDir().resolve(GUARD));
             }
@@ -115,7 +119,8 @@ final class DataMishaps {
         site.writes = new Acknowledged(TwinSite.PREFIX);
         host.kill();
         host.expectCluster(TwinSite.clusterOf(List.of(host), token));
-        site.start(host, 
+        site.start(
+                host,
                 "--name=other",
                 "--data-dir=" + site.spare.dataDir(),
                 "--initial-cluster=other=" + host.peerUrl(),
@@ -142,8 +147,7 @@ final class DataMishaps {
     }
 
     /** Forces a cluster of one, perhaps beside the old members, and lets it grow again. */
-    static void force(TwinSite site, List<Node> order, SplittableRandom random)
-            throws IOException, TwinSite.Failed {
+    static void force(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed {
         Node survivor = order.getFirst();
         Set<String> kept = Set.copyOf(site.mustSurvive());
         site.write(survivor, 2);

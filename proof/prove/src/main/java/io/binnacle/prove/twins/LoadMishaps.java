@@ -23,8 +23,7 @@ final class LoadMishaps {
     private LoadMishaps() {}
 
     /** A follower's disk stalls for longer than a lease lasts whose holder has only that endpoint. */
-    static void stallOne(TwinSite site, List<Node> order, SplittableRandom random)
-            throws IOException, TwinSite.Failed {
+    static void stallOne(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed {
         Node leader = site.leader(order);
         Node victim = site.except(leader).get(random.nextInt(2));
         byte[] renewal = Kv.renewal(lease(victim, 8));
@@ -42,8 +41,7 @@ final class LoadMishaps {
     }
 
     /** All disks stall, as on shared storage. No member could serve a watch better than another. */
-    static void stallAll(TwinSite site, List<Node> order, SplittableRandom random)
-            throws IOException, TwinSite.Failed {
+    static void stallAll(TwinSite site, List<Node> order, SplittableRandom random) throws IOException, TwinSite.Failed {
         Node host = order.getFirst();
         OpenCall watch = host.client().watch(Kv.watch("quiet"));
         site.observe("the watch begins", watch.receive(Duration.ofSeconds(10)) instanceof Outcome.Message);
@@ -74,7 +72,7 @@ final class LoadMishaps {
         Node through = rest.get(random.nextInt(2));
         lease(through, 600);
         site.write(through, 2);
-        try (EtcdClient patient = through.connect( Duration.ofSeconds(20));
+        try (EtcdClient patient = through.connect(Duration.ofSeconds(20));
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             patient.awaitReads();
             leader.kill();
@@ -107,7 +105,8 @@ final class LoadMishaps {
         String prefix = TwinSite.PREFIX + "large";
         long wantedBytes = TwinSite.QUOTA_BYTES / 100L * random.nextInt(85, 100);
         for (int number = 0;
-                number < TwinSite.QUOTA_BYTES / VALUE_BYTES && host.awaitStatus().getDbSize() < wantedBytes;
+                number < TwinSite.QUOTA_BYTES / VALUE_BYTES
+                        && host.awaitStatus().getDbSize() < wantedBytes;
                 number++) {
             host.client().put(prefix + number, "x".repeat(VALUE_BYTES));
             Waiting.pause(Duration.ofMillis(15)); // the size is that of the last commit

@@ -101,9 +101,8 @@ final class MemberMishaps {
 
     /** Sends each change through its host, and waits for all answers. The first host leads. */
     private static void send(List<Node> hosts, List<Message.Builder> changes) throws IOException {
-        List<EtcdClient> clients = hosts.stream()
-                .map(host -> host.connect( CALL_MAX))
-                .toList();
+        List<EtcdClient> clients =
+                hosts.stream().map(host -> host.connect(CALL_MAX)).toList();
         try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
             clients.forEach(EtcdClient::status); // connects
             hosts.getFirst().delaySyncs(CALL_MAX);
@@ -124,9 +123,7 @@ final class MemberMishaps {
         List<Member> listed = new ArrayList<>();
         site.eventually(
                 "somebody serves",
-                () -> site.hosts.stream()
-                        .anyMatch(host -> site.put(host)
-                                && listed.addAll(host.members())));
+                () -> site.hosts.stream().anyMatch(host -> site.put(host) && listed.addAll(host.members())));
         listed.removeIf(site::isStandby);
         return listed;
     }

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param slack by how much it may be later than its twin, since elections are random and processes must start
  * @param logs the last lines of each host's log
  */
-record TwinObservation(String point, String failure, int lost, String stranger, Duration took, Duration slack, String logs) {
+record TwinObservation(
+        String point, String failure, int lost, String stranger, Duration took, Duration slack, String logs) {
 
     boolean isGood() {
         return failure.isEmpty() && lost == 0 && stranger.isEmpty();

@@ -89,7 +89,8 @@ final class TwinSite implements AutoCloseable {
 
     /** Its member listens on loopback, and tells its peers that it is at {@code peerHost}. */
     Node machine(String name, String peerHost) {
-        ServerSetup plain = ServerSetup.recorded(directory.resolve(name), List.of()).withIdentity(List.of());
+        ServerSetup plain =
+                ServerSetup.recorded(directory.resolve(name), List.of()).withIdentity(List.of());
         List<String> advertised = List.of("--advertise-client-urls=http://" + plain.clientAddress());
         return new Node(name, peerHost, plain.plus(advertised), CALL_MAX);
     }
@@ -100,13 +101,20 @@ final class TwinSite implements AutoCloseable {
     }
 
     static void start(Node host, ServerCommand server, String... flags) {
-        host.launch(SlowSync.of(host.dataDir()).wrap(server).under("env", "ETCD_QUOTA_BACKEND_BYTES=" + QUOTA_BYTES), flags);
+        ServerCommand slowed = SlowSync.of(host.dataDir()).wrap(server);
+        host.launch(slowed.under("env", "ETCD_QUOTA_BACKEND_BYTES=" + QUOTA_BYTES), flags);
     }
 
-    /** Gives a host the flags of a founder of this cluster, and the id that its answers must then have. */
+    /** Gives a host the flags of a member of this cluster, and the id that its answers must then have. */
     private void configure(Node host, List<Node> cluster, long clusterId) {
-        String members = cluster.stream().map(each -> each.name() + "=" + each.peerUrl()).collect(Collectors.joining(","));
-        host.configure(host.setup().withIdentity(List.of("--name=" + host.name(), "--initial-advertise-peer-urls=" + host.peerUrl(), "--initial-cluster-token=" + token, "--initial-cluster=" + members)));
+        String members =
+                cluster.stream().map(each -> each.name() + "=" + each.peerUrl()).collect(Collectors.joining(","));
+        host.configure(host.setup()
+                .withIdentity(List.of(
+                        "--name=" + host.name(),
+                        "--initial-advertise-peer-urls=" + host.peerUrl(),
+                        "--initial-cluster-token=" + token,
+                        "--initial-cluster=" + members)));
         host.expectCluster(clusterId);
     }
 
@@ -156,7 +164,10 @@ final class TwinSite implements AutoCloseable {
     /** Adds the last of these hosts to the cluster of the others. */
     void join(List<Node> cluster) throws IOException, Failed {
         add(cluster, false);
-        observe(cluster.getLast().name() + " has joined", cluster, standby == null ? Duration.ZERO : standby.joinDelay());
+        observe(
+                cluster.getLast().name() + " has joined",
+                cluster,
+                standby == null ? Duration.ZERO : standby.joinDelay());
     }
 
     /** Adds the last of these hosts as a learner, and waits until it serves reads. */
@@ -343,9 +354,15 @@ final class TwinSite implements AutoCloseable {
     }
 
     private void record(String point, String failure, int lost, Duration took, Duration slack) throws Failed {
-        List<Node> all = Stream.concat(machines().stream(), Stream.ofNullable(standby).map(far -> far.host)).toList();
+        List<Node> all = Stream.concat(
+                        machines().stream(), Stream.ofNullable(standby).map(far -> far.host))
+                .toList();
         String logs = all.stream().map(Node::log).collect(Collectors.joining());
-        String stranger = all.stream().map(Node::stranger).filter(text -> !text.isEmpty()).findFirst().orElse("");
+        String stranger = all.stream()
+                .map(Node::stranger)
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
         TwinObservation observation = new TwinObservation(point, failure, lost, stranger, took, slack, logs);
         observations.add(observation);
         if (!observation.isGood()) throw new Failed();

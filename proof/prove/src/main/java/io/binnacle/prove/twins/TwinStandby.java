@@ -112,7 +112,10 @@ final class TwinStandby implements AutoCloseable {
         this.host = site.machine("far", LINE);
         for (Node each :
                 Stream.concat(site.machines().stream(), Stream.of(host)).toList()) {
-            links.add(new TcpRelay(new InetSocketAddress(LINE, each.setup().peerPort()), each.setup().peerPort()).atSpeed(() -> speed));
+            links.add(new TcpRelay(
+                            new InetSocketAddress(LINE, each.setup().peerPort()),
+                            each.setup().peerPort())
+                    .atSpeed(() -> speed));
         }
     }
 

@@ -81,8 +81,8 @@ final class ClusterIT {
                 long term = client.status().orThrow().getRaftTerm();
 
                 long begun = System.nanoTime();
-                long deleted = client.delete(Kv.delete("\0").setRangeEnd(Kv.bytes("\0"))
-                                .build())
+                long deleted = client.delete(
+                                Kv.delete("\0").setRangeEnd(Kv.bytes("\0")).build())
                         .orThrow()
                         .getDeleted();
                 System.out.printf("%d keys deleted in %d ms%n", deleted, (System.nanoTime() - begun) / 1_000_000);

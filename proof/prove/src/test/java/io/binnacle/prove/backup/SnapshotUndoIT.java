@@ -3,9 +3,9 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;

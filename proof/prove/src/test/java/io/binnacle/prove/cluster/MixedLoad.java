@@ -64,8 +64,7 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
     /** The watcher may be the first of its event loop, and must get the very next event. */
     private void putWatched(long lease) throws IOException {
         EtcdClient watching = any();
-        var create = Kv.watch(name)
-                .addFilters(WatchCreateRequest.FilterType.NODELETE);
+        var create = Kv.watch(name).addFilters(WatchCreateRequest.FilterType.NODELETE);
         long from = any().get(name).orThrow().getHeader().getRevision() + 1;
         OpenCall watch = watching.watch(create.setStartRevision(from));
         long written = any().put(Kv.put(name, "").setLease(lease).build())
@@ -110,8 +109,7 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
                 .setName(Kv.bytes("lock"))
                 .setLease(lease)
                 .build();
-        LockResponse held =
-                any().call( lock, LockResponse.parser()).orThrow();
+        LockResponse held = any().call(lock, LockResponse.parser()).orThrow();
         any().put(LOCKED, plusOne(any().get(LOCKED).orThrow().getKvs(0))).orThrow();
         any().call(UnlockRequest.newBuilder().setKey(held.getKey())).orThrow();
     }

@@ -46,7 +46,10 @@ final class ProgressWatch {
             Outcome next = call.receive(ASK_AGAIN);
             assertThat(next).isNotInstanceOf(Outcome.End.class);
             if (next instanceof Outcome.Message(byte[] bytes) && !take(WatchResponse.parseFrom(bytes))) continue;
-            call.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build().toByteArray());
+            call.send(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build()
+                    .toByteArray());
         }
         call.cancel();
         return this;

@@ -14,11 +14,11 @@ import io.binnacle.base.LongTest;
 import io.binnacle.cli.Binnacle;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.io.DataLayout;
-import io.binnacle.prove.process.EmbeddedServer;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.EmbeddedServer;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
@@ -55,7 +55,12 @@ final class CuresIT {
 
     /** Runs until the output has this text, since elections take their time. */
     private static ToolRun await(String text, String line) {
-        return Waiting.answer(text, SETTLE_MAX, Duration.ofMillis(200), () -> run(Binnacle::run, line), run -> run.stdout().contains(text));
+        return Waiting.answer(
+                text,
+                SETTLE_MAX,
+                Duration.ofMillis(200),
+                () -> run(Binnacle::run, line),
+                run -> run.stdout().contains(text));
     }
 
     @LongTest

@@ -73,10 +73,7 @@ final class FullDiskIT {
             assertThat(client.everything().getKvsCount()).as(command.name()).isBetween(accepted, accepted + 1);
             assertThat(put(client, 0, 1)).as("the alarm outlives a restart").isInstanceOf(CallResult.Failed.class);
 
-            client.delete(Kv.delete("k")
-                            .setRangeEnd(Kv.bytes("l"))
-                            .build())
-                    .orThrow();
+            client.delete(Kv.delete("k").setRangeEnd(Kv.bytes("l")).build()).orThrow();
             long revision = client.everything().getHeader().getRevision();
             client.compact(revision, true).orThrow();
             client.defragment().orThrow();

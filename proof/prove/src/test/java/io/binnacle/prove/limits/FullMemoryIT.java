@@ -77,7 +77,7 @@ final class FullMemoryIT {
             assertThat(run(Etcdctl::run, "endpoint status", 0)).contains(NO_MEMORY);
             assertThat(run(Etcdctl::run, "endpoint health", 1)).contains("Active Alarm(s): NOSPACE");
             assertThat(run(Binnacle::run, "status", 3)).contains("refuses puts").doesNotContain("NOSPACE");
-            member.log().await( "memory is full");
+            member.log().await("memory is full");
 
             long revision = 0;
             for (int key = 0; key < keys / 4; key++)
@@ -89,7 +89,7 @@ final class FullMemoryIT {
             assertThat(status("/health")).isEqualTo(200);
             run(Etcdctl::run, "endpoint health", 0);
             run(Binnacle::run, "status", 0);
-            member.log().await( "memory has room again");
+            member.log().await("memory has room again");
         }
     }
 

@@ -217,7 +217,8 @@ final class HardwareIT {
     }
 
     private static OpenCall watch(EtcdClient client, int from, int to, long revision) throws IOException {
-        OpenCall call = client.watch(Kv.watch(key(from), key(to)).setStartRevision(revision).setPrevKv(true));
+        OpenCall call = client.watch(
+                Kv.watch(key(from), key(to)).setStartRevision(revision).setPrevKv(true));
         assertThat(WatchResponse.parseFrom(call.message(ANSWER_MAX)).getCreated())
                 .isTrue();
         return call;

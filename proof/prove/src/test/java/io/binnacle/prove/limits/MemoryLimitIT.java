@@ -99,7 +99,7 @@ final class MemoryLimitIT {
             keys = fill(0, 5_000_000, 0);
             assertThat(keys).isGreaterThan(limitMiB * 2_000);
             assertThat(member.anonymousMiB()).isLessThan(limitMiB);
-            member.log().await( "the key index has no room");
+            member.log().await("the key index has no room");
             member.kill();
         }
         try (ServerProcess _ = ServerProcess.start(within(limitMiB), setup)) {
@@ -227,7 +227,7 @@ final class MemoryLimitIT {
             for (int round = 0; round < 600; round++)
                 Waiting.until(
                         "room", Duration.ofMinutes(1), Duration.ofMillis(100), () -> fill(0, KEYS_PER_TXN, 0) > 0);
-            member.log().await( "old values fill the key index");
+            member.log().await("old values fill the key index");
         }
     }
 
@@ -296,8 +296,7 @@ final class MemoryLimitIT {
 
     /** Opens a watch on a connection of its own, and reads only its first answer. */
     private void watch(String end) throws IOException {
-        WatchRequest.Builder create = WatchRequest.newBuilder()
-                .setCreateRequest(Kv.watch(key(watches.size()), end));
+        WatchRequest.Builder create = WatchRequest.newBuilder().setCreateRequest(Kv.watch(key(watches.size()), end));
         watches.add(RawRequests.connect(setup.clientPort()));
         watches.getLast().getOutputStream().write(RawRequests.http2(Read.grpc("watch", "Watch/Watch", create), 1));
         RawRequests.awaitHeaders(new DataInputStream(watches.getLast().getInputStream()), 1);

@@ -135,8 +135,7 @@ final class SmallHeapIT {
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "");
                 ExecutorService threads = Executors.newFixedThreadPool(REQUESTS)) {
             client.awaitReads();
-            client.call( absentVoter, MemberAddResponse.parser())
-                    .orThrow();
+            client.call(absentVoter, MemberAddResponse.parser()).orThrow();
             Callable<String> write = () -> {
                 try (EtcdClient own = new EtcdClient(setup.clientAddress(), "")) {
                     return own.put(large).toString();

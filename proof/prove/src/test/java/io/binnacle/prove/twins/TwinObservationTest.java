@@ -11,7 +11,8 @@ final class TwinObservationTest {
     @Test
     void aStrangerFailsEvenWhereEtcdDidNotServeAndIsNamedBesideTheLostWrites() {
         assertThat(observed(0, "m1 is a stranger").violation(Optional.empty())).isPresent();
-        assertThat(observed(7, "m1 is a stranger").violation(Optional.empty())).contains("founded: 7 writes lost, and m1 is a stranger");
+        assertThat(observed(7, "m1 is a stranger").violation(Optional.empty()))
+                .contains("founded: 7 writes lost, and m1 is a stranger");
         assertThat(observed(0, "").violation(Optional.empty())).isEmpty();
     }
 

@@ -37,7 +37,8 @@ class ProxyRotationTest {
     }
 
     private Certificate install(String name, String commonName) throws Exception {
-        return TlsFixtures.write(TlsFixtures.selfSigned(commonName), folder, name).certificate();
+        return TlsFixtures.write(TlsFixtures.selfSigned(commonName), folder, name)
+                .certificate();
     }
 
     private static Certificate nextClient(ServerSocket member) throws IOException {

@@ -30,7 +30,6 @@ class TestCall implements Call {
     /** Whether the client takes further messages. */
     boolean reads = true;
 
-
     /** The final status; null until the call ends. */
     @Nullable
     Status status;
@@ -48,7 +47,10 @@ class TestCall implements Call {
     static TestCall of(List<RpcMethod> methods, String path, Metadata headers, Bytes message) {
         TestCall call = new TestCall(headers, new ManualLoop());
         call.path = path;
-        RpcMethod method = methods.stream().filter(one -> one.path().equals(path)).findFirst().orElseThrow();
+        RpcMethod method = methods.stream()
+                .filter(one -> one.path().equals(path))
+                .findFirst()
+                .orElseThrow();
         method.handler().start(call).message(message);
         return call;
     }
@@ -82,7 +84,8 @@ class TestCall implements Call {
     public void send(long length, MessageBody body) {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         try (body) {
-            while (whole.size() < length) whole.writeBytes(body.next(PIECE_BYTES).toByteArray());
+            while (whole.size() < length)
+                whole.writeBytes(body.next(PIECE_BYTES).toByteArray());
         }
         answer = Bytes.of(whole.toByteArray());
     }
