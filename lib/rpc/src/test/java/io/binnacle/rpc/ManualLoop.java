@@ -22,6 +22,9 @@ public final class ManualLoop implements Loop {
     /** Whether its buffers have room. */
     public boolean hasRoom = true;
 
+    /** Whether callers count as being on the loop, so that they need not hand it their work. */
+    public boolean inLoop = true;
+
     /** A loop with a time of its own, which runs tasks at once. */
     public ManualLoop() {
         this(() -> 0, false);
@@ -80,7 +83,7 @@ public final class ManualLoop implements Loop {
 
     @Override
     public boolean inLoop() {
-        return true;
+        return inLoop;
     }
 
     @Override

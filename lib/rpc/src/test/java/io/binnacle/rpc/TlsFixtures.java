@@ -31,7 +31,8 @@ public final class TlsFixtures {
     /** A certificate for clients and servers that is its own authority. */
     public static Made selfSigned(String name, String... hosts) throws GeneralSecurityException {
         List<String> usages = List.of(Subject.CLIENT, Subject.SERVER);
-        return certificate(new Subject("", name, List.of(hosts), false, usages), "secp256r1", null);
+        String organization = name.isEmpty() ? "nobody" : ""; // a subject must not be empty
+        return certificate(new Subject(organization, name, List.of(hosts), false, usages), "secp256r1", null);
     }
 
     /** Writes {@code NAME.crt} and {@code NAME.key}. */

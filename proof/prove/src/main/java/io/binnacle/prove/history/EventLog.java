@@ -27,7 +27,7 @@ public final class EventLog {
 
     /** Continues after the last revision read, at this member. */
     public void resume(EtcdClient member) {
-        if (watch != null) watch.cancel();
+        pause();
         member.awaitReads(); // also renews the token, which a stream cannot do
         watch = member.watch(Kv.watch("\0", "\0").setPrevKv(true).setStartRevision(revisions.size()));
         if (!parsed(next()).getCreated()) throw new IllegalStateException("the watch was not confirmed first");
@@ -43,6 +43,13 @@ public final class EventLog {
     public void followToEnd() {
         for (Outcome next = next(); !(next instanceof Outcome.End); next = next())
             append(parsed(next).getEventsList());
+        watch = null;
+    }
+
+    /** Ends the watch. Call it before closing its client, if the log is to be resumed. */
+    public void pause() {
+        if (watch != null) watch.cancel();
+        watch = null;
     }
 
     /** Waits for a revision and describes its first event, as {@code key=value} or {@code key deleted}. */

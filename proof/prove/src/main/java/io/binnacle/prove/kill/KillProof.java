@@ -124,6 +124,7 @@ public final class KillProof {
             for (long revision = before.revision() + 1; revision <= after.revision(); revision++) {
                 if (watcher.at(revision).size() != 1) return Optional.of("one write caused " + watcher.at(revision));
             }
+            watcher.pause();
             Optional<String> unseen = unseen(history, watcher, after.revision());
             if (unseen.isPresent()) return unseen;
         }

@@ -63,6 +63,7 @@ class WaitingRequestsTest {
     /** Begins a read, which waits until its loop gets a turn. */
     private static TestCall read(RpcMethod range, Metadata headers, int keyBytes) {
         TestCall call = new TestCall(headers, ManualLoop.inTurns(() -> 0));
+        call.loop().inLoop = false;
         RangeRequest.Builder request = RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[keyBytes]));
         range.handler().start(call).message(Services.encode(request));
         assertThat(call.answer).as("the answer, although nobody has logged in").isEqualTo(Bytes.EMPTY);
