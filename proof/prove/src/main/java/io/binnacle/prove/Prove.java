@@ -18,9 +18,8 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionService;
@@ -294,7 +293,7 @@ public final class Prove {
         boolean held = true;
         try (ExecutorService threads = Executors.newFixedThreadPool(options.parallel)) {
             CompletionService<Optional<String>> verdicts = new ExecutorCompletionService<>(threads);
-            Map<Future<?>, ProofProgress.Part> running = new HashMap<>();
+            IdentityHashMap<Future<?>, ProofProgress.Part> running = new IdentityHashMap<>();
             while (!running.isEmpty() || !parts.isEmpty()) {
                 while (running.size() < options.parallel && !parts.isEmpty()) {
                     ProofProgress.Part part = parts.pop();
