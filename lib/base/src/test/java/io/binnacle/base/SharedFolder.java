@@ -13,25 +13,33 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The directory of conformance tables and recorded data next to the repository. */
+/**
+ * Finds what other programs have answered or written: in the shared folder beside the repository ({@code ../shared},
+ * {@code BINNACLE_SHARED} or {@code -Dshared.dir}) if that has it, or else in {@code target/recorded}, which
+ * {@code bin/record} fills.
+ */
 public final class SharedFolder {
 
-    /** How a skipped test names the directory. */
-    public static final String NAME = "the folder of recorded data (../shared, BINNACLE_SHARED or -Dshared.dir)";
+    /** What etcd-backup-restore and our earlier releases wrote. No pinned module builds those programs. */
+    private static final List<String> UNBUILDABLE = List.of("golden/backup", "golden/released");
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private SharedFolder() {}
 
-    /**
-     * Resolves a file in the directory. If the directory is missing, the test is skipped with a message, or fails in
-     * CI.
-     */
+    /** The recorded file or directory of this name. Without it, the test is skipped with a message, or fails in CI. */
     public static Path file(String name) {
-        if (!Files.isDirectory(folder())) throw Skip.absent(NAME);
-        Path file = folder().resolve(name);
-        if (!Files.exists(file)) throw Skip.absent(file.toString());
-        return file;
+        for (Path home : List.of(folder(), repository().resolve("target/recorded"))) {
+            if (Files.exists(home.resolve(name))) return home.resolve(name);
+        }
+        for (String part : UNBUILDABLE) {
+            if (!Path.of(name).startsWith(part)) continue;
+            if (Files.exists(folder().resolve(part))) throw Skip.absent(folder().resolve(name).toString());
+            throw Skip.unbuildable("the folder of recorded data " + part + ", which cannot be built");
+        }
+        Path path = Path.of(name);
+        Path part = path.subpath(0, Math.min(2, path.getNameCount()));
+        throw Skip.absent("the folder of recorded data lacks all or some of " + part + " (run bin/record)");
     }
 
     /** The repository root: the nearest enclosing directory that contains {@code .git} or {@code .ci}. */

@@ -18,8 +18,13 @@ public final class Skip {
     private Skip() {}
 
     /** The exception that skips the test for want of this, which is one line. With {@code CI=true} the test fails. */
-    public static synchronized TestAbortedException absent(String what) {
+    public static TestAbortedException absent(String what) {
         if ("true".equals(System.getenv("CI"))) throw new AssertionError("CI=true and absent: " + what);
+        return unbuildable(what);
+    }
+
+    /** Skips the test even in CI, for want of data that a clone has no way to get. */
+    static synchronized TestAbortedException unbuildable(String what) {
         String reason = "absent: " + what;
         System.out.println("skipped: " + reason);
         try {

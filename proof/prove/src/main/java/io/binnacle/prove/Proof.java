@@ -102,8 +102,12 @@ public enum Proof {
         return chunk;
     }
 
-    boolean needsRecordings() {
-        return this == TRANSCRIPTS || this == TOOLS || this == GOLDEN || this == DAMAGE;
+    /** Whether {@code bin/record} has yet to make what this proof compares with. */
+    boolean lacksRecordings() {
+        if (this == TRANSCRIPTS) return Repository.findRecorded("golden/api").isEmpty();
+        if (this == TOOLS) return Repository.findRecorded(ToolCases.RECORDED).isEmpty();
+        return (this == GOLDEN || this == DAMAGE)
+                && Repository.findRecorded("golden/etcd").isEmpty();
     }
 
     /**
@@ -239,7 +243,7 @@ public enum Proof {
             throws IOException, StartFailure {
         Selection promised =
                 Selection.read(Repository.root().resolve("proof/prove/src/test/resources/transcripts.txt"));
-        Path recorded = recordings().resolve("api");
+        Path recorded = Repository.recorded("golden/api");
         StringBuilder wrong = new StringBuilder();
         for (String name : server.isEtcd() ? Scenario.names(recorded) : promised.scenarios()) {
             if (!chosen.test(name)) continue;
@@ -275,10 +279,10 @@ public enum Proof {
      * etcd's own tools, which validates the replay itself.
      */
     private static Optional<String> tools(RealEtcd newer, ServerCommand server) {
-        Path shared = Repository.shared().orElseThrow(() -> new IllegalStateException("no recorded data"));
+        Path outputs = Repository.recorded(ToolCases.RECORDED);
         List<ToolCases> all = server.isEtcd()
-                ? List.of(ToolCases.real(newer, server, shared), ToolCases.ours(server, shared))
-                : List.of(ToolCases.oursInside(server, shared));
+                ? List.of(ToolCases.real(newer, server, outputs), ToolCases.ours(server, outputs))
+                : List.of(ToolCases.oursInside(server, outputs));
         StringBuilder wrong = new StringBuilder();
         for (ToolCases cases : all) {
             cases.run(_ -> true, System.out::println)
@@ -290,7 +294,7 @@ public enum Proof {
 
     private static Optional<String> golden(RealEtcd newer, ServerCommand server, Path directory) throws IOException {
         StringBuilder wrong = new StringBuilder();
-        for (GoldenDirectory golden : GoldenDirectory.singleMembers(recordings().resolve("etcd/data"))) {
+        for (GoldenDirectory golden : GoldenDirectory.singleMembers(Repository.recorded("golden/etcd/data"))) {
             Path target = directory.resolve(golden.name());
             List<String> differences = GoldenCheck.differences(golden, server, newer.server(), target);
             System.out.println(golden.name() + (differences.isEmpty() ? ": equal" : ": differs"));
@@ -301,23 +305,17 @@ public enum Proof {
     }
 
     private static Optional<String> damage(RealEtcd newer, ServerCommand server, Path directory) throws IOException {
-        Undamaged undamaged = new Undamaged(recordings().resolve("etcd/data"), newer.server(), directory);
+        Undamaged undamaged = new Undamaged(Repository.recorded("golden/etcd/data"), newer.server(), directory);
         StringBuilder wrong = new StringBuilder();
-        for (DamageCase one : DamageCase.readAll(recordings().resolve("etcd/damage/server.json"))) {
+        for (DamageCase one : DamageCase.readAll(Repository.recorded("golden/etcd/damage/server.json"))) {
             Path target = directory.resolve(one.name());
-            DamageCase.Outcome outcome = one.play(recordings().resolve("etcd/data"), server, target, undamaged);
+            DamageCase.Outcome outcome = one.play(Repository.recorded("golden/etcd/data"), server, target, undamaged);
             if (!one.accepts(outcome, server.isEtcd())) {
                 wrong.append(one.name() + ": etcd " + one.expected() + ", got " + outcome + "\n\n");
             }
             Directories.delete(target);
         }
         return text(wrong);
-    }
-
-    private static Path recordings() {
-        return Repository.shared()
-                .orElseThrow(() -> new IllegalStateException("no recorded data"))
-                .resolve("golden");
     }
 
     private static Optional<String> text(StringBuilder wrong) {

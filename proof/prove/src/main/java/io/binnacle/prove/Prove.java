@@ -195,8 +195,8 @@ public final class Prove {
                 System.out.println(proof.word() + ": left to the next run");
                 continue;
             }
-            if (proof.needsRecordings() && Repository.shared().isEmpty()) {
-                System.out.println(proof.word() + ": skipped, since the folder of recorded data is absent");
+            if (proof.lacksRecordings()) {
+                System.out.println(proof.word() + ": skipped, since its recordings are absent (run bin/record)");
                 if (options.proofs.size() == 1) System.exit(EXIT_SKIPPED);
                 continue;
             }

@@ -1,6 +1,5 @@
 package io.binnacle.prove;
 
-import io.binnacle.base.SharedFolder;
 import io.binnacle.base.Skip;
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.process.OurServer;
@@ -18,10 +17,6 @@ import java.util.regex.Pattern;
  */
 public final class Needs {
     private Needs() {}
-
-    public static Path shared() {
-        return present(Repository.shared(), SharedFolder.NAME);
-    }
 
     public static RealEtcd etcd37() {
         return present(RealEtcd.v37(), "etcd 3.7 (run proof/interop/build, or set BINNACLE_ETCD37)");

@@ -49,9 +49,9 @@ public final class CommandRows {
     private CommandRows() {}
 
     /** Reads the table from a directory of recorded data. */
-    public static List<Row> read(Path shared) throws IOException {
+    public static List<Row> read(Path table) throws IOException {
         List<Row> rows = new ArrayList<>();
-        List<String> lines = Files.readAllLines(shared.resolve("conformance/ctl-commands.tsv"), StandardCharsets.UTF_8);
+        List<String> lines = Files.readAllLines(table, StandardCharsets.UTF_8);
         for (String line : lines.subList(1, lines.size())) {
             String[] cells = line.split("\t", -1);
             rows.add(new Row(cells[0], cells[1], cells[3], cells[4], cells[5], cells[7]));

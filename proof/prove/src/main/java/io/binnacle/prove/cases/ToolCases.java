@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * results by directory.
  */
 public final class ToolCases {
+    public static final String RECORDED = "conformance/ctl-outputs";
+
     /** Most cases spend most of their time waiting. */
     private static final int SIDE_BY_SIDE = Integer.getInteger("cases.parallel", 4);
 
@@ -47,17 +49,17 @@ public final class ToolCases {
     private final Path own;
 
     private ToolCases(
-            Map<String, Tool> inside, Map<String, Tool> outside, Launcher servers, Launcher processes, Path shared) {
+            Map<String, Tool> inside, Map<String, Tool> outside, Launcher servers, Launcher processes, Path outputs) {
         this.inside = inside;
         this.outside = outside;
         this.servers = servers;
         this.processes = processes;
-        this.outputs = shared.resolve("conformance/ctl-outputs");
+        this.outputs = outputs;
         this.own = Repository.root().resolve("proof/prove/cases");
     }
 
     /** Uses real etcd's tools, for case setup as well. */
-    public static ToolCases real(RealEtcd etcd, ServerCommand server, Path shared) {
+    public static ToolCases real(RealEtcd etcd, ServerCommand server, Path outputs) {
         Map<String, Tool> tools = Map.of(
                 "etcdctl",
                 new ProcessTool(List.of(etcd.ctl())),
@@ -66,33 +68,33 @@ public final class ToolCases {
                 "etcd",
                 new ProcessTool(etcd.server().command()));
         Launcher servers = processes(server);
-        return new ToolCases(tools, tools, servers, servers, shared);
+        return new ToolCases(tools, tools, servers, servers, outputs);
     }
 
     /** Runs this project's tools against server processes. */
-    public static ToolCases ours(ServerCommand server, Path shared) {
+    public static ToolCases ours(ServerCommand server, Path outputs) {
         Launcher servers = processes(server);
         return ours(
-                servers, servers, OurServer.find().map(ServerCommand::command).orElse(List.of("false")), shared);
+                servers, servers, OurServer.find().map(ServerCommand::command).orElse(List.of("false")), outputs);
     }
 
     /**
      * Runs this project's tools against members inside this JVM, or against {@code server} processes when a case needs
      * them.
      */
-    public static ToolCases oursInside(ServerCommand server, Path shared) {
-        return ours(EmbeddedServer::launch, processes(server), server.command(), shared);
+    public static ToolCases oursInside(ServerCommand server, Path outputs) {
+        return ours(EmbeddedServer::launch, processes(server), server.command(), outputs);
     }
 
     /** Tools run inside this JVM if the case allows it, otherwise as processes with this JVM's class path. */
-    private static ToolCases ours(Launcher servers, Launcher processes, List<String> server, Path shared) {
+    private static ToolCases ours(Launcher servers, Launcher processes, List<String> server, Path outputs) {
         Map<String, Tool> inside = new HashMap<>(
                 Map.of("etcdctl", new InProcessTool(Etcdctl::run), "etcdutl", new InProcessTool(Etcdutl::run)));
         Map<String, Tool> outside =
                 new HashMap<>(Map.of("etcdctl", process(Etcdctl.class), "etcdutl", process(Etcdutl.class)));
         inside.put("etcd", new ProcessTool(server));
         outside.put("etcd", new ProcessTool(server));
-        return new ToolCases(inside, outside, servers, processes, shared);
+        return new ToolCases(inside, outside, servers, processes, outputs);
     }
 
     private static Launcher processes(ServerCommand server) {
@@ -206,12 +208,12 @@ public final class ToolCases {
     /** Usage: {@code ToolCases real|ours real|ours|inside [REGEX]}, selecting the tools, server and cases. */
     public static void main(String[] arguments) {
         RealEtcd etcd = RealEtcd.v37().orElseThrow();
-        Path shared = Repository.shared().orElseThrow();
+        Path outputs = Repository.recorded(RECORDED);
         ServerCommand server =
                 arguments[1].equals("real") ? etcd.server() : OurServer.find().orElseThrow();
         ToolCases all = arguments[0].equals("real")
-                ? real(etcd, server, shared)
-                : arguments[1].equals("inside") ? oursInside(server, shared) : ours(server, shared);
+                ? real(etcd, server, outputs)
+                : arguments[1].equals("inside") ? oursInside(server, outputs) : ours(server, outputs);
         Pattern pattern = Pattern.compile(arguments.length > 2 ? arguments[2] : "");
         Map<String, String> differences =
                 all.run(it -> pattern.matcher(it.name()).find(), System.out::println);

@@ -3,8 +3,9 @@ package io.binnacle.prove.process;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Locates the repository this process runs in, and the directory of recorded data next to it. Thread-safe. */
+/** Locates the repository this process runs in, and the recordings of other programs. Thread-safe. */
 public final class Repository {
     private Repository() {}
 
@@ -22,13 +23,21 @@ public final class Repository {
     }
 
     /**
-     * The directory of specifications and recorded data: {@code -Dshared.dir}, {@code BINNACLE_SHARED}, or
-     * {@code ../shared}.
+     * The recorded file or directory of this name: in the shared folder ({@code -Dshared.dir}, {@code BINNACLE_SHARED}
+     * or {@code ../shared}) if that has it, or else in {@code target/recorded}.
      */
-    public static Optional<Path> shared() {
+    public static Optional<Path> findRecorded(String name) {
         String named = System.getProperty("shared.dir", System.getenv().getOrDefault("BINNACLE_SHARED", ""));
-        Path dir = named.isEmpty() ? root().resolveSibling("shared") : Path.of(named);
-        return Files.isDirectory(dir) ? Optional.of(dir) : Optional.empty();
+        Path shared = named.isEmpty() ? root().resolveSibling("shared") : Path.of(named);
+        return Stream.of(shared, root().resolve("target/recorded"))
+                .map(home -> home.resolve(name))
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /** As {@link #findRecorded}, for a caller that cannot do without. */
+    public static Path recorded(String name) {
+        return findRecorded(name).orElseThrow(() -> new IllegalStateException("absent: " + name + " (run bin/record)"));
     }
 
     /** Whether a missing prerequisite must fail this run instead of skipping it ({@code CI=true}). */

@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.prove.Needs;
@@ -59,8 +60,7 @@ final class HttpScenario implements AutoCloseable {
         api = new LeaseApi(pod);
         if (header.has("bucket")) {
             Directories.copy(
-                    Needs.shared()
-                            .resolve("golden/backup/buckets/"
+                    SharedFolder.file("golden/backup/buckets/"
                                     + header.get("bucket").asText()),
                     home.resolve("BUCKET"));
         }

@@ -12,6 +12,7 @@ import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.etcdbrctl.fixture.PodBackups;
 import io.binnacle.objects.FolderStore;
@@ -161,7 +162,7 @@ class InitializeIT {
     @TestFactory
     List<DynamicTest> everyDirectoryFaresAsRecorded() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        for (String line : Files.readAllLines(Needs.shared().resolve("golden/backup/initialize/cases.jsonl"))) {
+        for (String line : Files.readAllLines(SharedFolder.file("golden/backup/initialize/cases.jsonl"))) {
             JsonNode row = new ObjectMapper().readTree(line);
             String name = row.get("case").asText();
             tests.add(DynamicTest.dynamicTest(name, () -> {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.toolkit.web.Response;
@@ -67,7 +68,7 @@ class RecordedHttpIT {
     @LongTest
     @TestFactory
     List<DynamicTest> aLongScenarioReplays(@TempDir Path home) {
-        Needs.shared();
+        SharedFolder.file("golden/backup");
         Needs.etcd37();
         List<DynamicTest> tests = new ArrayList<>();
         for (String name : List.of(
@@ -92,7 +93,7 @@ class RecordedHttpIT {
     }
 
     private static void replay(String name, Path home) throws Exception {
-        List<String> lines = Files.readAllLines(Needs.shared().resolve("golden/backup/http/" + name + ".jsonl"));
+        List<String> lines = Files.readAllLines(SharedFolder.file("golden/backup/http/" + name + ".jsonl"));
         ObjectMapper json = new ObjectMapper();
         try (HttpScenario scenario = new HttpScenario(json.readTree(lines.getFirst()), home)) {
             for (int line = 2; line <= lines.size(); line++) {

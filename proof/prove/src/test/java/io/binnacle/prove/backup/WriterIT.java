@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.objects.sim.FaultyStore;
@@ -217,7 +218,7 @@ final class WriterIT {
 
     @Test
     void theRealProgramsBucketIsContinued() throws Exception {
-        Path recorded = Needs.shared().resolve("golden/backup/buckets/gzip-3.7/etcd-main");
+        Path recorded = SharedFolder.file("golden/backup/buckets/gzip-3.7/etcd-main");
         wipe();
         Directories.copy(recorded, folder.store());
         // By way of a file, the member is like the one that was backed up.

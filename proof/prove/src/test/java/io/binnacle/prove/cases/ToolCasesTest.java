@@ -2,6 +2,7 @@ package io.binnacle.prove.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.Needs;
@@ -26,9 +27,7 @@ final class ToolCasesTest {
 
     @Test
     void helpErrorsAndOfflineWorkAreAsRecorded() {
-        Path shared = Needs.shared();
-
-        Map<String, String> differences = ToolCases.ours(NO_SERVER, shared)
+        Map<String, String> differences = ToolCases.ours(NO_SERVER, SharedFolder.file(ToolCases.RECORDED))
                 .run(
                         it -> !it.program().equals("etcd")
                                 && !it.needsServer()
@@ -40,9 +39,8 @@ final class ToolCasesTest {
 
     @Test
     void everyRowOfTheTableIsTrueOfTheToolsAndUsedByACase(@TempDir Path directory) throws IOException {
-        Path shared = Needs.shared();
-        List<CommandRows.Row> rows = CommandRows.read(shared);
-        var cases = ToolCases.ours(NO_SERVER, shared).all();
+        List<CommandRows.Row> rows = CommandRows.read(SharedFolder.file("conformance/ctl-commands.tsv"));
+        var cases = ToolCases.ours(NO_SERVER, SharedFolder.file(ToolCases.RECORDED)).all();
 
         List<String> differences = rows.stream()
                 .map(row -> CommandRows.difference(row, Objects.requireNonNull(TOOLS.get(row.program())), directory))

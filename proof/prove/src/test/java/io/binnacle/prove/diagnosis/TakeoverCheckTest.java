@@ -2,6 +2,7 @@ package io.binnacle.prove.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.InProcessTool;
@@ -25,7 +26,7 @@ public final class TakeoverCheckTest {
     @Test
     void directoriesOfEtcdCanBeTakenOverUnlessAnAlarmIsRaised() throws Exception {
         int checked = 0;
-        try (Stream<Path> recorded = Files.list(Needs.shared().resolve("golden/etcd/data"))) {
+        try (Stream<Path> recorded = Files.list(SharedFolder.file("golden/etcd/data"))) {
             for (Path each : recorded.filter(path -> Files.exists(path.resolve("files/member/snap/db")))
                     .sorted()
                     .toList()) {
@@ -50,7 +51,7 @@ public final class TakeoverCheckTest {
 
     @Test
     void whatIsDamagedOrMissingIsNamed(@TempDir Path temp) throws Exception {
-        Path recorded = Needs.shared().resolve("golden/etcd/data/history-3.6.14-clean/files");
+        Path recorded = SharedFolder.file("golden/etcd/data/history-3.6.14-clean/files");
         Path database = temp.resolve("member/snap/db");
         Files.createDirectories(database.getParent());
         Files.copy(recorded.resolve("member/snap/db"), database);

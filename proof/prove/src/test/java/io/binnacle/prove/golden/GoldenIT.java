@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.Proof;
 import io.binnacle.prove.process.ServerCommand;
@@ -29,7 +30,7 @@ final class GoldenIT {
     }
 
     private static void both(ServerCommand server, Path temp) throws Exception {
-        Needs.shared();
+        SharedFolder.file("golden/etcd");
         assertThat(Proof.GOLDEN.run(server, temp, 1, 1)).isEmpty();
         assertThat(Proof.DAMAGE.run(server, temp, 1, 1)).isEmpty();
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
@@ -104,7 +105,7 @@ final class HealthStatesIT {
 
     private static List<JsonNode> rows() throws IOException {
         List<JsonNode> rows = new ArrayList<>();
-        for (String line : Files.readAllLines(Needs.shared().resolve("golden/server/health-states.jsonl"))) {
+        for (String line : Files.readAllLines(SharedFolder.file("golden/server/health-states.jsonl"))) {
             rows.add(JsonMapper.builder().build().readTree(line));
         }
         assertThat(rows).hasSize(21);

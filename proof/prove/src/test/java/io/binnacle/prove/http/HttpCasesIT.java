@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerCommand;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class HttpCasesIT {
     private static List<String> runRaw(Path temp, ServerCommand command, Map<String, String> different)
             throws Exception {
         RawCases replay = new RawCases(command, temp, different.keySet());
-        List<String> differences = replay.run(Needs.shared().resolve("golden/server/http-raw.jsonl"));
+        List<String> differences = replay.run(SharedFolder.file("golden/server/http-raw.jsonl"));
         System.out.println(command.name() + ": " + (replay.compared() - differences.size()) + " of " + replay.compared()
                 + " recorded exchanges of bytes equal; not compared: " + different);
         differences.forEach(System.out::println);
@@ -61,7 +62,7 @@ final class HttpCasesIT {
     }
 
     private static List<String> run(Path temp, ServerCommand command, Map<String, String> different) throws Exception {
-        List<HttpCase> cases = HttpCase.readAll(Needs.shared().resolve("golden/server/http.jsonl"));
+        List<HttpCase> cases = HttpCase.readAll(SharedFolder.file("golden/server/http.jsonl"));
         HttpCases replay = new HttpCases(command, temp, different);
         List<String> differences = replay.run(cases);
         System.out.println(command.name() + ": " + (replay.compared() - differences.size()) + " of " + replay.compared()

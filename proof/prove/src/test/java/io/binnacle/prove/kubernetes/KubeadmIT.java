@@ -3,6 +3,7 @@ package io.binnacle.prove.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
@@ -68,7 +69,7 @@ final class KubeadmIT {
     /** The flags that kubeadm 1.36 writes on init, with this test's paths and ports. */
     private List<String> manifest(Path temp) throws IOException {
         List<String> flags = new ArrayList<>();
-        List<String> rows = Files.readAllLines(Needs.shared().resolve("conformance/kubeadm-etcd-flags.tsv"));
+        List<String> rows = Files.readAllLines(SharedFolder.file("conformance/kubeadm-etcd-flags.tsv"));
         for (String row : rows.subList(1, rows.size())) {
             String[] columns = row.split("\t", -1);
             boolean always = columns[2].startsWith("always") || columns[0].equals("--snapshot-count");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerProcess;
@@ -140,7 +141,7 @@ final class LogLinesIT {
         List<String> recorded = new ArrayList<>();
         for (String recording : recordings) {
             recorded.addAll(
-                    Files.readAllLines(Needs.shared().resolve("golden/server").resolve(recording)));
+                    Files.readAllLines(SharedFolder.file("golden/server/" + recording)));
         }
         List<String> missing = new ArrayList<>();
         List<String> otherFields = new ArrayList<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.base.FullTest;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
@@ -67,7 +68,7 @@ final class StartupIT {
         int compared = 0;
         for (String file : List.of("startup.jsonl", "config-file.jsonl")) {
             for (String line :
-                    Files.readAllLines(Needs.shared().resolve("golden/server").resolve(file))) {
+                    Files.readAllLines(SharedFolder.file("golden/server/" + file))) {
                 JsonNode row = JsonMapper.builder().build().readTree(line);
                 boolean ends =
                         !row.path("started").asBoolean() && row.path("exit").isInt();

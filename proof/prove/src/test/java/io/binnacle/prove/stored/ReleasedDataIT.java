@@ -55,10 +55,7 @@ final class ReleasedDataIT {
     /** This part of every release that has it: from the repository, or else from the folder of recorded data. */
     private static List<Path> recorded(String part) throws IOException {
         List<Path> homes = new ArrayList<>(List.of(Repository.root().resolve("proof/releases/recorded")));
-        Repository.shared()
-                .map(shared -> shared.resolve("golden/released"))
-                .filter(Files::isDirectory)
-                .ifPresent(homes::add);
+        Repository.findRecorded("golden/released").ifPresent(homes::add);
         Map<Path, Path> byRelease = new TreeMap<>();
         for (Path home : homes) {
             try (Stream<Path> releases = Files.list(home)) {

@@ -2,6 +2,7 @@ package io.binnacle.prove.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.InProcessTool;
@@ -36,7 +37,7 @@ final class RestoredFilesTest {
     }
 
     private void check(String name, String flags) throws IOException {
-        Path golden = Needs.shared().resolve("golden/etcd");
+        Path golden = SharedFolder.file("golden/etcd");
         Path recorded = golden.resolve("data/restored-3.7.1-" + name + "/files");
         Path made = temp.resolve(name);
 
@@ -53,7 +54,7 @@ final class RestoredFilesTest {
 
     @Test
     void aDamagedSnapshotIsRefusedAndLeavesNothingBehind() throws IOException {
-        byte[] snapshot = Files.readAllBytes(Needs.shared().resolve("golden/etcd/snapshots/history-3.7.1.snapshot"));
+        byte[] snapshot = Files.readAllBytes(SharedFolder.file("golden/etcd/snapshots/history-3.7.1.snapshot"));
         for (int at : new int[] {100, snapshot.length / 2, snapshot.length - 1}) {
             byte[] damaged = snapshot.clone();
             damaged[at] ^= 1;
@@ -74,7 +75,7 @@ final class RestoredFilesTest {
 
     @Test
     void theDatabaseOfACopiedDirectoryIsTakenWithoutASum() throws IOException {
-        Path database = Needs.shared().resolve("golden/etcd/data/history-3.6.14-clean/files/member/snap/db");
+        Path database = SharedFolder.file("golden/etcd/data/history-3.6.14-clean/files/member/snap/db");
 
         assertThat(restore(database, temp.resolve("refused"))).isEqualTo(1);
         assertThat(restore(database, temp.resolve("founded"), "--skip-hash-check"))

@@ -3,6 +3,7 @@ package io.binnacle.prove.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.base.Skip;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
@@ -137,7 +138,7 @@ final class SnapshotIT {
 
     /** Restores two members with our etcdutl and the third with etcd's. */
     private List<ServerSetup> restoreThree(RealEtcd etcd) throws IOException {
-        Files.copy(Needs.shared().resolve(SAMPLE), temp.resolve("sample.snap"));
+        Files.copy(SharedFolder.file(SAMPLE), temp.resolve("sample.snap"));
         List<String> hosts = Collections.nCopies(3, ServerSetup.LOOPBACK);
         String token = "--initial-cluster-token=again";
         List<ServerSetup> setups = ServerSetup.cluster(i -> temp.resolve("m" + i), hosts, List.of(token));
@@ -157,7 +158,7 @@ final class SnapshotIT {
     @Test
     void damagedSnapshotsAreRefusedInEtcdsWordsAndLeaveNothing() throws Exception {
         RealEtcd etcd = Needs.etcd37();
-        Path sample = Needs.shared().resolve(SAMPLE);
+        Path sample = SharedFolder.file(SAMPLE);
         long length = Files.size(sample);
         Map<String, Damage> damages = Map.of(
                 "cut by a byte", file -> file.setLength(length - 1),
@@ -195,7 +196,7 @@ final class SnapshotIT {
 
     @Test
     void aRestoreThatRunsOutOfDiskLeavesNothing() throws Exception {
-        Path sample = Needs.shared().resolve(SAMPLE);
+        Path sample = SharedFolder.file(SAMPLE);
         // Too small for the database, then too small for the log, which is preallocated at full size.
         for (int kilobytes : List.of(64, 20_000)) {
             Path mount = Files.createDirectory(temp.resolve("disk" + kilobytes));

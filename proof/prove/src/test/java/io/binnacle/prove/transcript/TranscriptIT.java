@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.Proof;
 import io.binnacle.prove.process.ServerCommand;
@@ -39,7 +40,7 @@ final class TranscriptIT {
     }
 
     private static void replay(ServerCommand server, Path temp, Predicate<String> scenarios) throws Exception {
-        Needs.shared();
+        SharedFolder.file("golden/api");
         assertThat(Proof.transcripts(server, temp, scenarios)).isEmpty();
     }
 }
