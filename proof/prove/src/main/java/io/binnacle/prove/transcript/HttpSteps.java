@@ -2,6 +2,7 @@ package io.binnacle.prove.transcript;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
 import io.binnacle.prove.wire.Http2;
@@ -34,9 +35,11 @@ final class HttpSteps {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Variables variables;
+    private final Blanks blanks;
 
-    HttpSteps(Variables variables) {
-        this.variables = variables;
+    HttpSteps(Blanks blanks) {
+        this.variables = blanks.variables();
+        this.blanks = blanks;
     }
 
     List<String> http1(JsonNode step, int port) throws IOException {
@@ -46,6 +49,7 @@ final class HttpSteps {
                 port, request.path("method").asText(), request.path("path").asText(), headers(request), body);
         String text = new String(exchange.body(), StandardCharsets.UTF_8);
         if (step.has("save")) variables.save(step.path("save"), JSON.readTree(text));
+        if (blanks.recording()) blanks.fill(step, "answer", withBody(head(step, exchange), text));
         JsonNode answer = variables.filled(step.path("answer"));
         List<String> differences = heads(answer, exchange);
         if (answer.has("json")) {
@@ -79,18 +83,44 @@ final class HttpSteps {
                 : request.has("text") ? request.path("text").asText().getBytes(StandardCharsets.UTF_8) : null;
         Exchange exchange = Http2.exchange(
                 port, request.path("method").asText(), request.path("path").asText(), headers(request), body);
-        JsonNode answer = step.path("answer");
-        List<String> differences = heads(answer, exchange);
-        compareHeaders("trailer ", answer.path("trailers"), exchange.trailers(), differences);
         String hex = HexFormat.of()
                 .formatHex(
                         "gzip".equals(exchange.headers().get("grpc-encoding"))
                                 ? unzipped(exchange.body())
                                 : exchange.body());
+        blanks.fill(step, "answer", head(step, exchange).put("hex", hex));
+        JsonNode answer = step.path("answer");
+        List<String> differences = heads(answer, exchange);
+        compareHeaders("trailer ", answer.path("trailers"), exchange.trailers(), differences);
         if (!hex.equals(answer.path("hex").asText(""))) {
             differences.add("body expected " + answer.path("hex").asText("") + ", got " + Comparison.shown(hex));
         }
         return differences;
+    }
+
+    /** An answer as it is recorded, but for its body. */
+    private static ObjectNode head(JsonNode step, Exchange exchange) {
+        ObjectNode answer = JSON.createObjectNode().put("status", exchange.status());
+        record(step, exchange.headers(), answer.putObject("headers"));
+        record(step, exchange.trailers(), answer.putObject("trailers"));
+        return answer;
+    }
+
+    private static void record(JsonNode step, Map<String, String> fields, ObjectNode into) {
+        new TreeMap<>(fields).forEach((name, value) -> {
+            if (isCompared(name)) into.put(name, name.equals("grpc-message") ? Blanks.cut(step, value) : value);
+        });
+    }
+
+    private static JsonNode withBody(ObjectNode answer, String text) throws IOException {
+        if (!text.startsWith("{")) return answer.put("text", text);
+        List<JsonNode> lines =
+                JSON.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll();
+        return lines.size() == 1 ? answer.set("json", lines.getFirst()) : answer.set("lines", JSON.valueToTree(lines));
+    }
+
+    private static boolean isCompared(String header) {
+        return COMPARED.contains(header) || header.startsWith("access-control-allow-");
     }
 
     private static List<String> heads(JsonNode answer, Exchange exchange) {
@@ -105,9 +135,7 @@ final class HttpSteps {
     private static void compareHeaders(
             String kind, JsonNode expected, Map<String, String> actual, List<String> differences) {
         TreeSet<String> names = new TreeSet<>();
-        actual.keySet().stream()
-                .filter(n -> COMPARED.contains(n) || n.startsWith("access-control-allow-"))
-                .forEach(names::add);
+        actual.keySet().stream().filter(HttpSteps::isCompared).forEach(names::add);
         expected.fieldNames().forEachRemaining(names::add);
         for (String name : names) {
             String want = expected.path(name).asText("");

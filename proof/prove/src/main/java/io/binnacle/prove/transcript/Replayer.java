@@ -5,19 +5,23 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.RawCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
-/** Replays one scenario against a fresh member. Not thread-safe; one instance per scenario. */
+/** Replays or records one scenario against a fresh member. Not thread-safe; one instance per scenario. */
 public final class Replayer implements AutoCloseable {
     private static final String RECORDED_VERSION = "3.7.1";
+    private static final int DRAWS_MAX = 100;
+    private static final Duration COMPACTION_MAX = Duration.ofSeconds(30);
 
     /**
      * Flags added to the recorded ones. The quota scenario was recorded within one commit interval. A commit between
@@ -33,15 +37,16 @@ public final class Replayer implements AutoCloseable {
             Map.of("maintenance step 60", List.of("reason expected \"ALARM NOSPACE\", got \"ALARM CORRUPT\""));
 
     private final Scenario scenario;
-    private final Variables variables;
+    private final Blanks blanks;
     private final HttpSteps http;
     private ServerProcess server;
     private RpcSteps rpc;
 
-    private Replayer(Scenario scenario, ServerCommand command, ServerProcess server) {
+    private Replayer(Scenario scenario, ServerProcess server, boolean recording) {
         this.scenario = scenario;
-        this.variables = new Variables(RECORDED_VERSION, command.version());
-        this.http = new HttpSteps(variables);
+        this.blanks = new Blanks(
+                recording, new Variables(RECORDED_VERSION, server.command().version()));
+        this.http = new HttpSteps(blanks);
         this.server = server;
         this.rpc = connect();
     }
@@ -55,14 +60,42 @@ public final class Replayer implements AutoCloseable {
      */
     public static Report replay(Scenario scenario, ServerCommand command, Path directory, IntPredicate wanted)
             throws IOException, StartFailure {
+        try (Replayer replayer = new Replayer(scenario, start(scenario, command, directory), false)) {
+            return replayer.play(wanted);
+        }
+    }
+
+    /** Plays a scenario that has no answers yet, and writes it to a file with those of the server. */
+    public static void record(Scenario scenario, ServerCommand command, Path directory, Path file)
+            throws IOException, StartFailure {
+        try (Replayer replayer = new Replayer(scenario, start(scenario, command, directory), true)) {
+            replayer.rpc.awaitLeader();
+            for (JsonNode step : scenario.steps()) replayer.record(step);
+        }
+        scenario.write(file);
+    }
+
+    private static ServerProcess start(Scenario scenario, ServerCommand command, Path directory)
+            throws IOException, StartFailure {
         for (Map.Entry<String, String> file : scenario.files().entrySet()) {
             Files.writeString(directory.resolve(file.getKey()), file.getValue());
         }
         List<String> flags = new ArrayList<>(MORE_FLAGS.getOrDefault(scenario.name(), List.of()));
         scenario.flags().forEach(flag -> flags.add(flag.replace("{dir}", directory.toString())));
-        ServerSetup setup = ServerSetup.recorded(directory.resolve("data"), flags);
-        try (Replayer replayer = new Replayer(scenario, command, ServerProcess.start(command, setup))) {
-            return replayer.play(wanted);
+        return ServerProcess.start(command, ServerSetup.recorded(directory.resolve("data"), flags));
+    }
+
+    private void record(JsonNode step) throws StartFailure {
+        long hashes = server.log().count("storing ");
+        int draws = 0;
+        do {
+            List<String> wrong = draws++ < DRAWS_MAX ? step(step) : List.of("no answer has what \"until\" names");
+            if (!wrong.isEmpty()) throw new IllegalStateException(scenario.name() + ": " + step + ": " + wrong);
+        } while (!step.path("answer").toString().contains(step.path("until").asText()));
+        // HashKV answers otherwise until the compaction has ended. etcd then logs whether it is storing the hash.
+        if (step.path("rpc").asText().endsWith("/Compact") && step.has("response")) {
+            Waiting.until(
+                    "the end of " + step, COMPACTION_MAX, () -> server.log().count("storing ") > hashes);
         }
     }
 
@@ -112,7 +145,7 @@ public final class Replayer implements AutoCloseable {
     }
 
     private RpcSteps connect() {
-        return new RpcSteps(new RawCalls(server.setup().clientAddress()), variables);
+        return new RpcSteps(new RawCalls(server.setup().clientAddress()), blanks);
     }
 
     @Override

@@ -36,13 +36,15 @@ final class RpcSteps implements AutoCloseable {
 
     private final RawCalls calls;
     private final Variables variables;
+    private final Blanks blanks;
     private final Map<String, Opened> open = new HashMap<>();
 
     private record Opened(MethodDescriptor method, OpenCall call) {}
 
-    RpcSteps(RawCalls calls, Variables variables) {
+    RpcSteps(RawCalls calls, Blanks blanks) {
         this.calls = calls;
-        this.variables = variables;
+        this.variables = blanks.variables();
+        this.blanks = blanks;
     }
 
     /** Scenarios begin when Status shows a leader and a storage version. */
@@ -196,15 +198,18 @@ final class RpcSteps implements AutoCloseable {
     }
 
     private List<String> compare(JsonNode step, Descriptor type, Outcome outcome) throws IOException {
+        blanks.fillError(step, outcome);
         if (step.has("error") || !(outcome instanceof Outcome.Message message)) {
             return step.has("error") ? end(step, outcome) : List.of("expected a message, got " + shown(outcome));
         }
         ObjectNode actual = JsonMessages.decode(type, message.bytes());
         variables.save(step.path("save"), actual);
+        blanks.fill(step, "response", actual);
         return new Comparison(step).trees(variables.filled(step.path("response")), actual);
     }
 
-    private static List<String> end(JsonNode step, Outcome outcome) {
+    private List<String> end(JsonNode step, Outcome outcome) {
+        blanks.fillError(step, outcome);
         JsonNode error = step.path("error");
         int code = error.path("code").asInt(0);
         String text = error.path("message").asText("");
@@ -219,7 +224,8 @@ final class RpcSteps implements AutoCloseable {
         Opened from = named(step, "recv_any_order");
         List<String> differences = new ArrayList<>();
         ArrayNode actual = JsonNodeFactory.instance.arrayNode();
-        for (int i = 0; i < step.path("responses").size(); i++) {
+        int count = step.path("count").asInt(step.path("responses").size());
+        for (int i = 0; i < count; i++) {
             Outcome outcome = from.call.receive(RECEIVE_MAX);
             if (!(outcome instanceof Outcome.Message message)) {
                 differences.add("message " + (i + 1) + " is " + shown(outcome));
@@ -227,6 +233,7 @@ final class RpcSteps implements AutoCloseable {
             }
             actual.add(JsonMessages.decode(from.method.getOutputType(), message.bytes()));
         }
+        blanks.fill(step, "responses", actual);
         ObjectNode expectedSet = JsonNodeFactory.instance.objectNode();
         expectedSet.set("set", variables.filled(step.path("responses")));
         ObjectNode actualSet = JsonNodeFactory.instance.objectNode();
@@ -248,7 +255,10 @@ final class RpcSteps implements AutoCloseable {
             outcome = from.call.receive(RECEIVE_MAX);
         }
         List<String> differences = new ArrayList<>(end(step, outcome));
-        switch (step.path("check").asText("")) {
+        ArrayNode actual = JsonNodeFactory.instance.arrayNode().addAll(messages);
+        String check = step.path("check").asText("");
+        if (!check.equals("snapshot")) blanks.fill(step, "responses", actual);
+        switch (check) {
             case "snapshot" -> differences.addAll(SnapshotCheck.of(raw));
             case "range_stream" -> {
                 List<ObjectNode> expected = new ArrayList<>();
@@ -261,8 +271,6 @@ final class RpcSteps implements AutoCloseable {
                 differences.addAll(new Comparison(step).trees(merged(expected), merged(messages)));
             }
             default -> {
-                ArrayNode actual = JsonNodeFactory.instance.arrayNode();
-                messages.forEach(actual::add);
                 JsonNode expected = step.has("responses")
                         ? variables.filled(step.path("responses"))
                         : JsonNodeFactory.instance.arrayNode();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Values saved from earlier responses. Not thread-safe. */
 final class Variables {
@@ -29,18 +30,29 @@ final class Variables {
 
     /** A deep copy with every {@code "$name"} replaced by the saved value. */
     JsonNode filled(JsonNode tree) {
+        return mapped(tree, this::text);
+    }
+
+    /** A deep copy with every saved value replaced by its {@code "$name"}. */
+    JsonNode named(JsonNode tree) {
+        Map<String, String> names = new HashMap<>();
+        saved.forEach((name, value) -> names.put(value, "$" + name));
+        return mapped(tree, text -> names.getOrDefault(text, text));
+    }
+
+    private static JsonNode mapped(JsonNode tree, UnaryOperator<String> change) {
         return switch (tree) {
             case ObjectNode object -> {
                 ObjectNode copy = JsonNodeFactory.instance.objectNode();
-                object.properties().forEach(p -> copy.set(p.getKey(), filled(p.getValue())));
+                object.properties().forEach(p -> copy.set(p.getKey(), mapped(p.getValue(), change)));
                 yield copy;
             }
             case ArrayNode list -> {
                 ArrayNode copy = JsonNodeFactory.instance.arrayNode();
-                list.forEach(element -> copy.add(filled(element)));
+                list.forEach(element -> copy.add(mapped(element, change)));
                 yield copy;
             }
-            default -> tree.isTextual() ? JsonNodeFactory.instance.textNode(text(tree.asText())) : tree;
+            default -> tree.isTextual() ? JsonNodeFactory.instance.textNode(change.apply(tree.asText())) : tree;
         };
     }
 

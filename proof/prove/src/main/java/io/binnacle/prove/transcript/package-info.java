@@ -1,5 +1,5 @@
 /**
- * Replays recorded API scenarios against a server and lists the responses that differ.
+ * Records the answers to API scenarios, or replays them against a server and lists the responses that differ.
  *
  * <p>Entry point: {@link io.binnacle.prove.transcript.Replayer}. Owning thread: the caller's, unless a class says
  * otherwise. Must not depend on which server it talks to.
