@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,6 +65,8 @@ final class CaseActions {
             case "fill" -> Files.writeString(directory.resolve(words[0]), "x".repeat(Integer.parseInt(words[1])));
             case "mkdir" -> Files.createDirectories(directory.resolve(rest));
             case "copy" -> Files.copy(files.resolve(words[0]), directory.resolve(words[1]));
+            case "keep" ->
+                Files.copy(directory.resolve(rest), files.resolve(rest), StandardCopyOption.REPLACE_EXISTING);
             case "truncate" -> damage(words[0], file -> file.setLength(Long.parseLong(words[1])));
             case "patch" ->
                 damage(words[0], file -> {

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The servers that one case runs against, and the values of its variables. Not thread-safe. */
@@ -226,6 +227,15 @@ final class CaseBed implements AutoCloseable {
         for (Map.Entry<String, String> variable : variables.entrySet()) {
             result = result.replace("${" + variable.getKey() + "}", variable.getValue());
         }
+        return result;
+    }
+
+    /** Puts the variables for their values, the longest values first. */
+    String named(String text) {
+        List<String> names = new ArrayList<>(new TreeSet<>(variables.keySet()));
+        names.sort(Comparator.comparingInt(name -> -variable(name).length()));
+        String result = text;
+        for (String name : names) result = result.replace(variable(name), "${" + name + "}");
         return result;
     }
 

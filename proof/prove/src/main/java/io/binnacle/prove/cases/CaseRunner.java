@@ -13,14 +13,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays recorded runs, each in an empty directory against its own servers. Not thread-safe, but several runners may
+ * Records or replays runs, each in an empty directory against its own servers. Not thread-safe, but several runners may
  * run in parallel.
  */
 public final class CaseRunner {
@@ -70,42 +73,84 @@ public final class CaseRunner {
         for (int draw = 1; ; draw++) {
             Difference difference = once(it);
             if (difference == null) return null;
-            if (draw >= (it.redraw() ? DRAWS_MAX : difference.late ? LATE_MAX : 1)) return difference.text;
+            if (draw >= (it.redraw() != null ? DRAWS_MAX : difference.late ? LATE_MAX : 1)) return difference.text;
             Waiting.pause(DRAW_EVERY);
         }
     }
 
-    private static boolean late(ToolCase it, byte[] stderr) {
-        long expected = it.stderr().lines().stream().filter(CaseRunner::ranOut).count();
-        return it.arguments().stream().anyMatch(a -> SHORT_DEADLINE.matcher(a).matches())
-                && new String(stderr, StandardCharsets.UTF_8)
-                                .lines()
-                                .filter(CaseRunner::ranOut)
-                                .count()
-                        > expected;
+    private static boolean hasShortDeadline(ToolCase it) {
+        return it.arguments().stream().anyMatch(a -> SHORT_DEADLINE.matcher(a).matches());
     }
 
-    private static boolean ranOut(String line) {
-        return !line.startsWith("{") && line.contains("deadline exceeded"); // skips log lines about individual attempts
+    /** Counts the missed deadlines, but not the log lines about individual attempts. */
+    private static long ranOut(Stream<String> lines) {
+        return lines.filter(line -> !line.startsWith("{") && line.contains("deadline exceeded"))
+                .count();
+    }
+
+    /**
+     * Runs a case that has no answer yet, and returns the lines of the answer. A busy machine may miss a short
+     * deadline, so a case that has one runs several times, and the run with the fewest misses counts.
+     */
+    String record(ToolCase it) throws IOException, StartFailure {
+        int wanted = hasShortDeadline(it) && it.needsServer() ? LATE_MAX : 1;
+        List<String> answers = new ArrayList<>();
+        for (int draw = 0; draw < DRAWS_MAX * wanted && answers.size() < wanted; draw++) {
+            if (draw > 0) Waiting.pause(DRAW_EVERY);
+            String answer = played(it).answer(it);
+            if (it.redraw() == null || it.redraw().matcher(answer).find()) answers.add(answer);
+        }
+        return answers.stream()
+                .min(Comparator.comparingLong(
+                        answer -> ranOut(answer.replace("\n|", "\n").lines())))
+                .orElseThrow(() -> new IllegalStateException("no run matches " + it.redraw()));
+    }
+
+    /**
+     * What a run did.
+     *
+     * @param failure the step that failed, or empty
+     * @param exit null if the tool had to be killed
+     * @param bed the stopped servers, which still know the values of the variables
+     */
+    private record Played(String failure, @Nullable Integer exit, Bytes stdout, Bytes stderr, CaseBed bed) {
+        String answer(ToolCase it) {
+            if (exit == null || !failure.isEmpty()) throw new IllegalStateException(failure + "exit " + exit);
+            return "exit " + exit + "\n" + it.stdout().section("stdout", stdout, bed::named)
+                    + it.stderr().section("stderr", stderr, bed::named);
+        }
     }
 
     private @Nullable Difference once(ToolCase it) {
         try {
-            Path directory = Files.createTempDirectory("case").toRealPath();
-            try (CaseBed bed = new CaseBed(servers, directory)) {
-                bed.start(it.server());
-                CaseActions actions = new CaseActions(bed, directory, outputs.resolve("_files"), helpers);
-                for (String action : it.before()) actions.before(action);
-                return compared(it, bed, actions, directory);
-            } finally {
-                Directories.delete(directory);
+            Played run = played(it);
+            StringBuilder text = new StringBuilder(run.failure);
+            if (run.exit == null || run.exit != it.exit()) {
+                text.append("exit " + run.exit + " instead of " + it.exit() + "\n");
             }
+            append(text, "stdout", it.stdout(), run.stdout, run.bed);
+            append(text, "stderr", it.stderr(), run.stderr, run.bed);
+            boolean late =
+                    hasShortDeadline(it) && ranOut(run.stderr.toUtf8().lines()) > ranOut(it.stderr().lines().stream());
+            return text.isEmpty() ? null : new Difference(text.toString(), late);
         } catch (IOException | StartFailure | IllegalStateException e) {
             return new Difference("could not be run: " + e, false);
         }
     }
 
-    private @Nullable Difference compared(ToolCase it, CaseBed bed, CaseActions actions, Path directory)
+    private Played played(ToolCase it) throws IOException, StartFailure {
+        Path directory = Files.createTempDirectory("case").toRealPath();
+        try (CaseBed bed = new CaseBed(servers, directory)) {
+            bed.start(it.server());
+            CaseActions actions = new CaseActions(bed, directory, outputs.resolve("_files"), helpers);
+            for (String action : it.before()) actions.before(action);
+            return played(it, bed, actions, directory);
+        } finally {
+            Directories.delete(directory);
+        }
+    }
+
+    private Played played(ToolCase it, CaseBed bed, CaseActions actions, Path directory)
             throws IOException, StartFailure {
         Map<String, String> environment = new HashMap<>(Map.of("PATH", System.getenv("PATH")));
         for (String line : it.environment()) {
@@ -119,15 +164,13 @@ public final class CaseRunner {
         boolean open = it.steps().stream().anyMatch(s -> s.startsWith("stdin") || s.equals("eof"));
         RunningTool run = java.util.Objects.requireNonNull(tools.get(it.program()))
                 .start(arguments, environment, directory, stdin, open);
-        String failedStep = null;
+        String failure = "";
         try {
             for (String step : it.steps()) actions.step(step, run);
         } catch (IllegalStateException e) {
-            failedStep = e.toString();
+            failure = "step: " + e + "\n";
         }
-        Integer exit = run.await(Duration.ofSeconds(failedStep == null ? it.timeoutSeconds() * 2L : 1));
-        StringBuilder text = new StringBuilder();
-        if (failedStep != null) text.append("step: ").append(failedStep).append('\n');
+        Integer exit = run.await(Duration.ofSeconds(failure.isEmpty() ? it.timeoutSeconds() * 2L : 1));
         byte[] stdout = OWN_ENDING
                 .matcher(new String(run.stdout(), StandardCharsets.ISO_8859_1))
                 .replaceFirst("")
@@ -137,17 +180,14 @@ public final class CaseRunner {
             stdout = verdict.stdout().toByteArray();
             exit = verdict.exit();
         }
-        if (exit == null || exit != it.exit()) text.append("exit " + exit + " instead of " + it.exit() + "\n");
-        append(text, "stdout", it.stdout(), stdout, bed);
-        append(text, "stderr", it.stderr(), run.stderr(), bed);
-        return text.isEmpty() ? null : new Difference(text.toString(), late(it, run.stderr()));
+        return new Played(failure, exit, Bytes.of(stdout), Bytes.of(run.stderr()), bed);
     }
 
-    private static void append(StringBuilder text, String name, ExpectedText expected, byte[] actual, CaseBed bed) {
-        // Recorded with 3.7.1.
-        if (!expected.matches(actual, line -> bed.filled(line).replace("3.7.1", Release.ETCD))) {
+    private static void append(StringBuilder text, String name, ExpectedText expected, Bytes actual, CaseBed bed) {
+        // The runs in the shared folder were recorded with 3.7.1.
+        if (!expected.matches(actual.toByteArray(), line -> bed.filled(line).replace("3.7.1", Release.ETCD))) {
             text.append("--- " + name + " expected\n" + expected + "\n");
-            text.append("--- " + name + " actual\n" + new String(actual, StandardCharsets.UTF_8) + "\n");
+            text.append("--- " + name + " actual\n" + actual.toUtf8() + "\n");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.prove.cases;
 
+import io.binnacle.base.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import java.util.regex.Pattern;
 public record ExpectedText(List<String> lines, List<String> attributes) {
     public static final ExpectedText NOTHING = new ExpectedText(List.of(), List.of());
 
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\n\t]]");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z0-9]+)}}");
     private static final Map<String, String> FORMS = Map.of(
             "int", "-?[0-9]+",
@@ -34,6 +36,27 @@ public record ExpectedText(List<String> lines, List<String> attributes) {
     public ExpectedText {
         lines = List.copyOf(lines);
         attributes = List.copyOf(attributes);
+    }
+
+    /**
+     * An output as a section of a case with these attributes, in hex unless it is text. {@code named} puts variables
+     * for their values.
+     */
+    String section(String name, Bytes output, UnaryOperator<String> named) {
+        String text = output.toUtf8();
+        if (has("prefix")) return name + " prefix\n|" + text.lines().findFirst().orElseThrow() + "\n";
+        if (Bytes.utf8(text).equals(output) && !CONTROL.matcher(text).find()) {
+            String ending = text.isEmpty() || text.endsWith("\n") ? "" : " noeol";
+            return (name + " " + String.join(" ", attributes)).strip() + ending + "\n"
+                    + named.apply(text).replaceAll("(?d)(.*)\n|(.+)", "|$1$2\n");
+        }
+        Matcher parts = Pattern.compile("(?s)(\\$\\{[a-z0-9.]+})|.")
+                .matcher(named.apply(new String(output.toByteArray(), StandardCharsets.ISO_8859_1)));
+        return name + " hex\n|"
+                + parts.replaceAll(part -> part.group(1) != null
+                        ? "$1"
+                        : "%02x".formatted((int) part.group().charAt(0)))
+                + "\n";
     }
 
     private boolean has(String attribute) {

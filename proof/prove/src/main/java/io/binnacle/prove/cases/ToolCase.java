@@ -13,16 +13,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One recorded run. The file format is documented alongside the recordings.
+ * One recorded run. proof/interop/inputs/README.md describes the format.
  *
  * @param name directory and file, as in {@code etcdctl/get/simple}
  * @param server the kind of server to start, with extra flags
  * @param before setup actions, those from the referenced setups first
- * @param redraw whether the case depends on random values and may need a retry
+ * @param redraw if the case depends on random values and may need a retry, what a recording of it must contain
  * @param environment {@code NAME=value} lines
  * @param stdin standard input, or null if empty
  * @param arguments the arguments after the program name
@@ -34,7 +35,7 @@ public record ToolCase(
         String name,
         List<String> server,
         List<String> before,
-        boolean redraw,
+        @Nullable Pattern redraw,
         List<String> environment,
         @Nullable Bytes stdin,
         List<String> arguments,
@@ -78,7 +79,8 @@ public record ToolCase(
                 for (Path file : files.filter(f -> f.toString().endsWith(".txt"))
                         .sorted()
                         .toList()) {
-                    cases.add(read(outputs, root, file));
+                    String name = root.relativize(file).toString().replace(".txt", "");
+                    cases.add(of(outputs, name, Files.readAllLines(file)));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException("cases of " + program, e);
@@ -87,16 +89,14 @@ public record ToolCase(
         return cases;
     }
 
-    private static ToolCase read(Path outputs, Path root, Path file) throws IOException {
-        String name = root.relativize(file).toString().replace(".txt", "");
-        List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8);
+    static ToolCase of(Path outputs, String name, List<String> lines) throws IOException {
         List<String> server = List.of();
         List<String> before = new ArrayList<>();
         List<String> environment = new ArrayList<>();
         List<String> steps = new ArrayList<>();
         List<String> arguments = List.of();
         Bytes stdin = null;
-        boolean redraw = false;
+        Pattern redraw = null;
         int timeout = 20;
         int exit = 0;
         ExpectedText stdout = ExpectedText.NOTHING;
@@ -116,7 +116,7 @@ public record ToolCase(
                 case "server" -> server = List.of(rest.split(" "));
                 case "setup" -> before.addAll(setup(outputs, rest));
                 case "before" -> before.add(rest);
-                case "redraw" -> redraw = true;
+                case "redraw" -> redraw = Pattern.compile(rest, Pattern.DOTALL);
                 case "env" -> environment.add(rest);
                 case "stdin" -> stdin = input(rest, section);
                 case "argv" -> arguments = words(rest);
@@ -132,7 +132,7 @@ public record ToolCase(
                 name, server, before, redraw, environment, stdin, arguments, steps, timeout, exit, stdout, stderr);
     }
 
-    /** The runs were recorded with 3.7.1, the last release whose {@code endpoint status} repeated the term. */
+    /** The shared runs were recorded with 3.7.1, the last release whose {@code endpoint status} repeated the term. */
     private static List<String> withOneTerm(List<String> recorded) {
         List<String> lines = new ArrayList<>(recorded);
         for (int at = lines.size() - 1; at > 0; at--) {

@@ -2,6 +2,7 @@ package io.binnacle.prove.cases;
 
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.EmbeddedServer;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.OurServer;
@@ -11,8 +12,11 @@ import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.RunningServer.Launcher;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Tool;
 import io.binnacle.server.boot.EmbeddedMember;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,17 +26,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays all recorded runs with one set of tools against one kind of server, several in parallel, and counts the
+ * Records or replays all runs with one set of tools against one kind of server, several in parallel, and counts the
  * results by directory.
  */
 public final class ToolCases {
@@ -203,6 +211,42 @@ public final class ToolCases {
                 + " equal, " + documented.size() + " as docs/compat.md says " + documented + ", " + differences.size()
                 + " differ; " + (System.nanoTime() - began) / 1_000_000_000 + " s");
         return differences;
+    }
+
+    /** Runs the command lines below {@code inputs}, and writes each case with its answer among the outputs. */
+    public void record(Path inputs) throws IOException, StartFailure, InterruptedException, ExecutionException {
+        Files.createDirectories(outputs.resolve("_files"));
+        Directories.copy(inputs.resolve("_setups"), outputs.resolve("_setups"));
+        // This one keeps the files that others copy.
+        ToolCase sample = ToolCase.of(outputs, "etcdutl/sample", Files.readAllLines(inputs.resolve("sample.txt")));
+        runner(sample).record(sample);
+        Map<String, List<String>> cases = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(inputs)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".cases")).toList()) {
+                cases.putAll(
+                        CaseInputs.read(file, inputs.relativize(file).toString().replace(".cases", "")));
+            }
+        }
+        List<Callable<Path>> runs = new ArrayList<>();
+        cases.forEach((name, lines) -> runs.add(() -> record(name, lines)));
+        try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
+            for (Future<Path> run : threads.invokeAll(runs)) run.get();
+        }
+    }
+
+    private Path record(String name, List<String> lines) throws IOException {
+        ToolCase it = ToolCase.of(outputs, name, lines);
+        Path file = Files.createDirectories(outputs.resolve(it.folder()))
+                .resolve(name.substring(it.folder().length() + 1) + ".txt");
+        try {
+            return Files.writeString(
+                    file,
+                    String.join("\n", lines).replaceFirst("\nstdout .*", "") + "\n"
+                            + runner(it).record(it));
+        } catch (StartFailure | IllegalStateException failure) {
+            throw new IOException(name + " could not be recorded", failure);
+        }
     }
 
     /** Usage: {@code ToolCases real|ours real|ours|inside [REGEX]}, selecting the tools, server and cases. */
