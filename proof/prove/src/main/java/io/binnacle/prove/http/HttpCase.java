@@ -2,6 +2,8 @@ package io.binnacle.prove.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,9 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
- * One recorded request and its response.
+ * One request, and its response if that has been recorded.
  *
  * @param listener client, metrics or peer
  * @param body the request body, with placeholders; empty for none
@@ -20,6 +23,7 @@ import java.util.Map;
  * @param answerHeaders the response headers, by lower-case name
  * @param answer the response body, with placeholders
  * @param flags additional flags that the server needs
+ * @param save the values of the response that differ between runs: a JSON pointer for each placeholder
  */
 public record HttpCase(
         String id,
@@ -31,12 +35,15 @@ public record HttpCase(
         int status,
         Map<String, String> answerHeaders,
         String answer,
-        List<String> flags) {
+        List<String> flags,
+        Map<String, String> save) {
+    private static final Pattern WORD_START = Pattern.compile("\\b[a-z]");
 
     public HttpCase {
         headers = Map.copyOf(headers);
         answerHeaders = Map.copyOf(answerHeaders);
         flags = List.copyOf(flags);
+        save = Map.copyOf(save);
     }
 
     /** Reads the recording, in order. */
@@ -48,10 +55,7 @@ public record HttpCase(
     }
 
     private static HttpCase of(JsonNode row) {
-        Map<String, String> headers = new LinkedHashMap<>();
-        row.path("req_headers")
-                .properties()
-                .forEach(field -> headers.put(field.getKey(), field.getValue().asText()));
+        String listener = row.path("listener").asText("client");
         Map<String, String> answerHeaders = new LinkedHashMap<>();
         row.path("headers")
                 .forEach(field -> answerHeaders.put(
@@ -60,15 +64,41 @@ public record HttpCase(
         List<String> flags = new ArrayList<>();
         row.path("server_args").forEach(flag -> flags.add(flag.asText()));
         return new HttpCase(
-                row.path("id").asText(),
-                row.path("listener").asText(),
+                row.path("id")
+                        .asText(listener + " " + row.path("method").asText() + " "
+                                + row.path("path").asText()),
+                listener,
                 row.path("method").asText(),
                 row.path("path").asText(),
-                headers,
+                texts(row.path("req_headers")),
                 row.path("req_body").isNull() ? "" : row.path("req_body").asText(""),
                 row.path("status").asInt(),
                 answerHeaders,
                 row.path("body").asText(""),
-                flags);
+                flags,
+                texts(row.path("save")));
+    }
+
+    private static Map<String, String> texts(JsonNode object) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        object.properties()
+                .forEach(field -> texts.put(field.getKey(), field.getValue().asText()));
+        return texts;
+    }
+
+    /** The line of a recording: this request with a response. */
+    String answered(int code, Map<String, String> fields, String text) {
+        ObjectNode row = new ObjectMapper()
+                .valueToTree(
+                        Map.of("id", id, "listener", listener, "method", method, "path", path, "req_headers", headers));
+        row.put("req_body", body).put("status", code).put("body", text);
+        flags.forEach(flag -> row.withArray("server_args").add(flag));
+        ArrayNode all = row.putArray("headers");
+        fields.forEach((name, value) -> all.addArray()
+                .add(WORD_START
+                        .matcher(name)
+                        .replaceAll(letter -> letter.group().toUpperCase(Locale.ROOT)))
+                .add(value));
+        return row.toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.prove.http;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -11,7 +12,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends all recorded requests to fresh servers and compares status, headers and body. The cases before the one named
@@ -46,6 +50,9 @@ public final class HttpCases {
     private Placeholders placeholders = new Placeholders();
     private int compared;
 
+    /** Where the responses go instead of being compared, if they are being recorded. */
+    private @Nullable Path recording;
+
     /**
      * Creates a runner for one server.
      *
@@ -60,6 +67,12 @@ public final class HttpCases {
 
     public int compared() {
         return compared;
+    }
+
+    /** Runs cases that have no responses yet, and writes them to a file with those of the server. */
+    public void record(List<HttpCase> cases, Path file) throws StartFailure, IOException {
+        recording = Files.createFile(file);
+        run(cases);
     }
 
     /** Runs all cases and returns one element per case that differs. */
@@ -98,6 +111,9 @@ public final class HttpCases {
         try (ServerProcess _ = ServerProcess.start(command, setup)) {
             awaitVersion(peer);
             identify(client);
+            if (recording != null && name.equals("unchanged")) {
+                Files.writeString(recording.resolveSibling("metrics-idle.txt"), Http1.text(client, "/metrics"));
+            }
             Map<String, Integer> ports = Map.of("client", client, "metrics", metrics, "peer", peer);
             for (HttpCase each : cases) {
                 if (different.containsKey(each.id())) continue;
@@ -120,7 +136,7 @@ public final class HttpCases {
 
     private void identify(int port) throws IOException {
         Exchange members = Http1.exchange(port, "POST", "/v3/cluster/member/list", Map.of(), new byte[0]);
-        Matcher ids = Pattern.compile("\"cluster_id\":\"(\\d+)\",\"member_id\":\"(\\d+)\"")
+        Matcher ids = Pattern.compile("\"cluster_id\":\"(\\d+)\", ?\"member_id\":\"(\\d+)\"")
                 .matcher(members.text());
         if (!ids.find()) return; // without a gateway, responses contain no ids anyway
         placeholders.set("CLUSTER_ID", ids.group(1));
@@ -137,6 +153,13 @@ public final class HttpCases {
         try {
             actual = Http1.exchange(port, expected.method(), placeholders.filled(expected.path()), headers, body);
         } catch (EOFException | SocketException closed) {
+            actual = new Exchange(0, Map.of(), Map.of(), new byte[0]);
+        }
+        if (recording != null) {
+            Files.writeString(recording, recorded(expected, actual) + "\n", StandardOpenOption.APPEND);
+            return;
+        }
+        if (actual.status() == 0) {
             if (expected.status() != 0) differences.add(expected.id() + ": the connection was closed");
             return;
         }
@@ -156,6 +179,29 @@ public final class HttpCases {
         String wanted = sorted(placeholders.filled(versioned(expected.answer())));
         if (!bodyMatches(expected, wanted, text)) found.add("body " + shown(text) + " for " + shown(wanted));
         if (!found.isEmpty()) differences.add(expected.id() + ": " + String.join("; ", found));
+    }
+
+    private String recorded(HttpCase request, Exchange answer) throws IOException {
+        for (Map.Entry<String, String> save : request.save().entrySet()) {
+            placeholders.set(
+                    save.getKey(),
+                    new ObjectMapper()
+                            .readTree(answer.text())
+                            .requiredAt(save.getValue())
+                            .asText());
+        }
+        String text = placeholders.named(answer.text());
+        if (answer.status() == 200 && !text.isEmpty()) {
+            if (request.path().startsWith("/metrics")) text = "<METRICS>";
+            if (request.path().startsWith("/debug/pprof/")) text = "<PPROF>";
+        }
+        Map<String, String> headers = new TreeMap<>(answer.headers());
+        headers.keySet().removeAll(List.of("date", "connection"));
+        headers.replaceAll((_, value) -> placeholders.named(value));
+        if (text.startsWith("{\"code\"")) { // it may have lost a space
+            headers.replace("content-length", Integer.toString(text.getBytes(StandardCharsets.UTF_8).length));
+        }
+        return request.answered(answer.status(), headers, text);
     }
 
     private boolean bodyMatches(HttpCase expected, String wanted, String text) {

@@ -31,6 +31,15 @@ final class Placeholders {
         return filled;
     }
 
+    /** Puts the placeholders for the known values, and drops the whitespace that varies between Go builds. */
+    String named(String text) {
+        String named = text.startsWith("{\"") ? compact(text) : text;
+        for (Map.Entry<String, String> each : known.entrySet()) {
+            named = named.replaceAll("\\b" + Pattern.quote(each.getValue()) + "\\b", each.getKey());
+        }
+        return named;
+    }
+
     /**
      * Returns whether a response matches the recording, and captures any new placeholder values. Ignores whitespace
      * that varies between Go builds: spaces after commas and colons, either of two space characters after

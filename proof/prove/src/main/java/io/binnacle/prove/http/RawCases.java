@@ -2,6 +2,7 @@ package io.binnacle.prove.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +35,15 @@ public final class RawCases {
     private static final long SILENCE_NANOS = 400_000_000L; // no further data may arrive for this long
     private static final int POLL_MILLIS = 50;
     private static final String SILENT = "";
+    private static final int DRAWS_MAX = 20;
 
     private final ServerCommand command;
     private final ServerSetup setup;
     private final Set<String> different;
     private final Placeholders placeholders = new Placeholders();
     private final List<String> differences = new ArrayList<>();
+    private final List<String> rows = new ArrayList<>();
+    private boolean recording;
     private int compared;
 
     /**
@@ -57,22 +62,32 @@ public final class RawCases {
         return compared;
     }
 
+    /** Runs cases that have no responses yet, and writes them to a file with those of the server. */
+    public void record(Path inputs, Path file) throws StartFailure, IOException {
+        recording = true;
+        if (!run(inputs).isEmpty()) throw new IllegalStateException(String.join("\n", differences));
+        Files.write(file, rows);
+    }
+
     /** Runs all cases and returns one element per case that differs. */
-    public List<String> run(Path recording) throws StartFailure, IOException {
+    public List<String> run(Path file) throws StartFailure, IOException {
         try (ServerProcess _ = ServerProcess.start(command, setup)) {
             post("/v3/kv/put", "{\"key\":\"Zm9v\",\"value\":\"YQ==\"}");
             post("/v3/kv/put", "{\"key\":\"Zm9v\",\"value\":\"Yg==\"}");
-            for (String line : Files.readAllLines(recording)) {
-                JsonNode row = new ObjectMapper().readTree(line);
+            for (String line : Files.readAllLines(file)) {
+                ObjectNode row = (ObjectNode) new ObjectMapper().readTree(line);
                 String id = row.path("id").asText();
                 prepare(id);
                 if (different.contains(id)) continue;
                 compared++;
-                if (row.has("received_ws_frames")) {
+                if (id.equals("websocket-watch")) {
                     webSocket(id, row);
+                } else if (recording) {
+                    record(row);
                 } else {
                     compare(id, row);
                 }
+                rows.add(row.toString());
             }
         }
         return differences;
@@ -96,14 +111,28 @@ public final class RawCases {
 
     private void compare(String id, JsonNode row) throws IOException {
         String recorded = normal(row.path("received").asText().replace("3.7.1", command.version()));
+        String actual = normal(exchange(row, recorded));
+        if (!placeholders.matches(recorded, actual)) {
+            differences.add(id + ": " + actual + "\n  for " + placeholders.filled(recorded));
+        }
+    }
+
+    private void record(ObjectNode row) throws IOException {
+        Pattern wanted = Pattern.compile(row.path("until").asText(), Pattern.DOTALL);
+        for (int draw = 0; draw < DRAWS_MAX; draw++) {
+            row.put("received", exchange(row, null));
+            if (wanted.matcher(row.path("received").asText()).find()) return;
+        }
+        differences.add("no answer has what \"until\" names: " + row);
+    }
+
+    private String exchange(JsonNode row, @Nullable String expected) throws IOException {
         try (Socket socket = connect()) {
             socket.getOutputStream().write(row.path("sent").asText().getBytes(StandardCharsets.ISO_8859_1));
             if (row.path("half_close").asBoolean()) socket.shutdownOutput();
             ByteArrayOutputStream received = new ByteArrayOutputStream();
-            String actual = read(socket, received, recorded);
-            if (!placeholders.matches(recorded, actual)) {
-                differences.add(id + ": " + actual + "\n  for " + placeholders.filled(recorded));
-            }
+            read(socket, received, expected);
+            return received.toString(StandardCharsets.ISO_8859_1);
         }
     }
 
@@ -173,7 +202,7 @@ public final class RawCases {
     }
 
     /** Replays the WebSocket session that was recorded frame by frame. */
-    private void webSocket(String id, JsonNode row) throws IOException {
+    private void webSocket(String id, ObjectNode row) throws IOException {
         try (Socket socket = connect()) {
             String asked = String.join(
                     "\r\n",
@@ -186,13 +215,14 @@ public final class RawCases {
                     "",
                     "");
             socket.getOutputStream().write(asked.getBytes(StandardCharsets.ISO_8859_1));
+            ByteArrayOutputStream head = new ByteArrayOutputStream();
+            String switched = read(
+                    socket,
+                    head,
+                    recording ? null : normal(row.path("handshake").asText()));
+            if (recording) row.put("handshake", head.toString(StandardCharsets.ISO_8859_1));
             String handshake = normal(row.path("handshake").asText());
-            String switched = read(socket, new ByteArrayOutputStream(), handshake);
             if (!switched.equals(handshake)) differences.add(id + ": " + switched + "\n  for " + handshake);
-            StringBuilder expected = new StringBuilder();
-            row.path("received_ws_frames")
-                    .forEach(frame ->
-                            expected.append(frame.path("payload").asText()).append('\n'));
             StringBuilder actual = new StringBuilder();
             for (String message : List.of(
                     "{\"create_request\":{\"key\":\"Zm9v\",\"start_revision\":\"3\"}}",
@@ -203,6 +233,16 @@ public final class RawCases {
                 read(socket, received, null);
                 texts(received.toByteArray(), actual);
             }
+            if (recording) {
+                actual.toString()
+                        .lines()
+                        .forEach(text ->
+                                row.withArray("received_ws_frames").addObject().put("payload", text));
+            }
+            StringBuilder expected = new StringBuilder();
+            row.path("received_ws_frames")
+                    .forEach(frame ->
+                            expected.append(frame.path("payload").asText()).append('\n'));
             if (!placeholders.matches(expected.toString(), actual.toString())) {
                 differences.add(id + ": " + actual + "\n  for " + expected);
             }

@@ -60,8 +60,8 @@ final class HttpScenario implements AutoCloseable {
         api = new LeaseApi(pod);
         if (header.has("bucket")) {
             Directories.copy(
-                    SharedFolder.file("golden/backup/buckets/"
-                                    + header.get("bucket").asText()),
+                    SharedFolder.file(
+                            "golden/backup/buckets/" + header.get("bucket").asText()),
                     home.resolve("BUCKET"));
         }
         if (is("failed")) { // overlapping deltas are no obstacle here

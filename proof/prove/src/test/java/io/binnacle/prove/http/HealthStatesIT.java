@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
-import io.binnacle.base.SharedFolder;
-import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
@@ -23,7 +22,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +33,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 final class HealthStatesIT {
     private static final Pattern REQUEST = Pattern.compile("(GET|POST) (\\S+)( \\{.*?\\})?( with (\\S+): (\\S+))?");
+    private static final String FILE = "health-states.jsonl";
     private static final Duration STATE_MAX = Duration.ofSeconds(30);
     private static final int SILENCE_MILLIS = 1_000;
     private static final double SLOW_SECONDS = 5;
@@ -55,34 +56,50 @@ final class HealthStatesIT {
      */
     private static final String STEPPED_DOWN = "etcdserver: leader changed";
 
+    /** Read once, since each test of a recording fills in its share. */
+    private static final List<JsonNode> ROWS = new ArrayList<>();
+
+    @BeforeAll
+    static void read() throws IOException {
+        for (String line : Recording.read(FILE))
+            ROWS.add(JsonMapper.builder().build().readTree(line));
+        assertThat(ROWS).hasSize(21);
+    }
+
+    @AfterAll
+    static void write() throws IOException {
+        if (Recording.isOn())
+            Recording.append(FILE, ROWS.stream().map(JsonNode::toString).toList());
+    }
+
     @Test
     void aMemberThatLostTheOthersSaysWhatItCannotDo(@TempDir Path temp) throws Exception {
-        List<JsonNode> rows = rows();
-        try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, Needs.ourServer()), List.of())) {
+        try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, Recording.server()), List.of())) {
             int leader = cluster.awaitLeader();
             for (int member = 0; member < cluster.size(); member++) {
                 if (member != leader) cluster.kill(member);
             }
             int port = cluster.process(leader).setup().clientPort();
-            List<JsonNode> whileLeading = new ArrayList<>(rows.subList(0, 5));
-            whileLeading.addAll(Collections.nCopies(3, rows.getFirst())); // so that one /health outlasts the step-down
+            List<JsonNode> whileLeading = new ArrayList<>(ROWS.subList(0, 5));
+            // so that one /health outlasts the step-down
+            if (!Recording.isOn()) whileLeading.addAll(Collections.nCopies(3, ROWS.getFirst()));
             ask(whileLeading, port);
             Waiting.until(
                     "no leader",
                     STATE_MAX,
                     () -> cluster.client(leader).status() instanceof CallResult.Done<StatusResponse>(StatusResponse now)
                             && now.getLeader() == 0);
-            ask(rows.subList(5, 10), port);
+            ask(ROWS.subList(5, 10), port);
         }
     }
 
     @Test
     void aLearnerSaysThatItIsOne(@TempDir Path temp) throws Exception {
-        ServerCommand ours = Needs.ourServer();
+        ServerCommand ours = Recording.server();
         try (Cluster cluster = Cluster.foundOne(temp, ours, 2, List.of())) {
             EtcdClient.await("a learner", () -> cluster.client(0).addLearner(cluster.peerUrl(1)));
             cluster.join(1, ours, "m0=" + cluster.peerUrl(0) + ",m1=" + cluster.peerUrl(1));
-            ask(rows().subList(10, 16), cluster.process(1).setup().clientPort());
+            ask(ROWS.subList(10, 16), cluster.process(1).setup().clientPort());
         }
     }
 
@@ -93,23 +110,13 @@ final class HealthStatesIT {
         List<String> flags = List.of("--listen-metrics-urls=http://127.0.0.1:" + metrics);
         ServerSetup setup =
                 ServerSetup.cluster(_ -> temp.resolve("data"), hosts, flags).getFirst();
-        List<JsonNode> rows = rows();
-        try (ServerProcess server = ServerProcess.launch(Needs.ourServer(), setup)) {
+        try (ServerProcess server = ServerProcess.launch(Recording.server(), setup)) {
             Waiting.until(
                     "the metrics port answers", STATE_MAX, () -> server.log().contains("serving metrics"));
-            ask(rows.subList(16, 19), metrics);
-            assertThat(isSilent(setup.clientPort())).as("%s", rows.get(19)).isTrue();
-            ask(rows.subList(20, 21), setup.peerPort());
+            ask(ROWS.subList(16, 19), metrics);
+            assertThat(isSilent(setup.clientPort())).as("%s", ROWS.get(19)).isTrue();
+            ask(ROWS.subList(20, 21), setup.peerPort());
         }
-    }
-
-    private static List<JsonNode> rows() throws IOException {
-        List<JsonNode> rows = new ArrayList<>();
-        for (String line : Files.readAllLines(SharedFolder.file("golden/server/health-states.jsonl"))) {
-            rows.add(JsonMapper.builder().build().readTree(line));
-        }
-        assertThat(rows).hasSize(21);
-        return rows;
     }
 
     /** Sends all requests concurrently, since some run until the request timeout. */
@@ -137,6 +144,8 @@ final class HealthStatesIT {
                 port, request.group(1), request.group(2), headers, json.getBytes(StandardCharsets.UTF_8));
         double seconds = (System.nanoTime() - began) / 1e9;
         String body = answer.text();
+        if (Recording.isOn())
+            fill(((ObjectNode) row).put("status", answer.status()).put("seconds", seconds), body);
         if (row.path("seconds").asDouble() > SLOW_SECONDS
                 && answer.status() == row.get("status").asInt()
                 && body.contains(STEPPED_DOWN)) {
@@ -149,6 +158,16 @@ final class HealthStatesIT {
         for (JsonNode part : row.path("body_has")) same &= body.contains(part.asText());
         for (JsonNode part : row.path("body_lacks")) same &= !body.contains(part.asText());
         return same ? "" : row + "\n    ours: " + answer.status() + " after " + seconds + " s: " + body;
+    }
+
+    /** Records the body, or only the fields of it that the row names. */
+    private static void fill(ObjectNode row, String body) throws IOException {
+        if (!row.has("fields")) row.put("body", body);
+        for (JsonNode name : row.path("fields")) {
+            JsonNode value = JsonMapper.builder().build().readTree(body).get(name.asText());
+            row.withArray(value == null ? "body_lacks" : "body_has")
+                    .add(value == null ? name.toString() : name + ":" + value);
+        }
     }
 
     /** The checks may be listed in any order. */

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.binnacle.base.SharedFolder;
-import io.binnacle.prove.Needs;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -14,7 +12,6 @@ import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,7 +67,7 @@ final class LogLinesIT {
     void aStartAndAStopAreToldInEtcdsWords(@TempDir Path temp) throws Exception {
         ServerSetup setup = ServerSetup.recorded(
                 temp.resolve("data"), List.of("--listen-metrics-urls=http://127.0.0.1:" + ServerSetup.freePort()));
-        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
+        try (ServerProcess server = ServerProcess.start(Recording.server(), setup)) {
             awaitVersion(server);
             server.stop();
             compare(List.of("log-single-start-stop.jsonl"), server);
@@ -81,11 +78,11 @@ final class LogLinesIT {
     void aRestartAndMaintenanceAreToldInEtcdsWords(@TempDir Path temp) throws Exception {
         ServerSetup setup = ServerSetup.recorded(
                 temp.resolve("data"), List.of("--listen-metrics-urls=http://127.0.0.1:" + ServerSetup.freePort()));
-        try (ServerProcess first = ServerProcess.start(Needs.ourServer(), setup)) {
+        try (ServerProcess first = ServerProcess.start(Recording.server(), setup)) {
             awaitVersion(first);
             first.stop();
         }
-        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
+        try (ServerProcess server = ServerProcess.start(Recording.server(), setup)) {
             ask(server, "/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}");
             ask(server, "/v3/kv/compaction", "{\"revision\":2}");
             Waiting.until("the compaction is done", LOG_MAX, () -> server.log().contains("storing new hash"));
@@ -104,7 +101,9 @@ final class LogLinesIT {
     @Test
     void whatMembersHearOfEachOtherIsToldInEtcdsWords(@TempDir Path temp) throws Exception {
         try (Cluster cluster = Cluster.found(
-                temp, Collections.nCopies(3, Needs.ourServer()), List.of("--listen-metrics-urls=http://127.0.0.1:0"))) {
+                temp,
+                Collections.nCopies(3, Recording.server()),
+                List.of("--listen-metrics-urls=http://127.0.0.1:0"))) {
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % cluster.size();
             ServerProcess leading = cluster.process(leader);
@@ -123,6 +122,9 @@ final class LogLinesIT {
     private static void awaitVersion(ServerProcess server) throws InterruptedException {
         Waiting.until(
                 "the cluster's version is decided", LOG_MAX, () -> server.log().contains("updated storage version"));
+        if (Recording.isOn()) { // until then a signal ends etcd without a word
+            Waiting.until("etcd handles signals", LOG_MAX, () -> server.log().contains("notified init daemon"));
+        }
     }
 
     /** Sends a request and accepts any response. Uses POST if there is a body. */
@@ -135,14 +137,16 @@ final class LogLinesIT {
     }
 
     private static void compare(List<String> recordings, ServerProcess... servers) throws IOException {
+        if (Recording.isOn()) {
+            for (int at = 0; at < recordings.size(); at++)
+                Recording.append(recordings.get(at), servers[at].log().lines());
+            return;
+        }
         List<String> lines = new ArrayList<>();
         for (ServerProcess server : servers) lines.addAll(server.log().lines());
         Map<String, Set<String>> ours = messages(lines);
         List<String> recorded = new ArrayList<>();
-        for (String recording : recordings) {
-            recorded.addAll(
-                    Files.readAllLines(SharedFolder.file("golden/server/" + recording)));
-        }
+        for (String recording : recordings) recorded.addAll(Recording.read(recording));
         List<String> missing = new ArrayList<>();
         List<String> otherFields = new ArrayList<>();
         int equal = 0;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.base.FullTest;
-import io.binnacle.base.SharedFolder;
-import io.binnacle.prove.Needs;
+import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,26 +60,29 @@ final class StartupIT {
 
     private final Map<String, String> places = new LinkedHashMap<>();
     private final List<String> differing = new ArrayList<>();
+    private final StartRecord record = new StartRecord();
 
     @Test
     @FullTest
     void recordedStartsEndWithTheSameCodeAndTheSameWords(@TempDir Path temp) throws Exception {
-        ServerCommand ours = Needs.ourServer();
+        ServerCommand server = Recording.server();
         boolean all = Boolean.getBoolean("startup.all");
         String only = System.getProperty("startup.case", "");
         int compared = 0;
         for (String file : List.of("startup.jsonl", "config-file.jsonl")) {
-            for (String line :
-                    Files.readAllLines(SharedFolder.file("golden/server/" + file))) {
+            for (String line : Recording.read(file)) {
                 JsonNode row = JsonMapper.builder().build().readTree(line);
                 boolean ends =
                         !row.path("started").asBoolean() && row.path("exit").isInt();
                 boolean wanted = only.isEmpty()
                         ? ends && (all || isDecidedLate(row))
                         : only.equals(row.get("id").asText());
-                if (!wanted) continue;
+                if (!wanted && !Recording.isOn()) continue;
                 compared++;
-                check(row, ours, Files.createDirectory(temp.resolve(file + compared)));
+                Path directory = Files.createDirectory(temp.resolve(file + compared));
+                check(Recording.isOn() ? StartRecord.withDefaults(row) : row, server, directory);
+                if (Recording.isOn()) Recording.append(file, List.of(row.toString()));
+                Directories.delete(directory);
             }
         }
         differing.forEach(System.out::println);
@@ -97,16 +102,19 @@ final class StartupIT {
         return row.path("stderr").path(0).isObject();
     }
 
-    private void check(JsonNode row, ServerCommand ours, Path directory) throws IOException, InterruptedException {
+    private void check(JsonNode row, ServerCommand server, Path directory) throws IOException, InterruptedException {
         places.clear();
-        for (String port : List.of("CLIENT", "PEER", "METRICS", "HTTP", "OTHER", "DEAD")) {
-            places.put("<" + port + "_PORT>", Integer.toString(ServerSetup.freePort()));
+        // Ascending as in StartupTest, since etcd sorts URLs.
+        Iterator<Integer> ports =
+                Stream.generate(ServerSetup::freePort).limit(6).sorted().iterator();
+        for (String port : List.of("METRICS", "HTTP", "CLIENT", "PEER", "OTHER", "DEAD")) {
+            places.put("<" + port + "_PORT>", ports.next().toString());
         }
         places.put("<DIR>", directory.toString());
         String id = row.get("id").asText();
         prepare(id, row, directory);
         try (@Nullable ServerSocket _ = taken(id)) {
-            List<String> command = new ArrayList<>(ours.command());
+            List<String> command = new ArrayList<>(server.command());
             command.addAll(arguments(row));
             Path out = directory.resolve("stdout");
             Path err = directory.resolve("stderr");
@@ -119,6 +127,10 @@ final class StartupIT {
                 builder.environment().put(each.getKey(), filled(each.getValue().asText()));
             }
             Process process = builder.start();
+            if (Recording.isOn()) {
+                record.fill((ObjectNode) row, process, out, err, this::named);
+                return;
+            }
             boolean ended = process.waitFor(END_MAX.toSeconds(), TimeUnit.SECONDS);
             if (!ended) process.destroyForcibly().waitFor();
             String exit = ended ? Integer.toString(process.exitValue()) : "still running";
@@ -248,6 +260,14 @@ final class StartupIT {
             {"initial-advertise-peer-urls", peer},
             {"initial-cluster", "m1=" + peer}
         };
+    }
+
+    private String named(String text) {
+        String named = text;
+        for (Map.Entry<String, String> place : places.entrySet()) {
+            named = named.replaceAll(Pattern.quote(place.getValue()) + "(?!\\d)", place.getKey());
+        }
+        return named;
     }
 
     private String filled(String text) {
