@@ -34,7 +34,8 @@ public final class SharedFolder {
         }
         for (String part : UNBUILDABLE) {
             if (!Path.of(name).startsWith(part)) continue;
-            if (Files.exists(folder().resolve(part))) throw Skip.absent(folder().resolve(name).toString());
+            if (Files.exists(folder().resolve(part)))
+                throw Skip.absent(folder().resolve(name).toString());
             throw Skip.unbuildable("the folder of recorded data " + part + ", which cannot be built");
         }
         Path path = Path.of(name);

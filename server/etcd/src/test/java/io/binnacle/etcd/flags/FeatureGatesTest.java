@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcd.config.ServerConfig;
+import java.nio.file.Files;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Feature gates accumulate, and those that have no effect are reported. */
@@ -46,22 +47,20 @@ class FeatureGatesTest {
     }
 
     @Test
-    void everyGateOfTheTableIsKnownWithItsDefault() throws Exception {
-        Set<String> without = new TreeSet<>();
-        int known = 0;
-        for (String[] row : SharedFolder.table("conformance/feature-gates.tsv")) {
-            boolean on = row[1].equals("true");
-            assertThat(FlagValue.GATES.read(row[0] + "=" + !on)).as(row[0]).isNotNull();
-            assertThat(FeatureGates.of(row[0] + "=" + !on).isOn(row[0]))
-                    .as(row[0])
-                    .isEqualTo(!on);
-            if (!row[0].startsWith("All")) {
-                assertThat(FeatureGates.of("").isOn(row[0])).as(row[0]).isEqualTo(on);
-            }
-            without.addAll(FeatureGates.of(row[0] + "=" + !on).withoutEffect());
-            known++;
-        }
-        System.out.println("feature-gates.tsv: " + known + " known, without effect when switched " + without);
+    void everyGateOfEtcdIsKnownWithItsDefault() throws Exception {
+        List<MatchResult> gates = Pattern.compile("etcd_server_feature_enabled\\{name=\"(\\w+)\".*} ([01])")
+                .matcher(Files.readString(SharedFolder.file("golden/server/metrics-idle.txt")))
+                .results()
+                .toList();
+
+        assertThat(gates).hasSizeGreaterThan(10).allSatisfy(gate -> {
+            String name = gate.group(1);
+            boolean on = gate.group(2).equals("1");
+            assertThat(FlagValue.GATES.read(name + "=" + !on)).as(name).isNotNull();
+            assertThat(FeatureGates.of(name + "=" + !on).isOn(name)).as(name).isEqualTo(!on);
+            if (!name.startsWith("All"))
+                assertThat(FeatureGates.of("").isOn(name)).as(name).isEqualTo(on);
+        });
     }
 
     @Test

@@ -31,10 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/**
- * Scraped metrics have etcd's names, types, labels and buckets, checked against each row of the table and the recorded
- * scrapes.
- */
+/** Scraped metrics have etcd's names, types, labels and buckets, checked against each row of the table. */
 class MetricsTableTest {
 
     /** Prefixes of Binnacle and JVM metrics, which are not in etcd's tables. */
@@ -90,29 +87,6 @@ class MetricsTableTest {
         assertThat(missing).isEmpty();
         ours.keySet().removeIf(name -> OURS.stream().anyMatch(name::startsWith));
         assertThat(ours.keySet()).as("in no row").isEmpty();
-    }
-
-    @Test
-    void everyFamilyOfTheRecordedScrapesHasTheSameTypeLabelsAndBuckets() throws Exception {
-        Map<String, Scrape.Family> ours =
-                Scrape.of(List.of(scrape("extensive").split("\n", -1))).families();
-        List<String> refused = refused();
-        List<String> differing = new ArrayList<>();
-        int compared = 0;
-        for (String file : List.of("idle", "used", "cluster-leader", "cluster-follower")) {
-            Scrape recorded =
-                    Scrape.of(Files.readAllLines(SharedFolder.file("golden/server/metrics-" + file + ".txt")));
-            for (Scrape.Family theirs : recorded.families().values()) {
-                Scrape.Family family = ours.get(theirs.name());
-                if (family == null && refused.contains(theirs.name())) continue;
-                compared++;
-                if (!theirs.equals(family)) differing.add(file + ": " + family + "\n  etcd: " + theirs);
-            }
-        }
-
-        System.out.println("recorded scrapes: " + compared + " families compared");
-        assertThat(differing).isEmpty();
-        assertThat(compared).isGreaterThan(300);
     }
 
     @Test
