@@ -29,7 +29,7 @@ jobs:
       matrix:
         arguments: ${{ fromJSON(needs.list.outputs.runs) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 80
+    timeout-minutes: 120 # the recordings, then a part
     env:
       ARGUMENTS: ${{ matrix.arguments }}
     steps:

@@ -16,13 +16,12 @@ concurrency:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    env:
-      CI: "false" # skip the tests whose recorded data or programs a clone lacks
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          fetch-depth: 0 # the last day's commits choose the long tests
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
@@ -30,14 +29,14 @@ jobs:
             17
             21
             25
-          cache: maven
-      - run: mvn -B --no-transfer-progress --fail-at-end verify -Dtest.all
-      - run: samples/check
-        if: ${{ !cancelled() }}
-      - run: bin/lint layout
-        if: ${{ !cancelled() }}
-      - run: bin/lint bugs
-        if: ${{ !cancelled() }}
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with:
+          go-version: stable
+          cache: false
+      # Root installs packages, and gives tests their own networks and mounts.
+      - run: |
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_17_X64=$JAVA_HOME_17_X64" "JAVA_HOME_21_X64=$JAVA_HOME_21_X64" \
+            sh -c '.ci/run --clone && samples/check'
 
   # The samples on every system, and the programs wherever they have launchers.
   systems:

@@ -55,9 +55,8 @@ class GatesTest {
 
     @Test
     void ciRunsTheTestsThatAQuickBuildLeavesOut() throws IOException {
-        for (String file : List.of(".ci/run", ".github/workflows/verify.yml")) {
-            assertThat(text(Path.of(file))).as(file).containsPattern("mvn .* verify -Dtest\\.all");
-        }
+        assertThat(text(Path.of(".ci/run"))).containsPattern("mvn .* verify -Dtest\\.all");
+        assertThat(text(Path.of(".github/workflows/verify.yml"))).contains(".ci/run --clone");
     }
 
     @Test
