@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The servers that one case runs against, and the values of its variables. Not thread-safe. */
@@ -232,10 +232,12 @@ final class CaseBed implements AutoCloseable {
 
     /** Puts the variables for their values, the longest values first. */
     String named(String text) {
-        List<String> names = new ArrayList<>(new TreeSet<>(variables.keySet()));
-        names.sort(Comparator.comparingInt(name -> -variable(name).length()));
+        List<Map.Entry<String, String>> all = new ArrayList<>(new TreeMap<>(variables).entrySet());
+        all.sort(Comparator.comparingInt(variable -> -variable.getValue().length()));
         String result = text;
-        for (String name : names) result = result.replace(variable(name), "${" + name + "}");
+        for (Map.Entry<String, String> variable : all) {
+            result = result.replace(variable.getValue(), "${" + variable.getKey() + "}");
+        }
         return result;
     }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
+import io.binnacle.prove.Recording;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdutl.Etcdutl;
-import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;

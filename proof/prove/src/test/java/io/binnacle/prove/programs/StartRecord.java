@@ -1,4 +1,4 @@
-package io.binnacle.prove;
+package io.binnacle.prove.programs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
