@@ -174,7 +174,8 @@ public final class BoltCursor {
             push(branch, at);
             if (prefetch != null && forward && depth == leafDepth) prefetch.before(branch, at, of.span);
             long id = branch.child(at);
-            return descend(passing == null ? bucket.load(id) : bucket.loadPassing(passing, id), forward);
+            // The reader reads ahead, which on the way back would fetch each page several times.
+            return descend(passing != null && forward ? bucket.loadPassing(passing, id) : bucket.load(id), forward);
         }
         return null;
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A disk whose pages are views of the file, as those of a mapping are. {@link SimDisk} hands out copies, which would
@@ -36,6 +37,9 @@ final class MemoryDisk extends ForwardingDisk {
 
     final Map<Path, Content> files = new TreeMap<>();
     final List<Act> acts = new ArrayList<>();
+    /** What was read through {@link PageSource#passing}. */
+    final AtomicLong passedBytes = new AtomicLong();
+
     boolean recording;
     /** The number of writes, truncates and syncs before one fails; negative to never fail. */
     int operationsUntilFailure = -1;
@@ -192,6 +196,19 @@ final class MemoryDisk extends ForwardingDisk {
             return ByteBuffer.wrap(content.bytes)
                     .slice((int) offset, (int) length)
                     .order(ByteOrder.LITTLE_ENDIAN);
+        }
+
+        /** Spoils each buffer at the next read, as a window may. */
+        @Override
+        public Reader passing() {
+            byte[][] held = {{}};
+            return (offset, length) -> {
+                ByteBuffer bytes = read(offset, length);
+                passedBytes.addAndGet(length);
+                Arrays.fill(held[0], (byte) -1);
+                held[0] = new byte[bytes.capacity()];
+                return ByteBuffer.wrap(held[0]).put(bytes).clear().order(ByteOrder.LITTLE_ENDIAN);
+            };
         }
 
         @Override
