@@ -32,7 +32,7 @@ final class HeapTarget {
     private long busySecond;
     private long cycleSecond = -REST_SECONDS;
     private long restSeconds = REST_SECONDS;
-    private long heapBytesAtCycle;
+    private long heapBytesBefore;
 
     /** The start counts as a burst. */
     HeapTarget(long heapBytesMax) {
@@ -84,12 +84,12 @@ final class HeapTarget {
         long freeBytes = freeBytes(keptBytes);
         long excessBytes = heapBytes - keptBytes - freeBytes;
         boolean urgent = heapBytes > heapBytesMax && excessBytes > ROUNDING_BYTES;
-        boolean inVain = heapBytes == heapBytesAtCycle; // G1 may find every region partly in use
-        boolean rests = seconds < cycleSecond + (inVain ? restSeconds : REST_SECONDS);
+        if (heapBytes != heapBytesBefore) restSeconds = REST_SECONDS;
+        heapBytesBefore = heapBytes;
+        boolean rests = seconds < cycleSecond + restSeconds;
         if (!urgent && (excessBytes <= freeBytes / 2 || rests)) return false;
-        restSeconds = Math.min(2 * (inVain ? restSeconds : REST_SECONDS), REST_SECONDS_MAX);
+        restSeconds = Math.min(2 * restSeconds, REST_SECONDS_MAX); // G1 may find every region partly in use
         cycleSecond = seconds;
-        heapBytesAtCycle = heapBytes;
         return true;
     }
 }

@@ -72,6 +72,19 @@ class HeapTargetTest {
     }
 
     @Test
+    void burstsThatReachTheSameSizeEachGiveItBackAtOnce() {
+        HeapTarget target = new HeapTarget(1024 * MIB);
+        for (int burst = 0; burst < 10; burst++) {
+            for (int second = 0; second < 30; second++) target.allocated(0);
+            assertThat(target.shrinks(22 * MIB, 200 * MIB))
+                    .as("burst %d", burst)
+                    .isTrue();
+            target.allocated(0);
+            assertThat(target.shrinks(22 * MIB, 30 * MIB)).isFalse();
+        }
+    }
+
+    @Test
     void aMemberIsIdleSinceItsLastBusySecond() {
         HeapTarget target = new HeapTarget(1024 * MIB);
         for (int second = 0; second < 1000; second++) target.allocated(MIB / 2);
