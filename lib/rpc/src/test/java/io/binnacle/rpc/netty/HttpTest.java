@@ -31,6 +31,11 @@ class HttpTest {
                             body -> exchange.respond(200, Metadata.EMPTY, body),
                             () -> exchange.respond(413, Metadata.EMPTY, Bytes.EMPTY)))
             .exact("/stream", HttpTest::stream)
+            .exact("/sizes", exchange -> {
+                exchange.start(Integer.parseInt(exchange.query()), Metadata.EMPTY);
+                for (int size : new int[] {1, 8193, 0, 8192, 16}) exchange.write(Bytes.utf8("x".repeat(size)));
+                exchange.end();
+            })
             .exact(
                     "/wait",
                     exchange -> exchange.onClosed(() -> {
@@ -143,6 +148,17 @@ class HttpTest {
                     .endsWith("\r\n\r\n4\r\none\n\r\n4\r\ntwo\n\r\n0\r\n\r\n");
         }
         assertThat(talk("GET /stream HTTP/1.0\r\n\r\n")).isEqualTo("HTTP/1.0 200 OK\r\n\r\none\ntwo\n");
+    }
+
+    @Test
+    void shortAndLongChunksKeepTheirOrderAndStayOutOfAnswersWithoutABody() throws IOException {
+        String rest = " HTTP/1.1\r\nHost: a\r\n\r\n";
+        String head = "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n";
+        String body = "1\r\nx\r\n2001\r\n" + "x".repeat(8193) + "\r\n2000\r\n" + "x".repeat(8192) + "\r\n10\r\n"
+                + "x".repeat(16) + "\r\n0\r\n\r\n";
+        assertThat(talk("GET /sizes?200" + rest + "HEAD /sizes?200" + rest + "GET /sizes?204" + rest + "GET /sizes?200"
+                        + rest))
+                .isEqualTo(head + body + head + "HTTP/1.1 204 No Content\r\n\r\n" + head + body);
     }
 
     @Test
