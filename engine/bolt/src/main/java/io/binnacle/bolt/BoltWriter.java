@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file's single write transaction. It must end with {@link #commit()} or {@link #rollback()}; until then, key and
- * value slices are retained rather than copied. Keys are 1 to 32768 bytes long. Confined to one thread.
+ * value slices are retained rather than copied. Keys are 1 to 32768 bytes long. For one thread at a time.
  *
  * <p>A put costs an in-memory search, plus at most one copy of each touched page per transaction. Keys inserted in
  * ascending order cost one comparison per level.

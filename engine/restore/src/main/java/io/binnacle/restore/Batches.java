@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Spreads any number of writes over transactions of bounded size. While one is committed on another thread, the owner
- * fills the next, so a failure may be thrown by a later call; the file then takes no more commits. The last transaction needs a {@link #commit}.
+ * fills the next, so a failure may be thrown by a later call; the file then takes no more commits. The last transaction
+ * needs a {@link #commit}.
  */
 final class Batches implements AutoCloseable {
     private static final long BATCH_BYTES = 8 << 20;

@@ -5,8 +5,8 @@
  * appends changes to it, {@link io.binnacle.restore.Rewrite} copies one revision's state to a new file or reuses the
  * replay's, and {@link io.binnacle.restore.DataDirectory} puts that file in a member's place.
  *
- * <p>Each object is owned by the thread that created it, and no helping thread outlives a call. Nothing here knows
- * object stores or the network.
+ * <p>Each object is owned by the thread that created it, and no helping thread outlives a call, except that a replay
+ * commits until it is finished or closed. Nothing here knows object stores or the network.
  */
 @NullMarked
 package io.binnacle.restore;
