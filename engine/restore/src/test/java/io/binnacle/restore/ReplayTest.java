@@ -92,7 +92,8 @@ final class ReplayTest {
         try (Replay replay = Replay.open(base, false)) {
             replay.add(false, put("good", 2, 0));
             replay.confirm();
-            for (int key = 0; key < 10; key++) {
+            // Fills two transactions. The second waits for the first, and is on its way during the copy.
+            for (int key = 0; key < 16; key++) {
                 replay.add(false, new KeyValue(Bytes.utf8("bad" + key), 3, 3, 1, Bytes.of(new byte[1 << 20]), 0));
             }
             Files.copy(base, target);
