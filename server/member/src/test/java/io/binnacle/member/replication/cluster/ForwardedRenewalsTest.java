@@ -13,7 +13,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
-import io.binnacle.member.replication.consensus.TurnLoop;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Member;

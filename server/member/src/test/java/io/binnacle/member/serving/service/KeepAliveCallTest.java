@@ -18,7 +18,6 @@ import io.binnacle.member.replication.cluster.LeaderLeases;
 import io.binnacle.member.replication.cluster.OtherMembers;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
-import io.binnacle.member.replication.consensus.TurnLoop;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.FakeExchange;

@@ -1,9 +1,9 @@
 package io.binnacle.member.serving.service;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.state.credentials.TokenScheme;
-import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.MessageBody;
