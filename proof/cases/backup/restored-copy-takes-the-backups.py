@@ -1,0 +1,37 @@
+"""A restore drill must not take over the backups of the first cluster, which still runs and is being backed up.
+
+A second release gets the values of the first, and restore.latest. The chart then runs these commands, since it has one
+store for restores and backups (coreos/etcd-operator#1417 is such a drill). The first cluster's backups must go on, and
+its own next restore must bring back its own keys. No counterpart in etcd.
+"""
+
+from harness import BIN, PORT, Process, end, expect, stop, tool, until
+from harness.pods import Pod, Release, own_node
+
+
+def start_backup(pod: Pod) -> Process:
+    flags = [f"--endpoints=http://{pod.domain}:{PORT}", "--delta-snapshot-period=1s", "--store=store"]
+    return Process(f"{pod.name}-backup").launch([BIN / "etcdbrctl", "snapshot", *flags])
+
+
+own_node()
+(prod,), drill = Release("prod", 1, replicas=1).install(), Release("drill", 2, replicas=1).pods[0]
+prod.write("first", seconds=30)
+first = start_backup(prod)
+first.require(until(lambda: first.logged("verified"), 60), "makes no backup")
+
+if not (restored := drill.restore("drill", "--latest")).ok:
+    end(True, f"the drill is refused: {restored}")
+drill.write("of-the-drill", seconds=30)
+second = start_backup(drill)
+until(lambda: prod.put("load") and (second.logged("verified") or second.logged("level=error") or second.exited()), 90)
+revision = prod.write("later", seconds=30)
+until(lambda: first.logged(f"-{revision:08}-") or first.logged("is not the one"), 20)
+expect("beside it is timeline 2" in tool("etcdbrctl", "status", "--store=store").out, "status does not show the drill")
+
+stop(first, second)
+stop(drill, prod)
+prod.restore("for-real", "--latest").expect()
+first.expect(prod.has("later"), "lacks the later writes of the first cluster")
+expect(not prod.has("of-the-drill"), "the first cluster's restore has the drill's keys")
+end(True, "the first cluster keeps its backups")

@@ -1,0 +1,87 @@
+"""Just enough of HTTP/2 and protobuf for a client that decides when it reads."""
+
+import socket
+import struct
+import threading
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from harness.processes import Result, run
+from harness.servers import Server
+
+PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+DATA, HEADERS, SETTINGS, PING, GOAWAY, WINDOW_UPDATE = 0, 1, 4, 6, 7, 8
+END_STREAM, ACK, END_HEADERS = 1, 1, 4
+INITIAL_WINDOW_SIZE = 4
+USUAL_WINDOW, WIDE_WINDOW = 65535, 1 << 30
+
+
+def varint(value: int) -> bytes:
+    return bytes([value]) if value < 128 else bytes([value & 127 | 128]) + varint(value >> 7)
+
+
+def field(number: int, value: bytes | int) -> bytes:
+    if isinstance(value, int):
+        return varint(number << 3) + varint(value)
+    return varint(number << 3 | 2) + varint(len(value)) + value
+
+
+def framed(message: bytes) -> bytes:
+    """A message as gRPC sends it."""
+    return struct.pack(">BI", 0, len(message)) + message
+
+
+def frame(kind: int, body: bytes, flags: int = 0, stream: int = 0) -> bytes:
+    return len(body).to_bytes(3) + struct.pack(">BBI", kind, flags, stream) + body
+
+
+def curl(server: Server, method: str, message: bytes, seconds: int) -> Result:
+    """Makes one call with curl. The result has the headers and trailers, and the file "answer" has the body."""
+    Path("request").write_bytes(framed(message))
+    grpc = ["--http2-prior-knowledge", "-Hcontent-type: application/grpc", "-Hte: trailers"]
+    files = ["--data-binary", "@request", "-D-", "-oanswer"]
+    return run("curl", "-sS", f"-m{seconds}", *grpc, *files, f"{server.url}/etcdserverpb.{method}")
+
+
+class Channel:
+    """One connection. On each stream the server may send `window` bytes, and then as much as grant() allows."""
+
+    def __init__(self, server: Server, window: int) -> None:
+        self.socket = socket.create_connection((server.host, server.port))
+        self._input = self.socket.makefile("rb")
+        self._sending = threading.Lock()
+        self._next_stream = 1
+        self._send(PREFACE + frame(SETTINGS, struct.pack(">HI", INITIAL_WINDOW_SIZE, window)))
+        self.grant(0, WIDE_WINDOW)
+
+    def _send(self, data: bytes) -> None:
+        with self._sending:
+            self.socket.sendall(data)
+
+    def grant(self, stream: int, more: int) -> None:
+        self._send(frame(WINDOW_UPDATE, struct.pack(">I", more), stream=stream))
+
+    def call(self, method: str, message: bytes, last: bool = True) -> None:
+        stream = self._next_stream
+        self._next_stream += 2
+        headers = {":method": "POST", ":scheme": "http", ":path": f"/etcdserverpb.{method}", ":authority": "x"}
+        headers |= {"content-type": "application/grpc", "te": "trailers"}
+        literals = "".join(f"\0{len(name):c}{name}{len(value):c}{value}" for name, value in headers.items())
+        self._send(frame(HEADERS, literals.encode(), END_HEADERS, stream))
+        self._send(frame(DATA, framed(message), END_STREAM if last else 0, stream))
+
+    def watch(self, key: bytes, range_end: bytes = b"", start_revision: int = 0) -> Iterator[tuple[int, bytes]]:
+        self.call("Watch/Watch", field(1, field(1, key) + field(2, range_end) + field(3, start_revision)), last=False)
+        return self.data()
+
+    def data(self) -> Iterator[tuple[int, bytes]]:
+        """Yields the stream and the content of each DATA frame, until the connection ends."""
+        with suppress(OSError):
+            while len(head := self._input.read(9)) == 9:
+                kind, flags, stream = struct.unpack(">BBI", head[3:])
+                body = self._input.read(int.from_bytes(head[:3]))
+                if kind in (SETTINGS, PING) and not flags & ACK:
+                    self._send(frame(kind, body if kind == PING else b"", ACK))
+                if kind == DATA and body:
+                    yield stream, body

@@ -1,0 +1,21 @@
+"""A standby whose keys differ says so, and etcd's hash check does not stop the cluster for it.
+
+An etcd learner would raise CORRUPT.
+"""
+
+from harness import cluster, end, expect, real, require, stop, until
+from harness.standbys import Standby
+
+CHECKS = "etcd_mvcc_hash_rev_duration_seconds_count"
+(etcd,), far = cluster(1, "--corrupt-check-time=1s", program=real(37)), Standby(2)
+etcd.write("a", "the right value")
+far.join(etcd)
+stop(far)
+far.alter_database(b"the right", b"the wrong")
+far.start().follows()
+before = etcd.metric(CHECKS)
+require(until(lambda: etcd.metric(CHECKS) > before + 4, 30), "etcd checks no hashes")
+expect(etcd.put(), "the cluster has stopped")
+far.compares(etcd, "differingRevision")
+etcd.binnacle("status").expect(0, "DIFFER")
+end(True, "the standby reports the difference, and the cluster serves")

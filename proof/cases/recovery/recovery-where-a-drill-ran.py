@@ -1,0 +1,29 @@
+"""A pod that recovers production on the volume of an old drill must get production's keys.
+
+The drill was backed up into the same store. Also, a cluster that is restored in place without the journal must be
+backed up again.
+"""
+
+import re
+import shutil
+
+from harness import expect, stop
+from harness.backups import Site, etcdbrctl, plain_restore_gives
+
+prod, site = Site(1, "prod"), Site(3, "site")
+prod.start().up().mark("production")
+site.restore_backup()
+site.start().up().mark("drill")
+stop(site)
+prod.mark("production")
+stop(prod)
+
+pod = [flag for flag in site.identity() if not flag.startswith("--initial-cluster")] + ["--only-on=site"]
+etcdbrctl("restore", *pod, "--once=again").expect(0, "timeline 2")
+said = etcdbrctl("restore", *pod, "--once=real", "--accept").expect()
+expect(re.search(r"(?m)^timeline +1$", said), "the recovery has the drill's keys")
+
+shutil.rmtree("store/binnacle/branches")
+prod.restore_backup("--ignore-journal", "--mark-compacted")
+prod.start().up().mark("recovery")
+plain_restore_gives("recovery")
