@@ -36,7 +36,7 @@ settings = {
 }
 
 
-def serve(socket, application):
+def serve(socket: object, application: object) -> None:
     eventlet.wsgi.server(socket, application, protocol=SwiftHttpProtocol, log_output=False)
 
 
