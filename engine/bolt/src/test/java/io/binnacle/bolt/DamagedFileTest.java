@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -25,15 +26,15 @@ final class DamagedFileTest {
             "db-magic-bad", "invalid database",
             "db-version-bad", "version mismatch",
             "db-truncated-to-8192", "file ends at 8192, but its meta page declares",
-            "db-key-root-page-zeroed", "page 9: self identifies as 0",
-            "db-root-page-wrong-flags", "page 10: has unexpected type/flags: 8");
+            "db-key-root-page-zeroed", "page N: self identifies as 0",
+            "db-root-page-wrong-flags", "page N: has unexpected type/flags: 8");
     private static final List<String> SURVIVALS =
             List.of("db-empty-file", "db-meta0-bad-checksum", "db-meta1-bad-checksum");
 
     @Test
     void recordedDamageIsSurvivedOrRefusedByName() throws IOException {
         int cases = 0;
-        for (JsonNode recorded : Golden.json(Golden.etcd().resolve("damage").resolve("server.json"))) {
+        for (JsonNode recorded : SharedFolder.json(SharedFolder.etcd("damage/server.json"))) {
             String name = recorded.get("name").asText();
             String refusal = REFUSALS.get(name);
             if (refusal == null && !SURVIVALS.contains(name)) continue;
@@ -45,10 +46,11 @@ final class DamagedFileTest {
                     assertThat(file.check(snapshot)).as(name).isEmpty();
                 }
             } else {
+                int page = recorded.at("/edits/0/offset").asInt() / 4096;
                 assertThatThrownBy(() -> BoltFile.open(disk, DB, BoltOptions.defaults()))
                         .as(name)
                         .isInstanceOf(BoltException.class)
-                        .hasMessageContaining(refusal);
+                        .hasMessageContaining(refusal.replace("page N", "page " + page));
             }
         }
         assertThat(cases).isEqualTo(REFUSALS.size() + SURVIVALS.size());
@@ -88,10 +90,8 @@ final class DamagedFileTest {
     }
 
     private static byte[] damaged(JsonNode recorded) throws IOException {
-        byte[] bytes = Golden.bytes(Golden.etcd()
-                .resolve("data")
-                .resolve(recorded.get("base").asText())
-                .resolve("files/member/snap/db"));
+        byte[] bytes = SharedFolder.bytes(
+                SharedFolder.etcd("data").resolve(recorded.get("base").asText()).resolve("files/member/snap/db"));
         for (JsonNode edit : recorded.get("edits")) {
             int at = edit.path("offset").asInt();
             switch (edit.get("op").asText()) {

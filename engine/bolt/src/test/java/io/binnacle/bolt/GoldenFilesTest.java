@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -22,9 +23,9 @@ final class GoldenFilesTest {
     private static final Path DB = Path.of("/golden/db");
 
     @Test
-    void everyDatabaseOfRealEtcdOpensCleanAndHoldsTheRecordedPairs() throws IOException {
+    void everyDatabaseOfRealEtcdOpensCleanAndHoldsTheRecordedPairs() throws Exception {
         List<Path> directories;
-        try (Stream<Path> all = Files.list(Golden.etcd().resolve("data"))) {
+        try (Stream<Path> all = Files.list(SharedFolder.etcd("data"))) {
             directories = all.sorted().toList();
         }
         int buckets = 0;
@@ -35,7 +36,7 @@ final class GoldenFilesTest {
 
     @Test
     void aStoredFreelistOfMoreThan65535IdsIsRead() throws IOException {
-        byte[] bytes = Golden.bytes(Golden.etcd().resolve("bolt").resolve("freelist-65535.db"));
+        byte[] bytes = SharedFolder.bytes(SharedFolder.etcd("bolt/freelist-65535.db"));
         MemoryDisk disk = MemoryDisk.holding(DB, bytes);
         try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults().withFreelistSync(true));
                 BoltSnapshot snapshot = file.snapshot()) {
@@ -61,8 +62,8 @@ final class GoldenFilesTest {
 
     @Test
     void snapshotsSavedByEtcdctlOpenAndTheirImageIsTheFileItself() throws IOException {
-        for (String version : List.of("3.6.14", "3.7.1")) {
-            byte[] saved = Golden.bytes(Golden.etcd().resolve("snapshots").resolve("history-" + version + ".snapshot"));
+        for (String version : List.of("3.6", "3.7")) {
+            byte[] saved = SharedFolder.bytes(SharedFolder.etcd("snapshots/history-" + version + ".snapshot"));
             byte[] database = Arrays.copyOf(saved, saved.length - 32); // a SHA-256 follows
             try (BoltFile file = BoltFile.open(MemoryDisk.holding(DB, database), DB, BoltOptions.defaults());
                     BoltSnapshot snapshot = file.snapshot()) {
@@ -84,9 +85,9 @@ final class GoldenFilesTest {
         return image;
     }
 
-    private static int open(Path directory) throws IOException {
-        byte[] bytes = Golden.bytes(directory.resolve("files/member/snap/db"));
-        JsonNode expected = Golden.json(directory.resolve("db.json"));
+    private static int open(Path directory) throws Exception {
+        byte[] bytes = SharedFolder.bytes(directory.resolve("files/member/snap/db"));
+        JsonNode expected = SharedFolder.json(directory.resolve("db.json"));
         int buckets = 0;
         for (boolean readOnly : List.of(true, false)) {
             BoltOptions options = BoltOptions.defaults().withReadOnly(readOnly);
@@ -112,10 +113,11 @@ final class GoldenFilesTest {
         return buckets / 2;
     }
 
-    private static void compare(String where, BoltFile file, BoltSnapshot snapshot, JsonNode expected) {
+    private static void compare(String where, BoltFile file, BoltSnapshot snapshot, JsonNode expected)
+            throws Exception {
         Bytes name = Bytes.utf8(expected.get("name").asText());
         BoltBucket bucket = Objects.requireNonNull(snapshot.bucket(name));
-        MessageDigest digest = Golden.newDigest();
+        MessageDigest digest = MessageDigest.getInstance("SHA-256");
         BoltCursor cursor = bucket.cursor();
         int keys = 0;
         JsonNode pairs = expected.get("pairs");

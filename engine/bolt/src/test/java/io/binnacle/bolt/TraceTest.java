@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,7 +28,7 @@ final class TraceTest {
     @LongTest
     @ParameterizedTest
     @ValueSource(strings = {"append", "fill", "readers", "small-pages", "random"})
-    void everyTransactionLeavesTheBytesThatBboltLeft(String name) throws IOException {
+    void everyTransactionLeavesTheBytesThatBboltLeft(String name) throws Exception {
         int steps = replay(name);
         System.out.println("trace " + name + ": " + steps + " steps equal");
     }
@@ -34,14 +37,14 @@ final class TraceTest {
     void theTracesHave1027StepsTogether() throws IOException {
         int steps = 0;
         for (String name : List.of("append", "fill", "readers", "small-pages", "random")) {
-            steps += Golden.json(Golden.etcd().resolve("bolt").resolve(name + ".json"))
+            steps += SharedFolder.json(SharedFolder.etcd("bolt/" + name + ".json"))
                     .size();
         }
         assertThat(steps).isEqualTo(1027);
     }
 
-    private static int replay(String name) throws IOException {
-        Path folder = Golden.etcd().resolve("bolt");
+    private static int replay(String name) throws Exception {
+        Path folder = SharedFolder.etcd("bolt");
         BoltOptions options = BoltOptions.defaults()
                 .withPageSize(name.equals("small-pages") ? 1024 : 4096)
                 .withFreelistSync(name.equals("small-pages") || name.equals("random"))
@@ -50,7 +53,7 @@ final class TraceTest {
         BoltFile file = BoltFile.open(disk, DB, options);
         Map<Integer, BoltSnapshot> readers = new HashMap<>();
         int steps = 0;
-        for (JsonNode step : Golden.json(folder.resolve(name + ".json"))) {
+        for (JsonNode step : SharedFolder.json(folder.resolve(name + ".json"))) {
             run(step.get("ops"), file, readers);
             String where = name + " step " + steps;
             MemoryDisk.Content content = Objects.requireNonNull(disk.files.get(DB));
@@ -68,16 +71,20 @@ final class TraceTest {
             assertThat(content.length)
                     .as(where + " file size")
                     .isEqualTo(step.get("fileSize").asLong());
-            assertThat(Golden.sha256(content.bytes, (int) meta.hwm() * options.pageSize()))
+            assertThat(sha256(content.bytes, (int) meta.hwm() * options.pageSize()))
                     .as(where + " bytes")
                     .isEqualTo(step.get("sha256OfFirstHwmPages").asText());
             assertThat(file.checkFreelist()).as(where).isEmpty();
             steps++;
         }
-        byte[] last = Golden.bytes(folder.resolve(name + ".db"));
+        byte[] last = SharedFolder.bytes(folder.resolve(name + ".db"));
         int used = (int) newest(file).hwm() * options.pageSize();
-        assertThat(Golden.sha256(disk.bytes(DB), used)).isEqualTo(Golden.sha256(last, used));
+        assertThat(sha256(disk.bytes(DB), used)).isEqualTo(sha256(last, used));
         return steps;
+    }
+
+    private static String sha256(byte[] bytes, int length) throws Exception {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Arrays.copyOf(bytes, length)));
     }
 
     private static Meta newest(BoltFile file) {

@@ -6,7 +6,6 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 
 /** Restores data directories from real etcd onto any disk, either intact or damaged according to a recipe. */
 public final class GoldenDirectory {
@@ -42,7 +40,7 @@ public final class GoldenDirectory {
 
     /** Reads a data directory's JSON file, which may be compressed. */
     public static JsonNode json(String name, String file) throws IOException {
-        return JSON.readTree(bytes(root().resolve("data").resolve(name).resolve(file)));
+        return SharedFolder.json(root().resolve("data").resolve(name).resolve(file));
     }
 
     /** Whether a data directory has such a JSON file. */
@@ -57,15 +55,7 @@ public final class GoldenDirectory {
 
     /** Damage recipes of {@code damage/server.json}. */
     public static JsonNode damages() throws IOException {
-        return JSON.readTree(bytes(root().resolve("damage/server.json")));
-    }
-
-    private static byte[] bytes(Path path) throws IOException {
-        if (Files.exists(path) && !path.toString().endsWith(".gz")) return Files.readAllBytes(path);
-        Path packed = path.toString().endsWith(".gz") ? path : Path.of(path + ".gz");
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(packed))) {
-            return in.readAllBytes();
-        }
+        return SharedFolder.json(root().resolve("damage/server.json"));
     }
 
     /**
@@ -84,8 +74,8 @@ public final class GoldenDirectory {
             Path to = target.resolve(path);
             disk.createDirectories(Objects.requireNonNull(to.getParent()));
             String stored = file.path("stored").asText(path);
-            byte[] content =
-                    bytes(root().resolve("data").resolve(name).resolve("files").resolve(stored));
+            byte[] content = SharedFolder.bytes(
+                    root().resolve("data").resolve(name).resolve("files").resolve(stored));
             try (DiskFile out = disk.open(to, Disk.Open.CREATE_OR_TRUNCATE)) {
                 out.write(0, ByteBuffer.wrap(content));
                 out.truncate(file.get("length").asLong());

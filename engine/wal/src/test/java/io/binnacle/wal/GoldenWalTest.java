@@ -10,6 +10,7 @@ import io.binnacle.api.raftpb.Snapshot;
 import io.binnacle.api.raftpb.WalRecord;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.SystemDisk;
@@ -186,7 +187,7 @@ class GoldenWalTest {
         Path target = directory.resolve(name);
         GoldenDirectory.restore(damage.get("base").asText(), disk, target, "member/");
         GoldenDirectory.damage(damage.get("edits"), disk, target);
-        JsonNode verdict = damage.get("etcd 3.7.1");
+        JsonNode verdict = damage.get("etcd " + SharedFolder.etcdRelease("3.7"));
         boolean started = !verdict.get("result").asText().equals("exited");
         String log = verdict.get("log").toString();
         Path wal = target.resolve("member/wal");
@@ -210,7 +211,8 @@ class GoldenWalTest {
                 assertThat(log).contains(etcdSays);
             }
         }
-        if (name.startsWith("snap-") && damage.has("etcd 3.6.14")) checkSnapChoice(damage.get("etcd 3.6.14"), target);
+        JsonNode older = damage.get("etcd " + SharedFolder.etcdRelease("3.6"));
+        if (name.startsWith("snap-") && older != null) checkSnapChoice(older, target);
         boolean opened = outcome.equals("opened") || outcome.equals("repaired");
         assertThat(opened)
                 .as("%s: etcd %s, here %s", name, verdict.get("result"), outcome)

@@ -65,9 +65,31 @@ public final class SharedFolder {
         return repository().resolveSibling("shared");
     }
 
+    /** A file that etcd wrote. The name gives minor versions, such as 3.7, in place of the recorded releases. */
+    public static Path etcd(String name) throws IOException {
+        return file("golden/etcd")
+                .resolve(name.replace("3.7", etcdRelease("3.7")).replace("3.6", etcdRelease("3.6")));
+    }
+
+    /** The release of this minor version that wrote the recorded files. */
+    public static String etcdRelease(String minor) throws IOException {
+        try (var found = Files.newDirectoryStream(file("golden/etcd/data"), "snaps-" + minor + ".*")) {
+            return found.iterator().next().toString().replaceFirst(".*snaps-", "");
+        }
+    }
+
+    /** Reads a recorded file, which may be kept compressed. */
+    public static byte[] bytes(Path file) throws IOException {
+        Path kept = Files.exists(file) ? file : Path.of(file + ".gz");
+        try (InputStream raw = Files.newInputStream(kept);
+                InputStream in = kept.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
+            return in.readAllBytes();
+        }
+    }
+
     /** Reads a JSON document from the directory. */
     public static JsonNode json(Path file) throws IOException {
-        return JSON.readTree(file.toFile());
+        return JSON.readTree(bytes(file));
     }
 
     /** Reads a file with one JSON object per line. */
@@ -105,12 +127,7 @@ public final class SharedFolder {
             String stored = file.path("stored").asText(path);
             Path copy = target.resolve(path);
             Files.createDirectories(copy.resolveSibling("."));
-            Path source = recorded.resolve("files").resolve(stored);
-            if (!Files.exists(source)) source = recorded.resolve("files").resolve(stored + ".gz");
-            try (InputStream raw = Files.newInputStream(source);
-                    InputStream in = source.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
-                Files.copy(in, copy);
-            }
+            Files.write(copy, bytes(recorded.resolve("files").resolve(stored)));
             try (RandomAccessFile whole = new RandomAccessFile(copy.toFile(), "rw")) {
                 whole.setLength(file.get("length").asLong());
             }

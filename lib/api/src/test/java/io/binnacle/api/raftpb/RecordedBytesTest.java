@@ -9,14 +9,12 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /** Round-trips bytes recorded from real members. */
@@ -32,7 +30,7 @@ class RecordedBytesTest {
                 Path wal = directory.resolve("wal.json");
                 // Skip data written by 3.6 members, which encode zero fields explicitly.
                 if (!Files.exists(wal)
-                        || !name.matches("(alarm|cluster|empty|history|pages|purged|segments|snaps)-3\\.7\\.1.*")) {
+                        || !name.matches("(alarm|cluster|empty|history|pages|purged|segments|snaps)-3\\.7\\..*")) {
                     continue;
                 }
                 for (Json record : recordedInFull(Files.readAllBytes(wal), "records", "data")) {
@@ -82,8 +80,8 @@ class RecordedBytesTest {
     @Test
     void everyRecordedMessageBetween37MembersIsWrittenByteForByte() throws IOException, BadJson {
         int[] byType = new int[24];
-        for (String name : List.of("cluster-3.7.1", "snapshot-received-3.7.1")) {
-            byte[] exchanges = gunzip(SharedFolder.file("golden/etcd/peer/" + name + "/exchanges.json.gz"));
+        for (String name : List.of("cluster-3.7", "snapshot-received-3.7")) {
+            byte[] exchanges = SharedFolder.bytes(SharedFolder.etcd("peer/" + name + "/exchanges.json"));
             for (Json frame : recordedInFull(exchanges, "frames", "hex")) {
                 String hex = frame.get("hex").text();
                 Bytes bytes = bytes(hex);
@@ -129,12 +127,6 @@ class RecordedBytesTest {
                 .flatMap(element -> element.get(list).elements().stream())
                 .filter(item -> item.get(field).kind() == Json.Kind.STRING)
                 .toList();
-    }
-
-    private static byte[] gunzip(Path file) throws IOException {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-            return in.readAllBytes();
-        }
     }
 
     private static Bytes bytes(String hex) {

@@ -25,9 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param base the name of the intact directory
  * @param edits the corruptions to apply
  * @param expected the recorded outcome
+ * @param pages the number of pages in the intact database
  */
-public record DamageCase(String name, String base, JsonNode edits, Outcome expected) {
+public record DamageCase(String name, String base, JsonNode edits, Outcome expected, long pages) {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int PAGE_BYTES = 4096;
     private static final int LINES_KEPT = 2_000; // after a crash, etcd prints the stack of each goroutine
     private static final Duration STUCK = Duration.ofSeconds(12); // as recorded
     private static final Duration READY_MAX = Duration.ofSeconds(60); // generous, to allow for a busy machine
@@ -50,14 +52,20 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     public static List<DamageCase> readAll(Path file) throws IOException {
         List<DamageCase> cases = new ArrayList<>();
         for (JsonNode one : JSON.readTree(Files.readAllBytes(file))) {
-            JsonNode etcd = one.path("etcd 3.7.1");
+            JsonNode etcd = one.propertyStream()
+                    .filter(field -> field.getKey().startsWith("etcd 3.7."))
+                    .findFirst()
+                    .orElseThrow()
+                    .getValue();
             Outcome expected = switch (etcd.path("result").asText()) {
                 case "healthy" -> new Healthy(etcd.path("revision").asLong());
                 case "exited" -> new Exited(etcd.path("exit").asInt(), words(etcd));
                 default -> new Stuck();
             };
-            cases.add(
-                    new DamageCase(one.path("name").asText(), one.path("base").asText(), one.path("edits"), expected));
+            String base = one.path("base").asText();
+            Path database = file.resolveSibling("../data/" + base + "/db.json");
+            long pages = JSON.readTree(database.toFile()).path("size").asLong() / PAGE_BYTES;
+            cases.add(new DamageCase(one.path("name").asText(), base, one.path("edits"), expected, pages));
         }
         return cases;
     }
@@ -67,7 +75,7 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
         String words = "";
         for (JsonNode line : etcd.path("log")) words = line.path("error").asText(words);
         String said = words.isEmpty() ? etcd.path("stderr").path(0).asText().replaceFirst("^panic: ", "") : words;
-        return plain(said.replaceFirst(" (0x\\.\\.|\\d{9,})$", "")); // strips memory addresses
+        return plain(said.replaceFirst(" (0x\\S+|\\d{9,})$", "")); // strips memory addresses
     }
 
     /**
@@ -80,9 +88,9 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
             "wal-removed", "but there is no log in",
             "wal-garbage-small-frame-after-end", "no record: field longer than its message: in file",
             "wal-unknown-record-type", "unexpected block type 9: in file",
-            "db-truncated-to-8192", "file ends at 8192, but its meta page declares 14 pages",
-            "db-key-root-page-zeroed", "page 9: self identifies as 0",
-            "db-root-page-wrong-flags", "page 10: has unexpected type/flags: 8");
+            "db-truncated-to-8192", "file ends at 8192, but its meta page declares COUNT pages",
+            "db-key-root-page-zeroed", "page EDITED: self identifies as 0",
+            "db-root-page-wrong-flags", "page EDITED: has unexpected type/flags: 8");
 
     /**
      * Whether an outcome is correct. etcd's exit codes (2 for a panic, 1 for a fatal log line) are required only of
@@ -105,7 +113,10 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     }
 
     private boolean named(String said, String etcds) {
-        String ours = OUR_WORDS.getOrDefault(name, etcds);
+        String ours = OUR_WORDS
+                .getOrDefault(name, etcds)
+                .replace("COUNT", Long.toString(pages))
+                .replace("EDITED", Long.toString(edits.at("/0/offset").asLong() / PAGE_BYTES));
         return !ours.isEmpty() && said.contains(ours);
     }
 

@@ -50,7 +50,7 @@ public final class TakeoverCheckTest {
 
     @Test
     void whatIsDamagedOrMissingIsNamed(@TempDir Path temp) throws Exception {
-        Path recorded = SharedFolder.file("golden/etcd/data/history-3.6.14-clean/files");
+        Path recorded = SharedFolder.etcd("data/history-3.6-clean/files");
         Path database = temp.resolve("member/snap/db");
         Files.createDirectories(database.getParent());
         Files.copy(recorded.resolve("member/snap/db"), database);

@@ -36,11 +36,10 @@ final class RestoredFilesTest {
     }
 
     private void check(String name, String flags) throws IOException {
-        Path golden = SharedFolder.file("golden/etcd");
-        Path recorded = golden.resolve("data/restored-3.7.1-" + name + "/files");
+        Path recorded = SharedFolder.etcd("data/restored-3.7-" + name + "/files");
         Path made = temp.resolve(name);
 
-        assertThat(restore(golden.resolve("snapshots/history-3.7.1.snapshot"), made, flags.split(" ")))
+        assertThat(restore(SharedFolder.etcd("snapshots/history-3.7.snapshot"), made, flags.split(" ")))
                 .isZero();
 
         assertThat(made.resolve("member/snap/db")).hasSameBinaryContentAs(recorded.resolve("member/snap/db"));
@@ -53,7 +52,7 @@ final class RestoredFilesTest {
 
     @Test
     void aDamagedSnapshotIsRefusedAndLeavesNothingBehind() throws IOException {
-        byte[] snapshot = Files.readAllBytes(SharedFolder.file("golden/etcd/snapshots/history-3.7.1.snapshot"));
+        byte[] snapshot = Files.readAllBytes(SharedFolder.etcd("snapshots/history-3.7.snapshot"));
         for (int at : new int[] {100, snapshot.length / 2, snapshot.length - 1}) {
             byte[] damaged = snapshot.clone();
             damaged[at] ^= 1;
@@ -74,7 +73,7 @@ final class RestoredFilesTest {
 
     @Test
     void theDatabaseOfACopiedDirectoryIsTakenWithoutASum() throws IOException {
-        Path database = SharedFolder.file("golden/etcd/data/history-3.6.14-clean/files/member/snap/db");
+        Path database = SharedFolder.etcd("data/history-3.6-clean/files/member/snap/db");
 
         assertThat(restore(database, temp.resolve("refused"))).isEqualTo(1);
         assertThat(restore(database, temp.resolve("founded"), "--skip-hash-check"))

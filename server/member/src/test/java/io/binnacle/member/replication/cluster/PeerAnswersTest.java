@@ -94,8 +94,8 @@ class PeerAnswersTest {
     void everyRecordedAnswerIsGivenAlike() throws Exception {
         List<String> differing = new ArrayList<>();
         int compared = 0;
-        for (String cluster : new String[] {"cluster-3.7.1", "cluster-3.6.14", "cluster-mixed"}) {
-            Path file = SharedFolder.file("golden/etcd/peer/" + cluster + "/direct-requests.json");
+        for (String cluster : new String[] {"cluster-3.7", "cluster-3.6", "cluster-mixed"}) {
+            Path file = SharedFolder.etcd("peer/" + cluster + "/direct-requests.json");
             for (JsonNode row : SharedFolder.json(file)) {
                 if (!isHere(row)) continue;
                 Http asked = Http.parse(row.get("request").asText());
@@ -140,7 +140,7 @@ class PeerAnswersTest {
         if (OTHER_FACTS.contains(name.substring(name.indexOf(' ') + 1))) return;
         String text = new String(exchange.body.toByteArray(), StandardCharsets.ISO_8859_1);
         String expected = new String(told.body().toByteArray(), StandardCharsets.ISO_8859_1)
-                .replaceAll("3\\.7\\.1|3\\.6\\.14", SemVer.SERVER.toString())
+                .replaceAll("3\\.[67]\\.[1-9]\\d*", SemVer.SERVER.toString())
                 .replace("3.6.0", "3.7.0");
         Matcher left = TTL_LEFT.matcher(expected);
         if (name.contains("leases-internal") && left.find()) {

@@ -54,8 +54,7 @@ class LogOrderTest {
     void theLogsFirstRecordsAreEtcdsToTheByte() throws Exception {
         List<Raw> ours = records(newMemberStopped());
 
-        JsonNode theirs = SharedFolder.json(
-                        SharedFolder.file("golden/etcd/data/empty-3.7.1-clean").resolve("wal.json"))
+        JsonNode theirs = SharedFolder.json(SharedFolder.etcd("data/empty-3.7-clean/wal.json"))
                 .get(0)
                 .get("records");
         for (int at = 0; at < 7; at++) { // up to the first term's empty entry; later ones carry request ids

@@ -77,7 +77,7 @@ class RecordedGroupTest {
 
     @Test
     void aMemberThatIsForcedToBeAloneDropsTheOthersAsEtcdDoes() throws Exception {
-        Path data = restored(SharedFolder.file("golden/etcd/data/cluster-3.7.1-a"));
+        Path data = restored(SharedFolder.etcd("data/cluster-3.7-a"));
         LocalMember member = start(data, true);
         runUntil(member.health()::isReady);
         List<Outcome> outcomes = new ArrayList<>();
@@ -85,8 +85,7 @@ class RecordedGroupTest {
         runUntil(() -> !outcomes.isEmpty());
 
         assertThat(failures).isEmpty();
-        JsonNode manifest = SharedFolder.json(
-                SharedFolder.file("golden/etcd/data/force-new-cluster-3.7.1").resolve("manifest.json"));
+        JsonNode manifest = SharedFolder.json(SharedFolder.etcd("data/force-new-cluster-3.7/manifest.json"));
         assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Done.class);
         assertThat(member.membership().members())
                 .extracting(one -> Member.hex(one.id()))
@@ -103,12 +102,13 @@ class RecordedGroupTest {
     }
 
     private static void assertSameRemovals(Path data) throws Exception {
+        JsonNode before = SharedFolder.json(SharedFolder.etcd("data/cluster-3.7-a/manifest.json"));
+        long first = before.at("/lastHardState/commit").asLong() + 1;
         List<String> theirs = new ArrayList<>();
-        for (JsonNode segment : SharedFolder.json(
-                SharedFolder.file("golden/etcd/data/force-new-cluster-3.7.1").resolve("wal.json"))) {
+        for (JsonNode segment : SharedFolder.json(SharedFolder.etcd("data/force-new-cluster-3.7/wal.json"))) {
             for (JsonNode record : segment.get("records")) {
                 long index = record.path("entry").path("index").asLong(0);
-                if (index == 96 || index == 97) {
+                if (index == first || index == first + 1) {
                     theirs.add(record.get("entry").get("data").asText());
                 }
             }
@@ -118,8 +118,8 @@ class RecordedGroupTest {
         List<WalSnapshot> snapshots = WalReading.validSnapshots(disk, data.resolve("member/wal"));
         for (Entry entry : WalReading.readOnly(disk, data.resolve("member/wal"), snapshots.getFirst())
                 .entries()) {
-            if (entry.index() != 96 && entry.index() != 97) continue;
-            assertThat(entry.term()).isEqualTo(3);
+            if (entry.index() != first && entry.index() != first + 1) continue;
+            assertThat(entry.term()).isEqualTo(before.at("/lastHardState/term").asLong());
             ours.add(HexFormat.of()
                     .formatHex(java.util.Objects.requireNonNull(entry.data()).toByteArray()));
         }

@@ -19,11 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Valid and invalid requests recorded against a real member get the same responses. */
 class DirectRequestsTest {
 
-    private static final long LOCAL = 0x2e3c07620383e22fL;
-    private static final long OTHER = 0x1060232f545fdb5L;
-    private static final long REMOVED = 0x75e3553b9709a2aL;
-    private static final long CLUSTER = 0x9ea94bbbdd95ebacL;
-
     private final Path folder;
 
     DirectRequestsTest(@TempDir Path folder) {
@@ -39,9 +34,6 @@ class DirectRequestsTest {
                 headers.put(lines[at].split(": ", 2)[0], lines[at].split(": ", 2)[1]);
             }
             headers.remove("Date");
-            headers.computeIfPresent(
-                    "X-Server-Version",
-                    (unused, version) -> version.equals("3.7.1") ? SemVer.SERVER.toString() : version);
             String body = parts[1];
             if ("chunked".equals(headers.remove("Transfer-Encoding"))) {
                 // etcd cuts this response short; Binnacle completes it.
@@ -59,24 +51,32 @@ class DirectRequestsTest {
 
     @Test
     void everyRecordedRequestToTheTransportIsAnsweredAlike() throws IOException {
-        LocalPeer self = new LocalPeer(LOCAL, CLUSTER, List.of("http://127.0.0.1:12103"), SemVer.SERVER);
+        long removed = id("c", "memberId");
+        String recordedVersion = "X-Server-Version: " + SharedFolder.etcdRelease("3.7") + "\r";
+        String ourVersion = "X-Server-Version: " + SemVer.SERVER + "\r";
+        LocalPeer self = new LocalPeer(
+                id("a", "memberId"), id("a", "clusterId"), List.of("http://127.0.0.1:12103"), SemVer.SERVER);
         int compared = 0;
         try (TestMember member = new TestMember(self, folder, 0)) {
-            member.transport.addPeer(OTHER, List.of("http://127.0.0.1:1"));
-            for (JsonNode row :
-                    SharedFolder.json(SharedFolder.file("golden/etcd/peer/cluster-3.7.1/direct-requests.json"))) {
+            member.transport.addPeer(id("b", "memberId"), List.of("http://127.0.0.1:1"));
+            for (JsonNode row : SharedFolder.json(SharedFolder.etcd("peer/cluster-3.7/direct-requests.json"))) {
                 String request = row.get("request").asText();
                 if (!request.contains(" /raft")) continue;
-                if (request.contains(Long.toHexString(REMOVED))) member.removed.add(REMOVED);
+                if (request.contains(Long.toHexString(removed))) member.removed.add(removed);
                 assertThat(Answer.of(answer(member.port, request)))
                         .as(row.get("name").asText())
-                        .isEqualTo(Answer.of(row.get("response").asText()));
+                        .isEqualTo(Answer.of(row.get("response").asText().replace(recordedVersion, ourVersion)));
                 compared++;
             }
             assertThat(member.received).isEmpty();
         }
         System.out.println("requests answered as etcd does: " + compared);
         assertThat(compared).isGreaterThan(20);
+    }
+
+    private static long id(String member, String field) throws IOException {
+        JsonNode manifest = SharedFolder.json(SharedFolder.etcd("data/cluster-3.7-" + member + "/manifest.json"));
+        return Long.parseUnsignedLong(manifest.get(field).asText(), 16);
     }
 
     private static String answer(int port, String request) throws IOException {

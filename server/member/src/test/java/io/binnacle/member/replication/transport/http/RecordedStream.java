@@ -1,11 +1,9 @@
 package io.binnacle.member.replication.transport.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,12 +11,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 
 /** A recorded stream between real members. */
 record RecordedStream(String name, StreamKind kind, long reader, long writer, boolean writtenBy37, List<Bytes> frames) {
-
-    private static final JsonMapper JSON = JsonMapper.builder().build();
 
     static List<Path> recordings() throws IOException {
         try (Stream<Path> all = Files.list(SharedFolder.file("golden/etcd/peer"))) {
@@ -26,17 +21,11 @@ record RecordedStream(String name, StreamKind kind, long reader, long writer, bo
         }
     }
 
-    static byte[] gunzip(Path file) throws IOException {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-            return in.readAllBytes();
-        }
-    }
-
-    /** Every stream of every recording, except the three with a frame too large to be recorded in full. */
+    /** Every stream of every recording, except those with a frame too large to be recorded in full. */
     static List<RecordedStream> all() throws IOException {
         List<RecordedStream> streams = new ArrayList<>();
         for (Path recording : recordings()) {
-            for (JsonNode exchange : JSON.readTree(gunzip(recording.resolve("exchanges.json.gz")))) {
+            for (JsonNode exchange : SharedFolder.json(recording.resolve("exchanges.json"))) {
                 if (!exchange.has("frames") || exchange.get("frames").findValue("sha256") != null) continue;
                 String[] path =
                         exchange.get("request").asText().split(" ", -1)[1].split("/", -1);

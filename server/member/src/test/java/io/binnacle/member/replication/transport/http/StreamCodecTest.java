@@ -7,6 +7,7 @@ import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;
@@ -113,7 +114,7 @@ class StreamCodecTest {
             try (Stream<Path> files = Files.list(recording)) {
                 for (Path file : files.filter(name -> name.toString().endsWith("-body.bin.gz"))
                         .toList()) {
-                    Bytes body = Bytes.of(RecordedStream.gunzip(file));
+                    Bytes body = Bytes.of(SharedFolder.bytes(file));
                     SnapshotEnvelope envelope = new SnapshotEnvelope();
                     List<Bytes> database = new ArrayList<>();
                     for (Bytes piece : cut(body)) {
@@ -128,7 +129,7 @@ class StreamCodecTest {
                     // bbolt's meta page
                     assertThat(data.slice(16, 20))
                             .isEqualTo(Bytes.of(HexFormat.of().parseHex("edda0ced")));
-                    if (recording.getFileName().toString().matches(".*(cluster|received)-3.7.1|.*3.7.1-to-3.6.14")) {
+                    if (recording.getFileName().toString().matches("(cluster|snapshot|snapshot-received)-3\\.7\\..*")) {
                         assertThat(joined(List.of(SnapshotEnvelope.of(message), data)))
                                 .isEqualTo(body);
                     }
