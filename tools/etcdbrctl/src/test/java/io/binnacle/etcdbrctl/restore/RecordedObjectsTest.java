@@ -37,6 +37,13 @@ final class RecordedObjectsTest extends StoredValueCases {
     private static final View WHOLE_JSON = new View(View.Syntax.JSON, true);
     private static final View WHOLE_YAML = new View(View.Syntax.YAML, true);
 
+    private static final String WEB = "/registry/deployments/shop/web";
+    private static final String POD = "/registry/pods/shop/web-";
+
+    /** The API server does not serve these keys, or not in the version that it stores. */
+    private static final String UNSERVED =
+            "/app/.*|/registry/(ranges|masterleases|peerserverleases|apiextensions.k8s.io)/.*";
+
     /** Every value, by revision. */
     private final Map<Long, KeyValue> stored = new TreeMap<>();
 
@@ -48,7 +55,7 @@ final class RecordedObjectsTest extends StoredValueCases {
             Files.copy(in, file);
         }
         try (Database database = Database.open(file)) {
-            database.changes(1, 1056, (delete, pair) -> {
+            database.changes(1, database.facts().revision(), (delete, pair) -> {
                 if (!delete) assertThat(stored.put(pair.modRevision(), pair)).isNull();
             });
         }
@@ -60,11 +67,12 @@ final class RecordedObjectsTest extends StoredValueCases {
     @Test
     void everyValueEqualsTheApiServersJsonAndKubectlsYaml() throws IOException {
         List<String> unopened = new ArrayList<>();
-        int objects = 0;
+        Map<Long, KeyValue> uncompared = new TreeMap<>(stored);
         int printed = 0;
         for (JsonNode row : rows("objects.jsonl.gz", "history.jsonl.gz")) {
             if (!row.path("object").isObject() || row.has("storedAs")) continue;
             String key = row.get("key").asText();
+            uncompared.remove(row.get("modRevision").asLong());
             Decoded decoded = decode(row.get("modRevision").asLong()).revealed();
             if (decoded.format() == ValueFormat.ENCRYPTED) {
                 unopened.add(key + ": " + decoded.note());
@@ -72,14 +80,19 @@ final class RecordedObjectsTest extends StoredValueCases {
             }
             JsonNode ours = JSON.readTree(decoded.text(WHOLE_JSON));
             assertThat(ours).as("%s at %s", key, row.get("modRevision")).isEqualTo(withoutDefaults(row, ours));
-            objects++;
             if (!row.has("yaml") || key.endsWith("/statefulsets/shop/ledger")) continue;
             assertThat(decoded.text(WHOLE_YAML)).isEqualTo(row.get("yaml").asText());
             printed++;
         }
         assertThat(unopened)
                 .containsExactly("/registry/secrets/shop/under-kms: Only the KMS plugin can open this value.");
-        assertThat(List.of(objects, printed)).containsExactly(982, 323);
+        assertThat(uncompared.values()).extracting(pair -> pair.key().toUtf8()).allMatch(key -> key.matches(UNSERVED));
+        long served = rows("objects.jsonl.gz").stream()
+                .filter(row -> row.path("object").isObject() && !row.has("storedAs"))
+                .count();
+        assertThat(printed + 2L)
+                .as("with the sealed Secret and the StatefulSet")
+                .isEqualTo(served);
     }
 
     /** Takes out what the API server fills in as it reads. */
@@ -101,16 +114,22 @@ final class RecordedObjectsTest extends StoredValueCases {
 
     @Test
     void aValueThatWasOnlyEncryptedAnewHasNoDiff() {
-        assertThat(decode(1032).encryption()).isEqualTo("k8s:enc:secretbox:v1:secretbox-1");
-        assertThat(Diff.of(decode(1032), decode(1051), WHOLE_YAML).hunks()).isEmpty();
+        List<Long> rotated = revisions("/registry/secrets/shop/rotated");
+
+        assertThat(rotated)
+                .extracting(revision -> decode(revision).encryption())
+                .containsExactly("k8s:enc:secretbox:v1:secretbox-1", "k8s:enc:aescbc:v1:aescbc-1");
+        assertThat(Diff.of(decode(rotated.getFirst()), decode(rotated.getLast()), WHOLE_YAML)
+                        .hunks())
+                .isEmpty();
     }
 
     @Test
-    void aChangeNamesItsProgramAndItsChiefField() {
-        assertThat(change(453)).startsWith("kubectl-set: spec.template.spec.containers[0].image: ");
-        assertThat(change(680)).isEqualTo("kubectl: spec.replicas: 2 → 3");
-        assertThat(change(403)).startsWith("nobody: spec.nodeName: node-1");
-        assertThat(change(485)).startsWith("nobody: metadata.deletionTimestamp: ");
+    void aChangeNamesItsProgramAndItsChiefField() throws IOException {
+        assertThat(change(first(WEB, "web:1.1"))).startsWith("kubectl-set: spec.template.spec.containers[0].image: ");
+        assertThat(change(first(WEB, "\"spec\":{\"replicas\":3"))).isEqualTo("kubectl: spec.replicas: 2 → 3");
+        assertThat(change(first(POD, "\"nodeName\":\"node-1"))).startsWith("nobody: spec.nodeName: node-1");
+        assertThat(change(first(POD, "\"deletionTimestamp"))).startsWith("nobody: metadata.deletionTimestamp: ");
         assertThat(stored.values().stream()
                         .filter(pair -> pair.key().toUtf8().endsWith("/shop/heartbeat") && pair.version() > 1)
                         .map(pair -> change(pair.modRevision())))
@@ -118,13 +137,26 @@ final class RecordedObjectsTest extends StoredValueCases {
                 .allMatch(change -> change.startsWith("noisy-operator: data."));
     }
 
+    /** The first revision at which the API server shows this text in an object under the prefix. */
+    private static long first(String prefix, String text) throws IOException {
+        return rows("objects.jsonl.gz", "history.jsonl.gz").stream()
+                .filter(row -> row.path("key").asText().startsWith(prefix)
+                        && row.path("object").toString().contains(text))
+                .mapToLong(row -> row.get("modRevision").asLong())
+                .min()
+                .orElseThrow();
+    }
+
+    private List<Long> revisions(String key) {
+        return stored.values().stream()
+                .filter(pair -> pair.key().toUtf8().equals(key))
+                .map(KeyValue::modRevision)
+                .toList();
+    }
+
     private String change(long revision) {
-        Bytes key = Check.present(stored.get(revision)).key();
-        Decoded before = decode(stored.values().stream()
-                .filter(pair -> pair.key().equals(key) && pair.modRevision() < revision)
-                .toList()
-                .getLast()
-                .modRevision());
+        List<Long> all = revisions(Check.present(stored.get(revision)).key().toUtf8());
+        Decoded before = decode(all.get(all.indexOf(revision) - 1));
         Author author = Author.of(before, decode(revision));
         return (author == null ? "nobody" : author.manager()) + ": " + Synopsis.of(before, decode(revision));
     }
