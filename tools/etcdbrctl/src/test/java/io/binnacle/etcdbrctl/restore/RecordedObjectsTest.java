@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.kubernetes.Author;
