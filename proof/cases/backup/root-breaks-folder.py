@@ -2,19 +2,24 @@
 
 import os
 
-from harness import BIN, SCRATCH, end, run, skip, sole
+from harness import BIN, SCRATCH, end, restart_under, run, skip, sole
 from harness.backups import STORE, etcdbrctl
 
 AS_NOBODY = ("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")
-if os.getuid() != 0 or not run(*AS_NOBODY, "test", "-x", BIN / "etcdbrctl").ok:
-    skip(f"root, and that another user may run {BIN}/etcdbrctl")
+PROGRAM = f"/mnt/{BIN.resolve().name}/etcdbrctl"  # the way to the checkout may be closed to other users
+if os.getuid() != 0 or not run("unshare", "--mount", "true").ok:
+    skip("root, and its own mounts")
+restart_under("unshare", "--mount")
+run("mount", "--bind", "-o", "ro", BIN.resolve().parent, "/mnt").require()
+if not run(*AS_NOBODY, "test", "-x", PROGRAM).ok:
+    skip(f"that another user may read {BIN}")
 member = sole()
 member.write("k", "1")
 SCRATCH.chmod(0o755)
 run("install", "-d", "-m700", "-o65534", "-g65534", "store", "cache").require()
 service = ["snapshot", "--once", member.endpoints, STORE, "--snapstore-temp-directory=cache"]
-run(*AS_NOBODY, BIN / "etcdbrctl", *service).require()
+run(*AS_NOBODY, PROGRAM, *service).require()
 etcdbrctl("verify", "--snapstore-temp-directory=tmp")
 member.write("k", "2")
-run(*AS_NOBODY, BIN / "etcdbrctl", *service).expect()
+run(*AS_NOBODY, PROGRAM, *service).expect()
 end(True, "the service goes on")
