@@ -2,8 +2,9 @@
 
 import os
 
-from harness import BIN, SCRATCH, end, restart_under, run, skip, sole
+from harness import BIN, SCRATCH, end, run, skip, sole
 from harness.backups import STORE, etcdbrctl
+from harness.case import restart_under
 
 AS_NOBODY = ("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")
 PROGRAM = f"/mnt/{BIN.resolve().name}/etcdbrctl"  # the way to the checkout may be closed to other users
