@@ -21,7 +21,6 @@ import io.binnacle.api.v3electionpb.V3electionpbProto;
 import io.binnacle.api.v3lockpb.V3lockpbProto;
 import io.binnacle.base.SharedFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,8 +59,7 @@ class ConformanceTest {
         List<String> wrong = new ArrayList<>();
         int rows = 0;
         int annotations = 0;
-        for (String line : table("conformance/messages.tsv")) {
-            String[] row = line.split("\t", -1);
+        for (String[] row : SharedFolder.table("conformance/messages.tsv")) {
             if (row[0].equals("versionpb")) { // options for etcd's build; never part of a message
                 annotations++;
                 continue;
@@ -72,7 +70,7 @@ class ConformanceTest {
             String found = removed
                     ? row[4] + " " + removed(row[0] + "." + row[1], row[2], row[3])
                     : found(row[0] + "." + row[1], row[2], row[3], row[4]);
-            if (!found.equals(row[4] + " " + row[5])) wrong.add(line + " but found " + found);
+            if (!found.equals(row[4] + " " + row[5])) wrong.add(String.join(" ", row) + " but found " + found);
             ours.remove(row[0] + "." + row[1] + "." + row[2]);
         }
         System.out.println(
@@ -94,8 +92,7 @@ class ConformanceTest {
             }
         }
         Set<String> wanted = new TreeSet<>();
-        for (String line : table("conformance/rpcs.tsv")) {
-            String[] row = line.split("\t", -1);
+        for (String[] row : SharedFolder.table("conformance/rpcs.tsv")) {
             wanted.add(row[0] + " " + row[1] + " " + row[2]);
         }
         System.out.println("rpcs.tsv: " + wanted.size() + " rows checked");
@@ -176,10 +173,5 @@ class ConformanceTest {
         messages.put(message.getFullName(), message);
         message.getNestedTypes().forEach(this::index);
         message.getEnumTypes().forEach(type -> enums.put(type.getFullName(), type));
-    }
-
-    private static List<String> table(String name) throws IOException {
-        List<String> lines = Files.readAllLines(SharedFolder.file(name));
-        return lines.subList(1, lines.size());
     }
 }

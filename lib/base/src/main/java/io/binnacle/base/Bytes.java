@@ -39,10 +39,6 @@ public final class Bytes implements Comparable<Bytes> {
         return length == 0 ? EMPTY : new Bytes(array, offset, length);
     }
 
-    public static Bytes copyOf(byte[] source) {
-        return of(source.clone());
-    }
-
     /** Copies the buffer's remaining bytes and advances its position to its limit. */
     public static Bytes copyOf(ByteBuffer source) {
         byte[] copy = new byte[source.remaining()];

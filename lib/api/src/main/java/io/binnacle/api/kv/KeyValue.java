@@ -1,5 +1,6 @@
 package io.binnacle.api.kv;
 
+import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
@@ -72,53 +73,19 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
     }
 
     public static Bytes key(Bytes encoded) {
-        return bytesOf(encoded, KEY);
+        return ProtoFields.bytes(encoded, ProtoReader.field(KEY));
     }
 
     public static Bytes value(Bytes encoded) {
-        return bytesOf(encoded, VALUE);
+        return ProtoFields.bytes(encoded, ProtoReader.field(VALUE));
     }
 
     public static long createRevision(Bytes encoded) {
-        return numberOf(encoded, CREATE_REVISION);
-    }
-
-    public static long modRevision(Bytes encoded) {
-        return numberOf(encoded, MOD_REVISION);
-    }
-
-    public static long version(Bytes encoded) {
-        return numberOf(encoded, VERSION);
+        return ProtoFields.number(encoded, ProtoReader.field(CREATE_REVISION));
     }
 
     /** The lease of an encoded pair, 0 for none. */
     public static long lease(Bytes encoded) {
-        return numberOf(encoded, LEASE);
-    }
-
-    private static long numberOf(Bytes encoded, int wanted) {
-        long found = 0; // last occurrence wins, so scan all fields (at most six)
-        ProtoReader reader = new ProtoReader(encoded);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            if (tag == wanted) {
-                found = reader.varint();
-            } else {
-                reader.skip(tag);
-            }
-        }
-        return found;
-    }
-
-    private static Bytes bytesOf(Bytes encoded, int wanted) {
-        Bytes found = Bytes.EMPTY;
-        ProtoReader reader = new ProtoReader(encoded);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            if (tag == wanted) {
-                found = reader.bytes();
-            } else {
-                reader.skip(tag);
-            }
-        }
-        return found;
+        return ProtoFields.number(encoded, ProtoReader.field(LEASE));
     }
 }

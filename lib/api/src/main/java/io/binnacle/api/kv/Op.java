@@ -1,7 +1,6 @@
 package io.binnacle.api.kv;
 
 import io.binnacle.api.wire.MergedField;
-import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
@@ -47,19 +46,8 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
      * Decodes a RequestOp. As in Go's protobuf, operations of the same kind are merged; otherwise the last one wins.
      */
     static Op decode(Bytes requestOp, Txn.Unread within) {
-        int chosen = 0;
         MergedField merged = new MergedField();
-        ProtoReader reader = new ProtoReader(requestOp);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            int field = ProtoReader.field(tag);
-            if ((tag & 7) != Wire.BYTES || field > 4) {
-                reader.skip(tag);
-                continue;
-            }
-            if (field != chosen) merged.clear();
-            merged.add(reader.bytes());
-            chosen = field;
-        }
+        int chosen = merged.readOneof(requestOp, 4);
         @Nullable Bytes request = merged.content();
         if (request == null) return new None();
         return switch (chosen) {

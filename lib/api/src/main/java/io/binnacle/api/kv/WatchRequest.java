@@ -102,19 +102,8 @@ public sealed interface WatchRequest {
 
     /** Decodes the message; throws {@link io.binnacle.api.wire.ProtoFormatException} if it is malformed. */
     static WatchRequest decode(Bytes message) {
-        int chosen = 0;
         MergedField merged = new MergedField();
-        ProtoReader reader = new ProtoReader(message);
-        for (int tag; (tag = reader.next()) != 0; ) {
-            int field = ProtoReader.field(tag);
-            if ((tag & 7) != Wire.BYTES || field > 3) {
-                reader.skip(tag);
-                continue;
-            }
-            if (field != chosen) merged.clear();
-            merged.add(reader.bytes());
-            chosen = field;
-        }
+        int chosen = merged.readOneof(message, 3);
         @Nullable Bytes request = merged.content();
         if (request == null) return new None();
         return switch (chosen) {

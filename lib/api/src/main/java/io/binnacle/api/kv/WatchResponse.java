@@ -24,10 +24,6 @@ public record WatchResponse(
     /** The number of the repeated field that holds the events. */
     public static final int EVENTS_FIELD = 11;
 
-    public static WatchResponse events(ResponseHeader header, long watchId, boolean fragment) {
-        return new WatchResponse(header, watchId, false, false, 0, "", fragment);
-    }
-
     public int encodedLength() {
         return Wire.sizeOfBytesField(1, header.encodedLength())
                 + Wire.sizeUnlessZero(2, watchId)

@@ -28,10 +28,27 @@ public final class MergedField {
         joined.raw(part);
     }
 
-    /** Discards the accumulated content, when another field replaces this one. */
-    public void clear() {
-        first = null;
-        all = null;
+    /**
+     * Reads a message whose fields 1 to {@code fieldMax} are one oneof of messages. Each of them discards what another
+     * has added. Returns the number of the last, or 0 if there is none.
+     */
+    public int readOneof(Bytes message, int fieldMax) {
+        int chosen = 0;
+        ProtoReader reader = new ProtoReader(message);
+        for (int tag; (tag = reader.next()) != 0; ) {
+            int field = ProtoReader.field(tag);
+            if ((tag & 7) != Wire.BYTES || field > fieldMax) {
+                reader.skip(tag);
+                continue;
+            }
+            if (field != chosen) {
+                first = null;
+                all = null;
+            }
+            add(reader.bytes());
+            chosen = field;
+        }
+        return chosen;
     }
 
     /** The accumulated content, or null if nothing was added. */
