@@ -58,11 +58,8 @@ public interface Loop {
      */
     Timer schedule(Runnable task, long delayNanos);
 
-    /** This loop's index, 0 to {@link #count} - 1. It never changes, so it can be used to select a shard. */
+    /** This loop's index, counted from 0. It never changes, so it can be used to select a shard. */
     int index();
-
-    /** The number of loops in this loop's server. */
-    int count();
 
     /**
      * Wraps work for another thread so that anything it throws is rethrown as a task on this loop. A failure in work

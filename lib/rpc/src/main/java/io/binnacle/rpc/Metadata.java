@@ -5,7 +5,6 @@ import io.binnacle.base.Check;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Names received over HTTP/2 are already lower case; lookups ignore ASCII case. Values hold one char per wire byte
  * (ISO 8859-1), so nothing is lost: {@link #raw} returns the bytes, for example to check whether they are UTF-8. Values
- * of names ending in {@code -bin} are base64, both on the wire and here; {@link #binary} decodes them. Pseudo-headers
- * and gRPC's own protocol fields are excluded.
+ * of names ending in {@code -bin} are base64, both on the wire and here. Pseudo-headers and gRPC's own protocol fields
+ * are excluded.
  */
 public final class Metadata {
 
@@ -80,17 +79,6 @@ public final class Metadata {
         return value == null ? null : Bytes.of(value.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** The decoded first value of a {@code -bin} name; null if there is none or it is not base64. */
-    public @Nullable Bytes binary(String name) {
-        String value = get(name);
-        if (value == null) return null;
-        try {
-            return Bytes.of(Base64.getDecoder().decode(value));
-        } catch (IllegalArgumentException notBase64) {
-            return null; // as documented
-        }
-    }
-
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("{");
@@ -124,12 +112,6 @@ public final class Metadata {
             pairs[used++] = name;
             pairs[used++] = value;
             return this;
-        }
-
-        /** Adds a field whose name ends in {@code -bin}, encoding the value. */
-        public Builder addBinary(String name, Bytes value) {
-            Check.that(name.endsWith("-bin"), "binary metadata needs a name that ends in -bin");
-            return add(name, Base64.getEncoder().withoutPadding().encodeToString(value.toByteArray()));
         }
 
         public Metadata build() {

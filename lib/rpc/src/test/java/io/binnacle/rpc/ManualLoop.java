@@ -99,11 +99,6 @@ public final class ManualLoop implements Loop {
     }
 
     @Override
-    public int count() {
-        return 1;
-    }
-
-    @Override
     public long nanoTime() {
         return outerNanos.getAsLong() + passedNanos;
     }

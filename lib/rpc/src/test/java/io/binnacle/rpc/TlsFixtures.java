@@ -2,6 +2,7 @@ package io.binnacle.rpc;
 
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.Authorities;
 import io.binnacle.tls.CertifiedKey;
 import io.binnacle.tls.OwnKey;
 import java.io.IOException;
@@ -40,6 +41,26 @@ public final class TlsFixtures {
         Files.writeString(folder.resolve(name + ".crt"), made.certificatePem());
         Files.writeString(folder.resolve(name + ".key"), made.keyPem());
         return made;
+    }
+
+    /** Writes a server's pair into a folder. Its settings have both versions of TLS, and restrict nothing else. */
+    public static TlsSettings serving(
+            Made own, Path folder, boolean wantsCertificate, Authorities authorities, String... protocols)
+            throws GeneralSecurityException, IOException {
+        write(own, folder, "server");
+        return new TlsSettings(
+                folder.resolve("server.crt"),
+                folder.resolve("server.key"),
+                wantsCertificate,
+                authorities,
+                null,
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of("TLSv1.2", "TLSv1.3"),
+                List.of(protocols),
+                false);
     }
 
     /** A client that presents its certificate whatever CAs the server lists, and resumes sessions where it may. */

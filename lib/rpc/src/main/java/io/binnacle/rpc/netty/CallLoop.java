@@ -97,11 +97,6 @@ record CallLoop(NettyLoop whole, Owner owner, BufferBudget.@Nullable Account acc
     }
 
     @Override
-    public int count() {
-        return whole.count();
-    }
-
-    @Override
     public long nanoTime() {
         return whole.nanoTime();
     }

@@ -137,7 +137,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
         context = ctx;
         super.handlerAdded(ctx);
-        if (config.pings()) watchSilence(config.keepAliveIntervalNanos());
+        if (config.pings().enabled()) watchSilence(config.pings().intervalNanos());
     }
 
     @Override
@@ -177,7 +177,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         ChannelHandlerContext ctx = context();
         if (!ctx.channel().isActive()) return;
         long silentNanos = loop.nanoTime() - lastReadNanos;
-        long interval = config.keepAliveIntervalNanos();
+        long interval = config.pings().intervalNanos();
         if (silentNanos < interval) {
             pingOutstanding = false;
             watchSilence(interval - silentNanos);
@@ -187,7 +187,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
             pingOutstanding = true;
             encoder().writePing(ctx, false, KEEP_ALIVE_PING, ctx.newPromise());
             touch();
-            watchSilence(config.keepAliveTimeoutNanos());
+            watchSilence(config.pings().timeoutNanos());
         }
     }
 

@@ -40,7 +40,8 @@ record Http2Codec(
                 .remote()
                 .flowController(
                         new DefaultHttp2RemoteFlowController(connection, new UniformStreamByteDistributor(connection)));
-        KeepAlive keepAlive = secure ? KeepAlive.patient() : KeepAlive.strict(config.keepAliveMinNanos());
+        KeepAlive keepAlive =
+                secure ? KeepAlive.patient() : KeepAlive.strict(config.pings().minNanos());
         CallLimits limits = new CallLimits(config);
         FrameBatch batch = new FrameBatch();
         Http2HeadersEncoder fields = new DefaultHttp2HeadersEncoder(Http2HeadersEncoder.NEVER_SENSITIVE, false);

@@ -4,10 +4,8 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.HttpBody;
-import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Intake;
-import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RequestFailure;
 import io.binnacle.rpc.Status;
@@ -22,11 +20,9 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.io.ByteArrayOutputStream;
-import java.security.cert.X509Certificate;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -37,12 +33,11 @@ import org.jspecify.annotations.Nullable;
  * data is buffered, up to the flow control window, until it is read.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection, which is handled elsewhere
-final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream {
+final class Http2Exchange extends ServedExchange implements ServedStream {
 
     /** Fields that belong to HTTP/1 connections and may not be sent here (RFC 9113 §8.2.2). */
     private static final Set<String> HOP_BY_HOP = Set.of("connection", "keep-alive", "transfer-encoding", "upgrade");
 
-    private static final int INTERNAL_SERVER_ERROR = 500;
     /** Added to the initial flow control window once the body is being read. */
     private static final int WINDOW_BYTES = 1 << 20;
 
@@ -50,10 +45,6 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
 
     private final GrpcConnection connection;
     private final Http2Stream stream;
-    private final String method;
-    private final String target;
-    private final Metadata headers;
-    private final CallLoop loop;
     private final QueuedOutput queued;
     private final int heapBytes;
     private final long declaredBytes;
@@ -62,26 +53,28 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private int unreadWindow; // window bytes occupied by unread data
     private boolean bodyEnded;
     private boolean bodyEndTold;
-    private @Nullable HttpBody body;
-    private boolean paused;
-    private Metadata always = Metadata.EMPTY;
-    private boolean started;
-    private boolean ended;
-    private boolean left;
-    private @Nullable Runnable resumed;
-    private @Nullable Runnable gone;
     private long readBytes;
     private long grownBytes; // added to a narrow window
     private boolean widened;
     private Uploads.@Nullable Body upload;
 
     Http2Exchange(GrpcConnection connection, Http2Stream stream, Http2Headers head, int heapBytes) {
+        super(
+                String.valueOf(head.method()),
+                String.valueOf(head.path()),
+                headers(head),
+                connection.peer(),
+                connection.loop(),
+                connection.account());
         this.heapBytes = heapBytes;
         this.declaredBytes = head.getLong(HttpHeaderNames.CONTENT_LENGTH, 0);
         this.connection = connection;
         this.stream = stream;
-        this.method = String.valueOf(head.method());
-        this.target = String.valueOf(head.path());
+        this.queued = new QueuedOutput(connection.account());
+        this.startedNanos = loop.nanoTime();
+    }
+
+    private static Metadata headers(Http2Headers head) {
         Metadata.Builder fields = Metadata.builder();
         if (head.authority() != null) fields.add("host", head.authority().toString());
         head.forEach(field -> {
@@ -89,10 +82,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
                 fields.add(field.getKey().toString(), field.getValue().toString());
             }
         });
-        this.headers = fields.build();
-        this.loop = new CallLoop(connection.loop(), this, connection.account());
-        this.queued = new QueuedOutput(connection.account());
-        this.startedNanos = loop.nanoTime();
+        return fields.build();
     }
 
     void begin(HttpHandler handler) {
@@ -117,7 +107,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
                 connection.reset(stream, Http2Error.INTERNAL_ERROR);
                 streamClosed();
             } else {
-                respond(INTERNAL_SERVER_ERROR, Metadata.of("Content-Type", "text/plain; charset=utf-8"), BROKEN);
+                respond(INTERNAL_SERVER_ERROR, PLAIN_TEXT, BROKEN);
                 tellGone();
             }
         } catch (RuntimeException | Error again) { // even that failed, perhaps for lack of memory
@@ -228,43 +218,8 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     // The request.
 
     @Override
-    public String method() {
-        return method;
-    }
-
-    @Override
     public String path() {
-        return HttpExchange.super.path();
-    }
-
-    @Override
-    public String target() {
-        return target;
-    }
-
-    @Override
-    public Metadata headers() {
-        return headers;
-    }
-
-    @Override
-    public Loop loop() {
-        return loop;
-    }
-
-    @Override
-    public String remoteAddress() {
-        return connection.peer().address();
-    }
-
-    @Override
-    public boolean secure() {
-        return connection.peer().secure();
-    }
-
-    @Override
-    public List<X509Certificate> peerCertificates() {
-        return connection.peer().certificates();
+        return super.path();
     }
 
     @Override
@@ -293,16 +248,11 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     // The response.
 
     @Override
-    public void addToAnswer(Metadata fields) {
-        always = always.and(fields);
-    }
-
-    @Override
     public void respond(int status, Metadata fields, Bytes content) {
         if (ended || left) return;
         Http2Headers head = head(status, fields);
         if (!head.contains("content-length")) head.set("content-length", Integer.toString(content.length()));
-        boolean bare = content.isEmpty() || method.equals("HEAD");
+        boolean bare = content.isEmpty() || method().equals("HEAD");
         started = true;
         connection.writeHeaders(stream, head, bare);
         if (!bare) connection.writeLast(stream, wrapped(content));
@@ -339,7 +289,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
 
     @Override
     public void write(Bytes bytes) {
-        if (ended || left || bytes.isEmpty() || method.equals("HEAD")) return;
+        if (ended || left || bytes.isEmpty() || method().equals("HEAD")) return;
         Check.that(started, "the response has not started");
         int length = bytes.length();
         queued.add(length);
@@ -375,11 +325,6 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     @Override
-    public void onWritable(Runnable task) {
-        resumed = task;
-    }
-
-    @Override
     public void end() {
         if (ended || left) return;
         Check.that(started, "the response has not started");
@@ -392,16 +337,6 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         giveBack();
         endUpload();
         connection.touch();
-    }
-
-    @Override
-    public void onClosed(Runnable task) {
-        gone = task;
-    }
-
-    @Override
-    public boolean ended() {
-        return ended || left;
     }
 
     @Override

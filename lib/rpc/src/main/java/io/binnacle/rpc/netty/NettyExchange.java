@@ -3,9 +3,7 @@ package io.binnacle.rpc.netty;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.HttpBody;
-import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
-import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RequestFailure;
 import io.netty.buffer.ByteBuf;
@@ -23,61 +21,51 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.security.cert.X509Certificate;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** One request on an HTTP/1.x connection. Owned by the connection's loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the connection, which is handled elsewhere
-final class NettyExchange implements HttpExchange, CallLoop.Owner {
+final class NettyExchange extends ServedExchange {
     /** A longer chunk is not worth copying. */
     private static final int FRAMED_BYTES_MAX = 8 << 10;
 
     private static final int CONTINUE = 100;
     private static final int BAD_REQUEST = 400;
-    private static final int INTERNAL_SERVER_ERROR = 500;
-    private static final Metadata PLAIN_TEXT = Metadata.of("Content-Type", "text/plain; charset=utf-8");
 
     private final HttpConnection connection;
     private final WriteGate gate;
-    private final String method;
-    private final String target;
     private final boolean http10;
     private final boolean headRequest;
-    private final Metadata headers;
-    private final CallLoop loop;
     private boolean continueAwaited;
     private boolean bodyHasEnded;
     private boolean mustClose;
-    private Metadata always = Metadata.EMPTY;
-    private boolean started;
     private boolean chunked;
     private boolean streams; // chunked, with a status that has a body
-    private boolean ended;
-    private boolean left; // the client has disconnected
     private boolean upgraded;
-    private @Nullable HttpBody body;
-    private boolean paused;
-    private @Nullable Runnable resumed;
-    private @Nullable Runnable gone;
 
     NettyExchange(HttpConnection connection, HttpRequest request, boolean http10) {
+        super(
+                request.method().name(),
+                request.uri(),
+                headers(request),
+                connection.peer(),
+                connection.loop(),
+                connection.writes().account());
         this.connection = connection;
         this.gate = connection.writes();
-        this.method = request.method().name();
-        this.target = request.uri();
         this.http10 = http10;
         this.headRequest = request.method().equals(HttpMethod.HEAD);
         this.continueAwaited = HttpUtil.is100ContinueExpected(request);
+    }
+
+    private static Metadata headers(HttpRequest request) {
         Metadata.Builder fields = Metadata.builder();
         for (Map.Entry<String, String> field : request.headers()) fields.add(field.getKey(), field.getValue());
-        this.headers = fields.build();
-        this.loop = new CallLoop(connection.loop(), this, gate.account());
+        return fields.build();
     }
 
     void begin(HttpHandler handler) {
@@ -127,43 +115,6 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         } catch (RuntimeException | Error thrown) { // the exchange has ended anyway
             report(thrown);
         }
-    }
-
-    // The request.
-
-    @Override
-    public String method() {
-        return method;
-    }
-
-    @Override
-    public String target() {
-        return target;
-    }
-
-    @Override
-    public Metadata headers() {
-        return headers;
-    }
-
-    @Override
-    public Loop loop() {
-        return loop;
-    }
-
-    @Override
-    public String remoteAddress() {
-        return connection.peer().address();
-    }
-
-    @Override
-    public boolean secure() {
-        return connection.peer().secure();
-    }
-
-    @Override
-    public List<X509Certificate> peerCertificates() {
-        return connection.peer().certificates();
     }
 
     // The request body.
@@ -241,11 +192,6 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     // The response.
-
-    @Override
-    public void addToAnswer(Metadata fields) {
-        always = always.and(fields);
-    }
 
     @Override
     public void respond(int status, Metadata fields, Bytes content) {
@@ -363,11 +309,6 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         return !gate.givenUp();
     }
 
-    @Override
-    public void onWritable(Runnable task) {
-        resumed = task;
-    }
-
     /** Called when the socket has drained the queued data. */
     void resumed() {
         Runnable callback = resumed;
@@ -399,21 +340,11 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         return mustClose || (continueAwaited && !bodyHasEnded);
     }
 
-    @Override
-    public void onClosed(Runnable task) {
-        gone = task;
-    }
-
     /** Called when the client disconnects or half-closes. */
     void gone(boolean whole) {
         if (ended) return;
         if (whole) left = true;
         tellGone();
-    }
-
-    @Override
-    public boolean ended() {
-        return ended || left;
     }
 
     @Override

@@ -29,7 +29,6 @@ final class NettyLoop implements Loop {
     private static final long STEPS_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private final int index;
-    private final int count;
     private final EventLoop eventLoop;
     private final Consumer<Throwable> failures;
     private final MpscUnboundedVarHandleArrayQueue<Runnable> tasks = new MpscUnboundedVarHandleArrayQueue<>(CHUNK);
@@ -52,9 +51,8 @@ final class NettyLoop implements Loop {
         void flushNow();
     }
 
-    NettyLoop(int index, int count, EventLoop eventLoop, Consumer<Throwable> failures) {
+    NettyLoop(int index, EventLoop eventLoop, Consumer<Throwable> failures) {
         this.index = index;
-        this.count = count;
         this.eventLoop = eventLoop;
         this.failures = failures;
     }
@@ -172,11 +170,6 @@ final class NettyLoop implements Loop {
     @Override
     public int index() {
         return index;
-    }
-
-    @Override
-    public int count() {
-        return count;
     }
 
     @Override

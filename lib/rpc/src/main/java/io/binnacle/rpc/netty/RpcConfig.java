@@ -11,10 +11,6 @@ import java.util.concurrent.TimeUnit;
  *     case none is advertised
  * @param headerBytesMax the maximum header list size in bytes, as HTTP/2 counts them; also the maximum size of an
  *     HTTP/1 head
- * @param keepAliveMinNanos the minimum interval between pings from a client with open calls
- * @param keepAliveIntervalNanos the idle time after which the server pings a connection; 0 disables pings
- * @param keepAliveTimeoutNanos how long to wait for any data after a ping before closing the connection; 0 disables
- *     pings
  * @param headReadNanos the timeout for reading the client's preface and each HTTP/1 request head
  * @param bodySilenceNanos how long an expected HTTP/1 request body may stall before the request is aborted; 0 for no
  *     timeout
@@ -23,11 +19,26 @@ public record RpcConfig(
         int receiveBytesMax,
         long maxConcurrentStreams,
         int headerBytesMax,
-        long keepAliveMinNanos,
-        long keepAliveIntervalNanos,
-        long keepAliveTimeoutNanos,
+        Pings pings,
         long headReadNanos,
         long bodySilenceNanos) {
+
+    /**
+     * How often each side may ping the other.
+     *
+     * @param minNanos the minimum interval between pings from a client with open calls
+     * @param intervalNanos the idle time after which the server pings a connection; 0 disables pings
+     * @param timeoutNanos how long to wait for any data after a ping before closing the connection; 0 disables pings
+     */
+    public record Pings(long minNanos, long intervalNanos, long timeoutNanos) {
+        public Pings {
+            Check.that((minNanos | intervalNanos | timeoutNanos) >= 0, "negative keep-alive");
+        }
+
+        boolean enabled() {
+            return intervalNanos > 0 && timeoutNanos > 0;
+        }
+    }
 
     /**
      * The socket's high-water mark. With more bytes queued than this, the connection is not read and gets no more data
@@ -53,7 +64,6 @@ public record RpcConfig(
         Check.that(receiveBytesMax > 0, "receiveBytesMax must be positive");
         Check.that(maxConcurrentStreams >= 0 && maxConcurrentStreams <= STREAMS_UNLIMITED, "streams out of range");
         Check.that(headerBytesMax >= 8192, "headers need at least 8 KiB");
-        Check.that((keepAliveMinNanos | keepAliveIntervalNanos | keepAliveTimeoutNanos) >= 0, "negative keep-alive");
     }
 
     /**
@@ -61,94 +71,37 @@ public record RpcConfig(
      * a 20 s timeout.
      */
     public static RpcConfig defaults() {
-        return new RpcConfig(
-                4 << 20,
-                STREAMS_UNLIMITED,
-                1 << 20,
-                TimeUnit.SECONDS.toNanos(5),
-                TimeUnit.HOURS.toNanos(2),
-                TimeUnit.SECONDS.toNanos(20),
-                TimeUnit.MINUTES.toNanos(5),
-                0);
+        Pings pings = new Pings(TimeUnit.SECONDS.toNanos(5), TimeUnit.HOURS.toNanos(2), TimeUnit.SECONDS.toNanos(20));
+        return new RpcConfig(4 << 20, STREAMS_UNLIMITED, 1 << 20, pings, TimeUnit.MINUTES.toNanos(5), 0);
     }
 
     public RpcConfig withReceiveBytesMax(int bytes) {
-        return new RpcConfig(
-                bytes,
-                maxConcurrentStreams,
-                headerBytesMax,
-                keepAliveMinNanos,
-                keepAliveIntervalNanos,
-                keepAliveTimeoutNanos,
-                headReadNanos,
-                bodySilenceNanos);
+        return new RpcConfig(bytes, maxConcurrentStreams, headerBytesMax, pings, headReadNanos, bodySilenceNanos);
     }
 
     public RpcConfig withMaxConcurrentStreams(long streams) {
-        return new RpcConfig(
-                receiveBytesMax,
-                streams,
-                headerBytesMax,
-                keepAliveMinNanos,
-                keepAliveIntervalNanos,
-                keepAliveTimeoutNanos,
-                headReadNanos,
-                bodySilenceNanos);
+        return new RpcConfig(receiveBytesMax, streams, headerBytesMax, pings, headReadNanos, bodySilenceNanos);
     }
 
     public RpcConfig withHeaderBytesMax(int bytes) {
-        return new RpcConfig(
-                receiveBytesMax,
-                maxConcurrentStreams,
-                bytes,
-                keepAliveMinNanos,
-                keepAliveIntervalNanos,
-                keepAliveTimeoutNanos,
-                headReadNanos,
-                bodySilenceNanos);
+        return new RpcConfig(receiveBytesMax, maxConcurrentStreams, bytes, pings, headReadNanos, bodySilenceNanos);
     }
 
     public RpcConfig withKeepAlive(long minNanos, long intervalNanos, long timeoutNanos) {
+        Pings other = new Pings(minNanos, intervalNanos, timeoutNanos);
         return new RpcConfig(
-                receiveBytesMax,
-                maxConcurrentStreams,
-                headerBytesMax,
-                minNanos,
-                intervalNanos,
-                timeoutNanos,
-                headReadNanos,
-                bodySilenceNanos);
+                receiveBytesMax, maxConcurrentStreams, headerBytesMax, other, headReadNanos, bodySilenceNanos);
     }
 
     public RpcConfig withHeadRead(long nanos) {
-        return new RpcConfig(
-                receiveBytesMax,
-                maxConcurrentStreams,
-                headerBytesMax,
-                keepAliveMinNanos,
-                keepAliveIntervalNanos,
-                keepAliveTimeoutNanos,
-                nanos,
-                bodySilenceNanos);
+        return new RpcConfig(receiveBytesMax, maxConcurrentStreams, headerBytesMax, pings, nanos, bodySilenceNanos);
     }
 
     public RpcConfig withBodySilence(long nanos) {
-        return new RpcConfig(
-                receiveBytesMax,
-                maxConcurrentStreams,
-                headerBytesMax,
-                keepAliveMinNanos,
-                keepAliveIntervalNanos,
-                keepAliveTimeoutNanos,
-                headReadNanos,
-                nanos);
+        return new RpcConfig(receiveBytesMax, maxConcurrentStreams, headerBytesMax, pings, headReadNanos, nanos);
     }
 
     boolean limitsStreams() {
         return maxConcurrentStreams != 0 && maxConcurrentStreams != STREAMS_UNLIMITED;
-    }
-
-    boolean pings() {
-        return keepAliveIntervalNanos > 0 && keepAliveTimeoutNanos > 0;
     }
 }

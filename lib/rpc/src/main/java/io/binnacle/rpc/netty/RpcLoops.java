@@ -85,7 +85,7 @@ public final class RpcLoops implements AutoCloseable {
         BufferBudget buffers = BufferBudget.ofProcess();
         List<NettyLoop> loops = new ArrayList<>();
         for (EventExecutor executor : group) {
-            loops.add(new NettyLoop(loops.size(), count, (EventLoop) executor, failures));
+            loops.add(new NettyLoop(loops.size(), (EventLoop) executor, failures));
         }
         return new RpcLoops(epoll, group, List.copyOf(loops), buffers);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.rpc.TlsSettings;
@@ -20,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,10 @@ class AuthorityReloadTest {
     private final Path folder;
     private final Path file;
     private final List<String> warnings = new CopyOnWriteArrayList<>();
-    private final RpcLoops loops = RpcLoops.start(1, "reload-loop", failure -> warnings.add("failure: " + failure));
+
+    @AutoClose
+    private final TestServer server = new TestServer();
+
     private final Made old = make("ca", P256, null);
     private final Made next = make("ca", P256, null);
     private final Authorities authorities;
@@ -44,36 +48,17 @@ class AuthorityReloadTest {
         this.authorities = Authorities.in(file, warnings::add);
     }
 
-    @AfterEach
-    void stop() {
-        loops.close();
-    }
-
     private static Made make(String name, String curve, @Nullable Made issuer) throws GeneralSecurityException {
         return TlsFixtures.certificate(new Subject("", name, List.of(), issuer == null, List.of()), curve, issuer);
     }
 
-    private RpcServer serve(String curve) throws Exception {
-        Made own = make("server", curve, old);
-        TlsSettings settings = new TlsSettings(
-                Files.writeString(folder.resolve("tls.crt"), own.certificatePem()),
-                Files.writeString(folder.resolve("tls.key"), own.keyPem()),
-                true,
-                authorities,
-                null,
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                List.of("TLSv1.2", "TLSv1.3"),
-                List.of(),
-                false);
-        return TestServer.serve(RpcServer.builder(loops)
-                .http(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("served")))
-                .encryption(new TlsEncryption(settings, TestServer.NO_NAMES, (remote, name, chain, why) -> {})));
+    private void serve(String curve) throws Exception {
+        TlsSettings settings = TlsFixtures.serving(make("server", curve, old), folder, true, authorities);
+        HttpHandler http = exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("served"));
+        server.serve(server.builder().http(http), settings, refusal -> {});
     }
 
-    private static boolean served(SSLContext client, RpcServer server, String version) {
+    private boolean served(SSLContext client, String version) {
         try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket("localhost", server.port())) {
             socket.setSoTimeout(30_000);
             socket.setEnabledProtocols(new String[] {version});
@@ -95,18 +80,17 @@ class AuthorityReloadTest {
     void anAddedAuthorityCountsAndNoSessionOutlivesARemovedOne(String curve, String version) throws Exception {
         SSLContext veteran = TlsFixtures.client(make("veteran", P256, old), Trust.everybody());
         SSLContext newcomer = TlsFixtures.client(make("newcomer", P256, next), Trust.everybody());
-        try (RpcServer server = serve(curve)) {
-            assertThat(served(newcomer, server, version)).isFalse();
+        serve(curve);
+        assertThat(served(newcomer, version)).isFalse();
 
-            rewrite(old.certificatePem() + next.certificatePem());
-            for (SSLContext client : List.of(veteran, veteran, newcomer)) {
-                assertThat(served(client, server, version)).isTrue();
-            }
-
-            rewrite(next.certificatePem());
-            assertThat(served(veteran, server, version)).isFalse();
-            assertThat(served(newcomer, server, version)).isTrue();
+        rewrite(old.certificatePem() + next.certificatePem());
+        for (SSLContext client : List.of(veteran, veteran, newcomer)) {
+            assertThat(served(client, version)).isTrue();
         }
+
+        rewrite(next.certificatePem());
+        assertThat(served(veteran, version)).isFalse();
+        assertThat(served(newcomer, version)).isTrue();
         assertThat(warnings).isEmpty();
     }
 
@@ -145,9 +129,8 @@ class AuthorityReloadTest {
     @Test
     void aClientWithAnUncommonKeyIsServedAtItsSecondAttempt() throws Exception {
         SSLContext client = TlsFixtures.client(make("long", "secp521r1", old), Trust.everybody());
-        try (RpcServer server = serve(P256)) {
-            assertThat(served(client, server, "TLSv1.3")).isFalse();
-            assertThat(served(client, server, "TLSv1.3")).isTrue();
-        }
+        serve(P256);
+        assertThat(served(client, "TLSv1.3")).isFalse();
+        assertThat(served(client, "TLSv1.3")).isTrue();
     }
 }

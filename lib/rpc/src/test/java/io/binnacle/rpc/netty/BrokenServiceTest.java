@@ -19,13 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An exception thrown by a service fails only the call it was thrown for. */
 class BrokenServiceTest {
+
+    @AutoClose
+    private final TestServer server = new TestServer();
 
     /** The places where service code is invoked. */
     @SuppressWarnings("ImmutableEnumChecker") // the handlers have no state
@@ -94,39 +97,31 @@ class BrokenServiceTest {
         }
     }
 
-    private static void withServer(Consumer<RequestFailure> reported, Asked asked, RpcMethod... methods)
-            throws Exception {
-        List<Throwable> failures;
-        try (TestServer server = new TestServer(methods);
-                RawClient client = RawClient.open(server.port())) {
-            asked.by(client);
-            failures = new ArrayList<>(server.failures);
-            server.failures.clear();
-        }
-        assertThat(failures).isNotEmpty().allSatisfy(each -> reported.accept((RequestFailure) each));
-    }
+    /** Takes the failures that the server has reported. Any later one fails the test. */
+    private List<RequestFailure> reported() {
 
-    private interface Asked {
-        void by(RawClient client) throws Exception;
+        List<RequestFailure> failures =
+                server.failures.stream().map(RequestFailure.class::cast).toList();
+        server.failures.clear();
+        return failures;
     }
 
     @ParameterizedTest
     @EnumSource
     void aCallWhoseServiceThrowsEndsWithInternalAndOthersAreAnswered(Place place) throws Exception {
         CallKind kind = place == Place.HALF_CLOSE ? CallKind.CLIENT_STREAM : CallKind.UNARY;
-        withServer(
-                failure -> assertThat(failure.path()).isEqualTo("/test.Test/Broken"),
-                client -> {
-                    client.call(1, "/test.Test/Broken", 3);
-                    RawClient.Answer broken = client.answer(1);
-                    assertThat(broken.trailers().isEmpty() ? broken.headers() : broken.trailers())
-                            .containsEntry("grpc-status", "13");
+        RawClient client = server.serve(ECHO, new RpcMethod("test.Test", "Broken", kind, place.handler))
+                .client();
+        client.call(1, "/test.Test/Broken", 3);
+        RawClient.Answer broken = client.answer(1);
+        assertThat(broken.trailers().isEmpty() ? broken.headers() : broken.trailers())
+                .containsEntry("grpc-status", "13");
 
-                    client.call(3, "/test.Test/Echo", 3);
-                    assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
-                },
-                ECHO,
-                new RpcMethod("test.Test", "Broken", kind, place.handler));
+        client.call(3, "/test.Test/Echo", 3);
+        assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+        assertThat(reported())
+                .isNotEmpty()
+                .allSatisfy(failure -> assertThat(failure.path()).isEqualTo("/test.Test/Broken"));
     }
 
     @Test
@@ -142,17 +137,15 @@ class BrokenServiceTest {
                 throw new IllegalStateException("broken");
             }
         });
-        withServer(
-                failure -> assertThat(failure).hasRootCauseMessage("broken"),
-                client -> {
-                    client.call(1, "/test.Test/Waits", 3);
-                    client.cancel(1);
-                    client.call(3, "/test.Test/Echo", 3);
-                    assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
-                    assertThat(heard.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
-                },
-                ECHO,
-                waits);
+        RawClient client = server.serve(ECHO, waits).client();
+        client.call(1, "/test.Test/Waits", 3);
+        client.cancel(1);
+        client.call(3, "/test.Test/Echo", 3);
+        assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+        assertThat(heard.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
+        assertThat(reported())
+                .isNotEmpty()
+                .allSatisfy(failure -> assertThat(failure).hasRootCauseMessage("broken"));
     }
 
     @Test
@@ -171,19 +164,17 @@ class BrokenServiceTest {
             @Override
             public void cancelled(Status why) {}
         });
-        withServer(
-                failure -> assertThat(failure).hasRootCauseMessage("broken"),
-                client -> {
-                    client.call(1, "/test.Test/Flood", 3);
-                    client.widen(0, 4 << 20);
-                    client.widen(1, 4 << 20);
-                    assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "13");
+        RawClient client = server.serve(ECHO, flood).client();
+        client.call(1, "/test.Test/Flood", 3);
+        client.widen(0, 4 << 20);
+        client.widen(1, 4 << 20);
+        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "13");
 
-                    client.call(3, "/test.Test/Echo", 3);
-                    assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
-                },
-                ECHO,
-                flood);
+        client.call(3, "/test.Test/Echo", 3);
+        assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+        assertThat(reported())
+                .isNotEmpty()
+                .allSatisfy(failure -> assertThat(failure).hasRootCauseMessage("broken"));
     }
 
     @Test
@@ -197,24 +188,22 @@ class BrokenServiceTest {
                     throw new IllegalStateException("broken");
                 })
                 .build();
-        try (TestServer server = new TestServer(routes)) {
-            for (String path : new String[] {"/handler", "/body", "/task"}) {
-                assertThat(get(server, path)).as(path).startsWith("HTTP/1.1 500 Internal Server Error\r\n");
-            }
-            assertThat(get(server, "/started")).doesNotContain("\r\n0\r\n\r\n"); // truncated response
-            assertThat(get(server, "/other")).startsWith("HTTP/1.1 200 OK\r\n");
-            assertThat(server.failures)
-                    .extracting(each -> ((RequestFailure) each).path())
-                    .containsExactly("/handler", "/body", "/task", "/started");
-            server.failures.clear();
+        server.serve(routes);
+
+        for (String path : new String[] {"/handler", "/body", "/task"}) {
+            assertThat(get(path)).as(path).startsWith("HTTP/1.1 500 Internal Server Error\r\n");
         }
+        assertThat(get("/started")).doesNotContain("\r\n0\r\n\r\n"); // truncated response
+        assertThat(get("/other")).startsWith("HTTP/1.1 200 OK\r\n");
+        assertThat(reported())
+                .extracting(RequestFailure::path)
+                .containsExactly("/handler", "/body", "/task", "/started");
     }
 
-    private static String get(TestServer server, String path) throws IOException {
-        try (HttpConversation talk = new HttpConversation(server)) {
-            return talk.send("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
-                    .rest();
-        }
+    private String get(String path) throws IOException {
+        return server.talk()
+                .send("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
+                .rest();
     }
 
     @Test

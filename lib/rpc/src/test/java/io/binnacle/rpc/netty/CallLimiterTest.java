@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,9 @@ class CallLimiterTest {
 
     private final BlockingQueue<HttpExchange> arrived = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> outcomes = new LinkedBlockingQueue<>();
+
+    @AutoClose
+    private final TestServer server = new TestServer();
 
     private HttpClientCall open(NettyHttpClient client, TestServer server, int port, String path) {
         Collected answer = new Collected();
@@ -31,26 +35,26 @@ class CallLimiterTest {
 
     @Test
     void requestsBeyondTheLimitWaitInOrderHoweverTheEarlierOnesEnd() throws IOException, InterruptedException {
-        try (TestServer server = new TestServer(arrived::add)) {
-            NettyLoop loop = server.loops.at(0);
-            NettyHttpClient client = new NettyHttpClient(server.loops, null, null, 1);
-            List<HttpClientCall> calls = new ArrayList<>();
-            for (int at = 0; at < 5; at++) calls.add(open(client, server, server.port(), "/" + at));
-            loop.execute(calls.get(2)::abort);
-            open(client, server, 66_000, "/other");
-            assertThat(outcomes.take()).as("another server has its own turns").isEqualTo("/other failed");
+        server.serve(arrived::add);
 
-            HttpExchange first = arrived.take();
-            assertThat(server.server.connectionCount()).isEqualTo(1);
-            loop.execute(() -> first.respond(204, Metadata.EMPTY, Bytes.EMPTY));
-            assertThat(outcomes.take()).isEqualTo("/0");
-            HttpExchange second = arrived.take();
-            assertThat(second.remoteAddress()).isEqualTo(first.remoteAddress());
-            loop.execute(second::abort);
-            assertThat(outcomes.take()).isEqualTo("/1 failed");
-            assertThat(arrived.take().path()).isEqualTo("/3");
-            loop.execute(calls.get(3)::abort);
-            assertThat(arrived.take().path()).isEqualTo("/4");
-        }
+        NettyLoop loop = server.loops.at(0);
+        NettyHttpClient client = new NettyHttpClient(server.loops, null, null, 1);
+        List<HttpClientCall> calls = new ArrayList<>();
+        for (int at = 0; at < 5; at++) calls.add(open(client, server, server.port(), "/" + at));
+        loop.execute(calls.get(2)::abort);
+        open(client, server, 66_000, "/other");
+        assertThat(outcomes.take()).as("another server has its own turns").isEqualTo("/other failed");
+
+        HttpExchange first = arrived.take();
+        assertThat(server.running().connectionCount()).isEqualTo(1);
+        loop.execute(() -> first.respond(204, Metadata.EMPTY, Bytes.EMPTY));
+        assertThat(outcomes.take()).isEqualTo("/0");
+        HttpExchange second = arrived.take();
+        assertThat(second.remoteAddress()).isEqualTo(first.remoteAddress());
+        loop.execute(second::abort);
+        assertThat(outcomes.take()).isEqualTo("/1 failed");
+        assertThat(arrived.take().path()).isEqualTo("/3");
+        loop.execute(calls.get(3)::abort);
+        assertThat(arrived.take().path()).isEqualTo("/4");
     }
 }

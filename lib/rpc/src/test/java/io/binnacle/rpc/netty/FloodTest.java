@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Clients that flood the server do not affect other clients. */
@@ -23,58 +24,53 @@ class FloodTest {
 
     private static final int REFUSED_STREAM = 7;
 
+    @AutoClose
+    private final TestServer server = new TestServer();
+
     @Test
     void aClientThatCancelsAtOnceTimeAndAgainIsToldToGoAndItsOpenCallsEndWell() throws IOException {
-        try (TestServer server = new TestServer(ECHO, NEVER);
-                RawClient client = RawClient.open(server.port())) {
-            client.begin(1, "/test.Test/Echo");
-            for (int at = 0; at <= 200; at++) {
-                client.call(3 + 2 * at, "/test.Test/Never", 3);
-                client.cancel(3 + 2 * at);
-            }
-            assertSentAway(client);
-
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
-            assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
-            assertThat(client.next()).isNull();
+        RawClient client = server.serve(ECHO, NEVER).client();
+        client.begin(1, "/test.Test/Echo");
+        for (int at = 0; at <= 200; at++) {
+            client.call(3 + 2 * at, "/test.Test/Never", 3);
+            client.cancel(3 + 2 * at);
         }
+        assertSentAway(client);
+
+        client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
+        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
+        assertThat(client.next()).isNull();
     }
 
     @Test
     void mistakesThatAreAnsweredWithResetsCountAlike() throws IOException {
-        try (TestServer server = new TestServer(NEVER);
-                RawClient client = RawClient.open(server.port())) {
-            for (int at = 0; at <= 200; at++) {
-                client.call(1 + 2 * at, "/test.Test/Never", 3);
-                client.widen(1 + 2 * at, Integer.MAX_VALUE); // too large
-            }
-            assertSentAway(client);
+        RawClient client = server.serve(NEVER).client();
+        for (int at = 0; at <= 200; at++) {
+            client.call(1 + 2 * at, "/test.Test/Never", 3);
+            client.widen(1 + 2 * at, Integer.MAX_VALUE); // too large
         }
+        assertSentAway(client);
     }
 
     @Test
     void aHalfCloseThatCrossesTheResponseIsNoMistake() throws IOException {
-        try (TestServer server = new TestServer(ECHO);
-                RawClient client = RawClient.open(server.port())) {
-            for (int stream = 1; stream < 1000; stream += 2) {
-                client.begin(stream, "/test.Test/Echo");
-                client.send(RawClient.DATA, 0, stream, RawClient.message(new byte[3]));
-                assertThat(client.answer(stream).trailers()).containsEntry("grpc-status", "0");
-                client.send(RawClient.DATA, RawClient.END_STREAM, stream, new byte[0]);
-            }
+        RawClient client = server.serve(ECHO).client();
+        for (int stream = 1; stream < 1000; stream += 2) {
+            client.begin(stream, "/test.Test/Echo");
+            client.send(RawClient.DATA, 0, stream, RawClient.message(new byte[3]));
+            assertThat(client.answer(stream).trailers()).containsEntry("grpc-status", "0");
+            client.send(RawClient.DATA, RawClient.END_STREAM, stream, new byte[0]);
         }
     }
 
     @Test
     void dataAfterAHalfCloseIsAMistake() throws IOException {
-        try (TestServer server = new TestServer(NEVER);
-                RawClient client = RawClient.open(server.port())) {
-            for (int at = 0; at <= 200; at++) {
-                client.call(1 + 2 * at, "/test.Test/Never", 3);
-                client.send(RawClient.DATA, 0, 1 + 2 * at, new byte[1]);
-            }
-            assertSentAway(client);
+        RawClient client = server.serve(NEVER).client();
+        for (int at = 0; at <= 200; at++) {
+            client.call(1 + 2 * at, "/test.Test/Never", 3);
+            client.send(RawClient.DATA, 0, 1 + 2 * at, new byte[1]);
         }
+        assertSentAway(client);
     }
 
     private static void assertSentAway(RawClient client) throws IOException {
@@ -90,16 +86,14 @@ class FloodTest {
                 "Stream",
                 CallKind.SERVER_STREAM,
                 TestServer.onMessage((call, unused) -> call.sendHeaders()));
-        try (TestServer server = new TestServer(ECHO, stream);
-                RawClient client = RawClient.open(server.port())) {
-            for (int at = 0; at < 500; at++) {
-                client.call(1 + 2 * at, "/test.Test/Stream", 3);
-                client.headers(client.next(RawClient.HEADERS));
-                client.cancel(1 + 2 * at);
-            }
-            client.call(1001, "/test.Test/Echo", 3);
-            assertThat(client.answer(1001).trailers()).containsEntry("grpc-status", "0");
+        RawClient client = server.serve(ECHO, stream).client();
+        for (int at = 0; at < 500; at++) {
+            client.call(1 + 2 * at, "/test.Test/Stream", 3);
+            client.headers(client.next(RawClient.HEADERS));
+            client.cancel(1 + 2 * at);
         }
+        client.call(1001, "/test.Test/Echo", 3);
+        assertThat(client.answer(1001).trailers()).containsEntry("grpc-status", "0");
     }
 
     @Test
@@ -117,28 +111,26 @@ class FloodTest {
                     }
                 })));
         RpcConfig one = RpcConfig.defaults().withMaxConcurrentStreams(1);
-        try (TestServer server = new TestServer(one, exchange -> exchange.abort(), ECHO, aside);
-                RawClient client = RawClient.open(server.port())) {
-            client.call(1, "/test.Test/Aside", 3);
-            client.flush();
-            assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
-            client.cancel(1);
-            client.call(3, "/test.Test/Echo", 3);
-            RawClient.Frame refusal = client.next(RawClient.RST_STREAM);
-            assertThat(refusal.stream()).isEqualTo(3);
-            assertThat(refusal.payload()[3]).isEqualTo((byte) REFUSED_STREAM);
+        RawClient client = server.serve(one, ECHO, aside).client();
+        client.call(1, "/test.Test/Aside", 3);
+        client.flush();
+        assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+        client.cancel(1);
+        client.call(3, "/test.Test/Echo", 3);
+        RawClient.Frame refusal = client.next(RawClient.RST_STREAM);
+        assertThat(refusal.stream()).isEqualTo(3);
+        assertThat(refusal.payload()[3]).isEqualTo((byte) REFUSED_STREAM);
 
-            goOn.countDown();
-            int stream = 5;
-            RawClient.Frame answer = null; // the pending work finishes soon
-            while (answer == null || answer.type() == RawClient.RST_STREAM) {
-                client.call(stream, "/test.Test/Echo", 3);
-                answer = client.must();
-                while (answer.stream() != stream) answer = client.must();
-                stream += 2;
-            }
-            assertThat(answer.type()).isEqualTo(RawClient.HEADERS);
+        goOn.countDown();
+        int stream = 5;
+        RawClient.Frame answer = null; // the pending work finishes soon
+        while (answer == null || answer.type() == RawClient.RST_STREAM) {
+            client.call(stream, "/test.Test/Echo", 3);
+            answer = client.must();
+            while (answer.stream() != stream) answer = client.must();
+            stream += 2;
         }
+        assertThat(answer.type()).isEqualTo(RawClient.HEADERS);
     }
 
     @Test
@@ -158,15 +150,13 @@ class FloodTest {
             });
             call.finish(Status.OK);
         });
-        try (TestServer server = new TestServer(huge);
-                RawClient client = RawClient.open(server.port())) {
-            client.call(1, "/test.Test/Huge", 3);
-            assertThat(client.answer(1).headers())
-                    .containsEntry("grpc-status", Integer.toString(Code.RESOURCE_EXHAUSTED.number()))
-                    .containsEntry(
-                            "grpc-message", "grpc: trying to send message larger than max (5368709120 vs. 2147483647)");
-            assertThat(closed).isTrue();
-        }
+        RawClient client = server.serve(huge).client();
+        client.call(1, "/test.Test/Huge", 3);
+        assertThat(client.answer(1).headers())
+                .containsEntry("grpc-status", Integer.toString(Code.RESOURCE_EXHAUSTED.number()))
+                .containsEntry(
+                        "grpc-message", "grpc: trying to send message larger than max (5368709120 vs. 2147483647)");
+        assertThat(closed).isTrue();
     }
 
     @Test
@@ -199,15 +189,13 @@ class FloodTest {
             begun.incrementAndGet();
             return NEVER.handler().start(call);
         });
-        try (TestServer server = new TestServer(counted);
-                RawClient client = RawClient.open(server.port())) {
-            byte[] head = RawClient.grpcHeaders("/test.Test/Counted");
-            for (int stream = 1; stream < 4000; stream += 2) { // fits in a single read
-                client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
-                client.cancel(stream);
-            }
-            client.next(RawClient.GOAWAY);
-            assertThat(begun.get()).isEqualTo(201);
+        RawClient client = server.serve(counted).client();
+        byte[] head = RawClient.grpcHeaders("/test.Test/Counted");
+        for (int stream = 1; stream < 4000; stream += 2) { // fits in a single read
+            client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
+            client.cancel(stream);
         }
+        client.next(RawClient.GOAWAY);
+        assertThat(begun.get()).isEqualTo(201);
     }
 }

@@ -7,6 +7,7 @@ import io.binnacle.base.Seed;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
@@ -18,6 +19,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
@@ -70,13 +72,14 @@ class FrameFuzzTest {
             return true;
         });
         RpcConfig config = RpcConfig.defaults().withReceiveBytesMax(100_000).withHeaderBytesMax(8192);
-        try (TestServer server = new TestServer(
-                config,
-                HttpRoutes.builder(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY))
-                        .build(),
+        List<RpcMethod> methods = List.of(
                 new RpcMethod("t.T", "Echo", CallKind.UNARY, FrameFuzzTest::receive),
                 new RpcMethod("t.T", "Stream", CallKind.SERVER_STREAM, FrameFuzzTest::receive),
-                new RpcMethod("t.T", "Bidi", CallKind.BIDI, FrameFuzzTest::receive))) {
+                new RpcMethod("t.T", "Bidi", CallKind.BIDI, FrameFuzzTest::receive));
+        HttpHandler http = HttpRoutes.builder(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY))
+                .build();
+        try (TestServer server = new TestServer()) {
+            server.serve(server.builder().config(config).http(http).methods(methods));
             for (int done = 0; done < count; done += FRAMES_PER_CONNECTION) {
                 session(server.port(), random);
                 if (done % 5000 == 0) alive(server.port());

@@ -11,9 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class GiveWayTest {
+
+    @AutoClose
+    private final TestServer server = new TestServer();
 
     @Test
     void longStepsRunInOrderLetOtherWorkPassAndSurviveAFailure() throws Exception {
@@ -71,12 +75,9 @@ class GiveWayTest {
             backlogs.add(call.loop().hasBacklog());
             call.reply(Bytes.of(new byte[600_000]));
         });
-        try (TestServer server = new TestServer(large);
-                RawClient client = RawClient.open(server.port())) {
-            for (int stream = 1; stream <= 5; stream += 2) client.call(stream, "/test.Test/Large", 1);
-            client.flush();
-            assertThat(List.of(backlogs.take(), backlogs.take(), backlogs.take()))
-                    .containsExactly(false, false, true);
-        }
+        RawClient client = server.serve(large).client();
+        for (int stream = 1; stream <= 5; stream += 2) client.call(stream, "/test.Test/Large", 1);
+        client.flush();
+        assertThat(List.of(backlogs.take(), backlogs.take(), backlogs.take())).containsExactly(false, false, true);
     }
 }

@@ -14,6 +14,7 @@ import io.binnacle.rpc.Status;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Replays recorded gRPC exchanges against a service that returns the recorded responses. */
@@ -43,7 +45,7 @@ class GrpcWireTest {
         }
         byte[] body = HEX.parseHex(answer.path("hex").asText(""));
         for (int at = 0; at < body.length; ) {
-            int length = java.nio.ByteBuffer.wrap(body).getInt(at + 1);
+            int length = ByteBuffer.wrap(body).getInt(at + 1);
             call.send(Bytes.of(body, at + 5, length));
             at += 5 + length;
         }
@@ -55,28 +57,30 @@ class GrpcWireTest {
         return recorded.start(call);
     };
 
+    @AutoClose
+    private final TestServer server = new TestServer();
+
     @Test
     void everyRecordedHttp2StepIsAnsweredAlike() throws IOException {
         ObjectMapper json = new ObjectMapper();
         RpcConfig config = RpcConfig.defaults().withReceiveBytesMax(2097152);
         int steps = 0;
         List<String> wrong = new ArrayList<>();
-        try (TestServer server = new TestServer(
+        server.serve(
                 config,
-                exchange -> exchange.abort(),
                 new RpcMethod("etcdserverpb.KV", "Range", CallKind.UNARY, recorded),
                 new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, recorded),
                 new RpcMethod("etcdserverpb.KV", "RangeStream", CallKind.SERVER_STREAM, recorded),
                 new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, recordedStream),
-                new RpcMethod("etcdserverpb.Lease", "LeaseKeepAlive", CallKind.BIDI, recordedStream))) {
-            for (String line : Files.readAllLines(SharedFolder.file("golden/api/grpc-wire.jsonl"))) {
-                JsonNode step = json.readTree(line);
-                if (!step.has("http2")) continue;
-                current = step;
-                steps++;
-                String difference = compare(step.get("answer"), exchange(server.port(), step.get("http2")));
-                if (!difference.isEmpty()) wrong.add(step.get("http2") + "\n   " + difference);
-            }
+                new RpcMethod("etcdserverpb.Lease", "LeaseKeepAlive", CallKind.BIDI, recordedStream));
+
+        for (String line : Files.readAllLines(SharedFolder.file("golden/api/grpc-wire.jsonl"))) {
+            JsonNode step = json.readTree(line);
+            if (!step.has("http2")) continue;
+            current = step;
+            steps++;
+            String difference = compare(step.get("answer"), exchange(server.port(), step.get("http2")));
+            if (!difference.isEmpty()) wrong.add(step.get("http2") + "\n   " + difference);
         }
         assertThat(wrong).isEmpty();
         assertThat(steps).isGreaterThan(50);
@@ -143,12 +147,11 @@ class GrpcWireTest {
     private static byte[] plain(byte[] body) throws IOException {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         for (int at = 0; at < body.length; ) {
-            int length = java.nio.ByteBuffer.wrap(body).getInt(at + 1);
+            int length = ByteBuffer.wrap(body).getInt(at + 1);
             byte[] message = java.util.Arrays.copyOfRange(body, at + 5, at + 5 + length);
             if (body[at] == 1) message = new GZIPInputStream(new ByteArrayInputStream(message)).readAllBytes();
             shown.write(body[at]);
-            shown.writeBytes(
-                    java.nio.ByteBuffer.allocate(4).putInt(message.length).array());
+            shown.writeBytes(ByteBuffer.allocate(4).putInt(message.length).array());
             shown.writeBytes(message);
             at += 5 + length;
         }

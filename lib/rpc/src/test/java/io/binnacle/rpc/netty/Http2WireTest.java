@@ -12,25 +12,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Checks connection-level behaviour against recordings: settings, pings and GOAWAY. */
 class Http2WireTest {
 
-    private static String firstFrames(RpcConfig config) throws IOException {
-        try (TestServer server = new TestServer(config, exchange -> exchange.abort(), ECHO);
-                RawClient client = new RawClient(server.port())) {
-            client.bytes(RawClient.PREFACE.getBytes(StandardCharsets.US_ASCII));
-            client.send(RawClient.SETTINGS, 0, 0);
-            client.send(RawClient.PING, 0, 0, new byte[8]);
-            RawClient.Frame settings = client.next(RawClient.SETTINGS);
-            RawClient.Frame second = client.must();
-            RawClient.Frame third = client.must();
-            assertThat(second.type()).isEqualTo(RawClient.SETTINGS);
-            assertThat(second.flags()).isEqualTo(RawClient.ACK);
-            assertThat(third.type()).isEqualTo(RawClient.PING); // no frames in between
-            return HexFormat.of().formatHex(settings.payload());
-        }
+    @AutoClose
+    private final TestServer server = new TestServer();
+
+    private String firstFrames(RpcConfig config) throws IOException {
+        server.serve(config, ECHO);
+        RawClient client = server.own(new RawClient(server.port()));
+        client.bytes(RawClient.PREFACE.getBytes(StandardCharsets.US_ASCII));
+        client.send(RawClient.SETTINGS, 0, 0);
+        client.send(RawClient.PING, 0, 0, new byte[8]);
+        RawClient.Frame settings = client.next(RawClient.SETTINGS);
+        RawClient.Frame second = client.must();
+        RawClient.Frame third = client.must();
+        assertThat(second.type()).isEqualTo(RawClient.SETTINGS);
+        assertThat(second.flags()).isEqualTo(RawClient.ACK);
+        assertThat(third.type()).isEqualTo(RawClient.PING); // no frames in between
+        return HexFormat.of().formatHex(settings.payload());
     }
 
     @Test
@@ -47,114 +50,99 @@ class Http2WireTest {
         RpcConfig config = RpcConfig.defaults()
                 .withKeepAlive(
                         TimeUnit.MILLISECONDS.toNanos(10), TimeUnit.HOURS.toNanos(2), TimeUnit.SECONDS.toNanos(20));
-        try (TestServer server = new TestServer(config, exchange -> exchange.abort(), ECHO);
-                RawClient client = RawClient.open(server.port())) {
-            for (int ping = 0; ping < 6; ping++) client.send(RawClient.PING, 0, 0, new byte[8]);
-            client.flush();
+        RawClient client = server.serve(config, ECHO).client();
+        for (int ping = 0; ping < 6; ping++) client.send(RawClient.PING, 0, 0, new byte[8]);
+        client.flush();
 
-            int acknowledged = 0;
-            RawClient.Frame frame = client.must();
-            while (frame.type() == RawClient.PING) {
-                acknowledged++;
-                frame = client.must();
-            }
-            assertThat(frame.type()).isEqualTo(RawClient.GOAWAY);
-            assertThat(HexFormat.of().formatHex(frame.payload()))
-                    .isEqualTo("000000000000000b"
-                            + HexFormat.of().formatHex("too_many_pings".getBytes(StandardCharsets.US_ASCII)));
-            assertThat(acknowledged).isEqualTo(4);
-            RawClient.Frame last = client.next();
-            while (last != null) last = client.next(); // then the connection closes
+        int acknowledged = 0;
+        RawClient.Frame frame = client.must();
+        while (frame.type() == RawClient.PING) {
+            acknowledged++;
+            frame = client.must();
         }
+        assertThat(frame.type()).isEqualTo(RawClient.GOAWAY);
+        assertThat(HexFormat.of().formatHex(frame.payload()))
+                .isEqualTo("000000000000000b"
+                        + HexFormat.of().formatHex("too_many_pings".getBytes(StandardCharsets.US_ASCII)));
+        assertThat(acknowledged).isEqualTo(4);
+        RawClient.Frame last = client.next();
+        while (last != null) last = client.next(); // then the connection closes
     }
 
     @Test
     void aSilentClientIsPingedAndThenClosedWithoutGoAway() throws IOException {
         RpcConfig config = RpcConfig.defaults()
                 .withKeepAlive(0, TimeUnit.MILLISECONDS.toNanos(100), TimeUnit.MILLISECONDS.toNanos(100));
-        try (TestServer server = new TestServer(config, exchange -> exchange.abort(), ECHO);
-                RawClient client = RawClient.open(server.port())) {
-            RawClient.Frame ping = client.must();
-            assertThat(ping.type()).isEqualTo(RawClient.PING);
-            assertThat(ping.payload()).containsOnly(0);
-            assertThat(client.next()).isNull();
-        }
+        RawClient client = server.serve(config, ECHO).client();
+        RawClient.Frame ping = client.must();
+        assertThat(ping.type()).isEqualTo(RawClient.PING);
+        assertThat(ping.payload()).containsOnly(0);
+        assertThat(client.next()).isNull();
     }
 
     @Test
     void gracefulShutdownLetsOpenCallsEndAndStopsAtTheDeadline() throws IOException {
-        try (TestServer server = new TestServer(ECHO, NEVER);
-                RawClient client = RawClient.open(server.port())) {
-            client.begin(1, "/test.Test/Echo");
-            client.begin(3, "/test.Test/Never");
-            client.send(RawClient.PING, 0, 0, new byte[8]);
-            client.next(RawClient.PING);
+        RawClient client = server.serve(ECHO, NEVER).client();
+        client.begin(1, "/test.Test/Echo");
+        client.begin(3, "/test.Test/Never");
+        client.ping();
 
-            CompletableFuture<Void> gone = server.server.shutdownGracefully(TimeUnit.SECONDS.toNanos(1));
-            RawClient.Frame first = client.next(RawClient.GOAWAY);
-            assertThat(HexFormat.of().formatHex(first.payload())).isEqualTo("7fffffff00000000");
-            RawClient.Frame ping = client.next(RawClient.PING);
-            client.send(RawClient.PING, RawClient.ACK, 0, ping.payload());
-            RawClient.Frame second = client.next(RawClient.GOAWAY);
-            assertThat(HexFormat.of().formatHex(second.payload())).isEqualTo("0000000300000000");
+        CompletableFuture<Void> gone = server.running().shutdownGracefully(TimeUnit.SECONDS.toNanos(1));
+        RawClient.Frame first = client.next(RawClient.GOAWAY);
+        assertThat(HexFormat.of().formatHex(first.payload())).isEqualTo("7fffffff00000000");
+        RawClient.Frame ping = client.next(RawClient.PING);
+        client.send(RawClient.PING, RawClient.ACK, 0, ping.payload());
+        RawClient.Frame second = client.next(RawClient.GOAWAY);
+        assertThat(HexFormat.of().formatHex(second.payload())).isEqualTo("0000000300000000");
 
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
-            assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
-            assertThat(client.answer(3).headers()).containsEntry("grpc-status", "14");
-            gone.join();
-        }
+        client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
+        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
+        assertThat(client.answer(3).headers()).containsEntry("grpc-status", "14");
+        gone.join();
     }
 
     @Test
     void aDrainedConnectionStillReadsUntilItsClientHasHadTimeToClose() throws IOException {
-        try (TestServer server = new TestServer(ECHO);
-                RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.PING, 0, 0, new byte[8]);
-            client.next(RawClient.PING);
-            CompletableFuture<Void> gone = server.server.shutdownGracefully(TimeUnit.MINUTES.toNanos(10));
-            client.send(
-                    RawClient.PING,
-                    RawClient.ACK,
-                    0,
-                    client.next(RawClient.PING).payload());
-            client.next(RawClient.GOAWAY);
+        RawClient client = server.serve(ECHO).client();
+        client.ping();
+        CompletableFuture<Void> gone = server.running().shutdownGracefully(TimeUnit.MINUTES.toNanos(10));
+        client.send(
+                RawClient.PING, RawClient.ACK, 0, client.next(RawClient.PING).payload());
+        client.next(RawClient.GOAWAY);
 
-            client.send(RawClient.PING, 0, 0, new byte[8]);
-            assertThat(client.next()).extracting(RawClient.Frame::type).isEqualTo(RawClient.PING);
-            assertThat(client.next()).isNull();
-            gone.join();
-        }
+        client.send(RawClient.PING, 0, 0, new byte[8]);
+        assertThat(client.next()).extracting(RawClient.Frame::type).isEqualTo(RawClient.PING);
+        assertThat(client.next()).isNull();
+        gone.join();
     }
 
     @Test
     void anythingButTheTwoProtocolsIsClosedWithoutAByte() throws IOException {
-        try (TestServer server = new TestServer(ECHO)) {
-            for (String sent : new String[] {
-                "hello world\r\n\r\n",
-                "\u0016\u0003\u0001\u0000\u0005hello",
-                "GET /x\r\n",
-                "PRI * HTTP/2.0\r\n\r\nXX\r\n\r\n"
-            }) {
-                try (RawClient client = new RawClient(server.port())) {
-                    client.bytes(sent.getBytes(StandardCharsets.ISO_8859_1));
-                    assertThat(client.next()).as(sent).isNull();
-                }
+        server.serve(ECHO);
+
+        for (String sent : new String[] {
+            "hello world\r\n\r\n",
+            "\u0016\u0003\u0001\u0000\u0005hello",
+            "GET /x\r\n",
+            "PRI * HTTP/2.0\r\n\r\nXX\r\n\r\n"
+        }) {
+            try (RawClient client = new RawClient(server.port())) {
+                client.bytes(sent.getBytes(StandardCharsets.ISO_8859_1));
+                assertThat(client.next()).as(sent).isNull();
             }
         }
     }
 
     @Test
     void callsBeyondTheLimitAreRefused() throws IOException {
-        try (TestServer server = new TestServer(
-                        RpcConfig.defaults().withMaxConcurrentStreams(2), exchange -> exchange.abort(), NEVER);
-                RawClient client = RawClient.open(server.port())) {
-            for (int stream = 1; stream <= 5; stream += 2) {
-                client.begin(stream, "/test.Test/Never");
-            }
-            RawClient.Frame reset = client.next(RawClient.RST_STREAM);
-            assertThat(reset.stream()).isEqualTo(5);
-            assertThat(reset.payload()).containsExactly(0, 0, 0, 7);
+        RawClient client = server.serve(RpcConfig.defaults().withMaxConcurrentStreams(2), NEVER)
+                .client();
+        for (int stream = 1; stream <= 5; stream += 2) {
+            client.begin(stream, "/test.Test/Never");
         }
+        RawClient.Frame reset = client.next(RawClient.RST_STREAM);
+        assertThat(reset.stream()).isEqualTo(5);
+        assertThat(reset.payload()).containsExactly(0, 0, 0, 7);
     }
 
     @Test
@@ -171,100 +159,71 @@ class Http2WireTest {
                         (call.deadlineNanos() == Long.MAX_VALUE ? cancelled : late).complete(why);
                     }
                 });
-        try (TestServer server = new TestServer(waits);
-                RawClient client = RawClient.open(server.port())) {
-            client.begin(1, "/test.Test/Waits", "grpc-timeout", "50m");
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
-            client.begin(3, "/test.Test/Waits");
-            client.flush();
-            long before = System.nanoTime();
-            assertThat(client.answer(1).headers())
-                    .containsEntry("grpc-status", "4")
-                    .containsEntry("grpc-message", "context deadline exceeded");
-            assertThat(System.nanoTime() - before).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(30));
-            assertThat(late.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.DEADLINE);
+        RawClient client = server.serve(waits).client();
+        client.begin(1, "/test.Test/Waits", "grpc-timeout", "50m");
+        client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
+        client.begin(3, "/test.Test/Waits");
+        client.flush();
+        long before = System.nanoTime();
+        assertThat(client.answer(1).headers())
+                .containsEntry("grpc-status", "4")
+                .containsEntry("grpc-message", "context deadline exceeded");
+        assertThat(System.nanoTime() - before).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(30));
+        assertThat(late.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.DEADLINE);
 
-            client.cancel(3);
-            client.flush();
-            assertThat(cancelled.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
-        }
+        client.cancel(3);
+        client.flush();
+        assertThat(cancelled.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
     }
 
     /** The client sends everything at once, before it can learn that the request was rejected. */
     @Test
     void trailersOfARefusedRequestHarmNobody() throws IOException {
-        try (TestServer server = new TestServer(ECHO)) {
-            try (RawClient client = RawClient.open(server.port())) {
-                int[] streams = {1, 3, 5};
-                String[][] heads = {
-                    {"/test.Test/Nope"},
-                    {"/test.Test/Echo", "grpc-encoding", "x"},
-                    {"/test.Test/Echo", "grpc-timeout", "0m"}
-                };
-                for (int at = 0; at < streams.length; at++) {
-                    String[] more = java.util.Arrays.copyOfRange(heads[at], 1, heads[at].length);
-                    client.begin(streams[at], heads[at][0], more);
-                    client.send(RawClient.DATA, 0, streams[at], RawClient.message(new byte[3]));
-                    client.send(
-                            RawClient.HEADERS,
-                            RawClient.END_HEADERS | RawClient.END_STREAM,
-                            streams[at],
-                            RawClient.block("x", "y"));
-                }
-
-                assertThat(client.answer(1).headers()).containsEntry("grpc-status", "12");
-                assertThat(client.answer(3).headers()).containsEntry("grpc-status", "12");
-                assertThat(client.answer(5).headers()).containsEntry("grpc-status", "4");
-
-                client.call(7, "/test.Test/Echo", 10);
-                assertThat(client.answer(7).trailers()).containsEntry("grpc-status", "0");
-            }
-            assertThat(server.failures).isEmpty();
+        RawClient client = server.serve(ECHO).client();
+        int[] streams = {1, 3, 5};
+        String[][] heads = {
+            {"/test.Test/Nope"}, {"/test.Test/Echo", "grpc-encoding", "x"}, {"/test.Test/Echo", "grpc-timeout", "0m"}
+        };
+        for (int at = 0; at < streams.length; at++) {
+            String[] more = java.util.Arrays.copyOfRange(heads[at], 1, heads[at].length);
+            client.begin(streams[at], heads[at][0], more);
+            client.send(RawClient.DATA, 0, streams[at], RawClient.message(new byte[3]));
+            client.ask(streams[at], RawClient.block("x", "y"));
         }
+
+        assertThat(client.answer(1).headers()).containsEntry("grpc-status", "12");
+        assertThat(client.answer(3).headers()).containsEntry("grpc-status", "12");
+        assertThat(client.answer(5).headers()).containsEntry("grpc-status", "4");
+
+        client.call(7, "/test.Test/Echo", 10);
+        assertThat(client.answer(7).trailers()).containsEntry("grpc-status", "0");
+        assertThat(server.failures).isEmpty();
     }
 
     @Test
     void blanksAroundAValueAreTaken() throws IOException {
-        try (TestServer server = new TestServer(ECHO);
-                RawClient client = RawClient.open(server.port())) {
-            client.begin(1, "/test.Test/Echo", "token", " a\t", "hasleader", " ");
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[10]));
-            assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
-        }
+        RawClient client = server.serve(ECHO).client();
+        client.begin(1, "/test.Test/Echo", "token", " a\t", "hasleader", " ");
+        client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[10]));
+        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
     }
 
     @Test
     void aRequestWithoutABodyIsAnswered() throws IOException {
-        try (TestServer server = new TestServer(ECHO);
-                RawClient client = RawClient.open(server.port())) {
-            client.send(
-                    RawClient.HEADERS,
-                    RawClient.END_HEADERS | RawClient.END_STREAM,
-                    1,
-                    RawClient.block(":method", "GET", ":scheme", "http", ":path", "/health"));
-            client.send(
-                    RawClient.HEADERS,
-                    RawClient.END_HEADERS | RawClient.END_STREAM,
-                    3,
-                    RawClient.grpcHeaders("/test.Test/Nope"));
+        RawClient client = server.serve(ECHO).client();
+        client.ask(1, RawClient.block(":method", "GET", ":scheme", "http", ":path", "/health"));
+        client.ask(3, RawClient.grpcHeaders("/test.Test/Nope"));
 
-            assertThat(client.answer(1).headers()).containsKey(":status");
-            assertThat(client.answer(3).headers()).containsEntry("grpc-status", "12");
-        }
+        assertThat(client.answer(1).headers()).containsKey(":status");
+        assertThat(client.answer(3).headers()).containsEntry("grpc-status", "12");
     }
 
     @Test
     void aPathWithoutItsFirstSlashIsNoMethod() throws IOException {
-        try (TestServer server = new TestServer(ECHO);
-                RawClient client = RawClient.open(server.port())) {
-            client.send(
-                    RawClient.HEADERS,
-                    RawClient.END_HEADERS | RawClient.END_STREAM,
-                    1,
-                    RawClient.grpcHeaders("test.Test/Echo"));
-            assertThat(client.answer(1).headers())
-                    .containsEntry("grpc-status", "12")
-                    .containsEntry("grpc-message", "malformed method name: \"test.Test/Echo\"");
-        }
+        RawClient client = server.serve(ECHO).client();
+        client.ask(1, RawClient.grpcHeaders("test.Test/Echo"));
+        assertThat(client.answer(1).headers())
+                .containsEntry("grpc-status", "12")
+                .containsEntry("grpc-message", "malformed method name: \"test.Test/Echo\"");
     }
 }

@@ -59,12 +59,10 @@ class HttpClientTest {
             .build();
 
     @AutoClose
-    private final TestServer server = new TestServer(routes);
+    private final TestServer server = new TestServer().serve(routes);
 
     private final Loop loop = server.loops.at(0);
     private final NettyHttpClient client = new NettyHttpClient(server.loops, null);
-
-    HttpClientTest() throws IOException {}
 
     private static void echo(HttpExchange exchange) {
         exchange.start(200, Metadata.EMPTY);

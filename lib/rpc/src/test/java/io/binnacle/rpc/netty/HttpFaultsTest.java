@@ -11,6 +11,7 @@ import io.binnacle.rpc.RequestFailure;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A failure in one HTTP/1 request affects only that request; the server keeps serving all others. */
@@ -54,6 +55,9 @@ class HttpFaultsTest {
                             Bytes.utf8("ok")))
             .build();
 
+    @AutoClose
+    private final TestServer server = new TestServer();
+
     private static void broken() {
         throw new IllegalStateException("as the test wants it");
     }
@@ -67,15 +71,14 @@ class HttpFaultsTest {
                 + (method.equals("POST") ? "Content-Length: 3\r\n\r\nabc" : "\r\n");
     }
 
-    private void answers(TestServer server, String path) throws IOException {
-        try (HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(request(path.equals("/body") || path.equals("/chunk") ? "POST" : "GET", path))
-                            .rest())
-                    .as(path)
-                    .startsWith("HTTP/1.1 500 Internal Server Error\r\n")
-                    .contains("connection: close")
-                    .endsWith("\r\n\r\nInternal Server Error\n");
-        }
+    private void answers(String path) throws IOException {
+        HttpConversation talk = server.talk();
+        assertThat(talk.send(request(path.equals("/body") || path.equals("/chunk") ? "POST" : "GET", path))
+                        .rest())
+                .as(path)
+                .startsWith("HTTP/1.1 500 Internal Server Error\r\n")
+                .contains("connection: close")
+                .endsWith("\r\n\r\nInternal Server Error\n");
         assertThat(server.failures.poll())
                 .as(path)
                 .isInstanceOfSatisfying(
@@ -86,38 +89,31 @@ class HttpFaultsTest {
 
     @Test
     void whatIsThrownForARequestIsAnsweredAndHarmsNoOther() throws Exception {
-        try (TestServer server = new TestServer(routes);
-                HttpConversation other = new HttpConversation(server)) {
-            assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
-            for (String path : new String[] {"/throws", "/overflows", "/later", "/timer", "/body", "/chunk", "/held"}) {
-                answers(server, path);
-            }
-            assertThat(told.get(5, TimeUnit.SECONDS))
-                    .as("whoever holds something for the request hears of its end")
-                    .isTrue();
-            assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
+        HttpConversation other = server.serve(routes).talk();
+        assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
+        for (String path : new String[] {"/throws", "/overflows", "/later", "/timer", "/body", "/chunk", "/held"}) {
+            answers(path);
         }
+        assertThat(told.get(5, TimeUnit.SECONDS))
+                .as("whoever holds something for the request hears of its end")
+                .isTrue();
+        assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
     }
 
     @Test
     void anAnswerThatHasBegunIsBrokenOff() throws IOException {
-        try (TestServer server = new TestServer(routes);
-                HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(request("GET", "/begun") + request("GET", "/fine"))
-                            .rest())
-                    .doesNotContain("0\r\n\r\n", "fine");
-            assertThat(server.failures.poll()).isInstanceOf(RequestFailure.class);
-        }
+        HttpConversation talk = server.serve(routes).talk();
+        assertThat(talk.send(request("GET", "/begun") + request("GET", "/fine")).rest())
+                .doesNotContain("0\r\n\r\n", "fine");
+        assertThat(server.failures.poll()).isInstanceOf(RequestFailure.class);
     }
 
     @Test
     void anAnswerHoldsWhateverItIsGiven() throws IOException {
-        try (TestServer server = new TestServer(routes);
-                HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(request("GET", "/fields")).answer())
-                    .contains("\r\nX-A: a b  X-B: c\r\n", "\r\nX-C: \r\n", "\r\nX-F: \u00e9\r\n")
-                    .doesNotContain("X D")
-                    .endsWith("ok");
-        }
+        HttpConversation talk = server.serve(routes).talk();
+        assertThat(talk.send(request("GET", "/fields")).answer())
+                .contains("\r\nX-A: a b  X-B: c\r\n", "\r\nX-C: \r\n", "\r\nX-F: \u00e9\r\n")
+                .doesNotContain("X D")
+                .endsWith("ok");
     }
 }

@@ -16,6 +16,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests when an HTTP/1 connection is read, how long a client may stall, and what happens on timeout. */
@@ -44,6 +45,9 @@ class HttpFlowTest {
             .exact("/patient", HttpFlowTest::readPatiently)
             .exact("/paused", HttpFlowTest::takeSlowly)
             .build();
+
+    @AutoClose
+    private final TestServer server = new TestServer();
 
     private static void fill(HttpExchange exchange) {
         while (exchange.writable()) exchange.write(PIECE);
@@ -79,86 +83,74 @@ class HttpFlowTest {
 
     @Test
     void theNextRequestIsTakenAfterAnAnswerThatHadToWait() throws IOException {
-        try (TestServer server = new TestServer(routes);
-                HttpConversation talk = new HttpConversation(server)) {
-            for (int round = 0; round < 3; round++) {
-                assertThat(talk.send(get("/long")).answer()).hasSizeGreaterThan(LONG_BYTES);
-                assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
-            }
+        HttpConversation talk = server.serve(routes).talk();
+        for (int round = 0; round < 3; round++) {
+            assertThat(talk.send(get("/long")).answer()).hasSizeGreaterThan(LONG_BYTES);
+            assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
         }
     }
 
     @Test
     void whatIsSentBehindALongAnswerWaitsWithTheClient() throws IOException {
-        try (TestServer server = new TestServer(routes);
-                SocketChannel client =
-                        SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()))) {
-            client.write(ByteBuffer.wrap(get("/endless").getBytes(StandardCharsets.US_ASCII)));
-            client.configureBlocking(false);
-            ByteBuffer requests = ByteBuffer.wrap(get("/fine").repeat(10_000).getBytes(StandardCharsets.US_ASCII));
-            ByteBuffer answer = ByteBuffer.allocate(1 << 20);
-            long sent = 0;
-            long early = 0;
-            for (long read = 0; read < ANSWER_BYTES; read += answer.position()) {
-                if (!requests.hasRemaining()) requests.rewind();
-                sent += client.write(requests);
-                client.read(answer.clear());
-                if (read < ANSWER_BYTES / 4) early = sent;
-            }
-            assertThat(sent).as("what the buffers of the connection hold").isEqualTo(early);
+        server.serve(routes);
+        SocketChannel client =
+                server.own(SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port())));
+        client.write(ByteBuffer.wrap(get("/endless").getBytes(StandardCharsets.US_ASCII)));
+        client.configureBlocking(false);
+        ByteBuffer requests = ByteBuffer.wrap(get("/fine").repeat(10_000).getBytes(StandardCharsets.US_ASCII));
+        ByteBuffer answer = ByteBuffer.allocate(1 << 20);
+        long sent = 0;
+        long early = 0;
+        for (long read = 0; read < ANSWER_BYTES; read += answer.position()) {
+            if (!requests.hasRemaining()) requests.rewind();
+            sent += client.write(requests);
+            client.read(answer.clear());
+            if (read < ANSWER_BYTES / 4) early = sent;
         }
+        assertThat(sent).as("what the buffers of the connection hold").isEqualTo(early);
     }
 
-    private TestServer impatient() throws IOException {
-        return new TestServer(
-                RpcConfig.defaults().withHeadRead(PATIENCE_NANOS).withBodySilence(PATIENCE_NANOS), routes);
+    private TestServer impatient() {
+        RpcConfig config = RpcConfig.defaults().withHeadRead(PATIENCE_NANOS).withBodySilence(PATIENCE_NANOS);
+        return server.serve(server.builder().config(config).http(routes));
     }
 
     @Test
     void theHeadOfEachRequestHasToComeInTime() throws IOException {
-        try (TestServer server = impatient()) {
-            try (HttpConversation first = new HttpConversation(server)) {
-                assertThat(first.send("GET /fine HTTP/1.1\r\nHost: a\r\n").rest())
-                        .isEmpty();
-            }
-            try (HttpConversation next = new HttpConversation(server)) {
-                assertThat(next.send(get("/fine")).answer()).endsWith("fine");
-                assertThat(next.send("GET /fine HT").rest()).isEmpty();
-            }
-        }
+        impatient();
+
+        assertThat(server.talk().send("GET /fine HTTP/1.1\r\nHost: a\r\n").rest())
+                .isEmpty();
+        HttpConversation next = server.talk();
+        assertThat(next.send(get("/fine")).answer()).endsWith("fine");
+        assertThat(next.send("GET /fine HT").rest()).isEmpty();
     }
 
     @Test
     void anIdleConnectionIsKept() throws Exception {
-        try (TestServer server = impatient();
-                HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
-            CompletableFuture<Boolean> later = new CompletableFuture<>();
-            var unused = server.loops.at(0).schedule(() -> later.complete(true), 3 * PATIENCE_NANOS);
-            assertThat(later.get(5, TimeUnit.SECONDS)).isTrue();
-            assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
-        }
+        HttpConversation talk = impatient().talk();
+        assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
+        CompletableFuture<Boolean> later = new CompletableFuture<>();
+        var unused = server.loops.at(0).schedule(() -> later.complete(true), 3 * PATIENCE_NANOS);
+        assertThat(later.get(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
     }
 
     @Test
     void aBodyThatStaysAwayIsGivenUp() throws Exception {
-        try (TestServer server = impatient();
-                HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(post("/upload", "ab")).rest())
-                    .startsWith("HTTP/1.1 400 Bad Request\r\n")
-                    .endsWith("error reading body\n");
-            assertThat(left.get(5, TimeUnit.SECONDS)).isFalse();
-        }
+        HttpConversation talk = impatient().talk();
+        assertThat(talk.send(post("/upload", "ab")).rest())
+                .startsWith("HTTP/1.1 400 Bad Request\r\n")
+                .endsWith("error reading body\n");
+        assertThat(left.get(5, TimeUnit.SECONDS)).isFalse();
     }
 
     @Test
     void aReaderMayWaitLongerThanTheServerButNotForEver() throws IOException {
-        try (TestServer server = impatient();
-                HttpConversation talk = new HttpConversation(server)) {
-            long began = System.nanoTime();
-            assertThat(talk.send(post("/patient", "ab")).rest()).endsWith("error reading body\n");
-            assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(3 * PATIENCE_NANOS);
-        }
+        HttpConversation talk = impatient().talk();
+        long began = System.nanoTime();
+        assertThat(talk.send(post("/patient", "ab")).rest()).endsWith("error reading body\n");
+        assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(3 * PATIENCE_NANOS);
     }
 
     private static void readPatiently(HttpExchange exchange) {
@@ -178,26 +170,23 @@ class HttpFlowTest {
 
     @Test
     void aBodyThatTheServerLeavesWaitingIsNotGivenUp() throws IOException {
-        try (TestServer server = impatient();
-                HttpConversation talk = new HttpConversation(server)) {
-            assertThat(talk.send(post("/paused", "ab")).send("cd").answer()).endsWith("taken");
-        }
+        HttpConversation talk = impatient().talk();
+        assertThat(talk.send(post("/paused", "ab")).send("cd").answer()).endsWith("taken");
     }
 
     @Test
     void anUploadThatIsBrokenOffIsOver() throws Exception {
-        try (TestServer server = new TestServer(routes);
-                HttpConversation talk = new HttpConversation(server);
-                HttpConversation whole = new HttpConversation(server);
-                HttpConversation unread = new HttpConversation(server)) {
-            assertThat(talk.send(post("/upload", "ab")).halfClose().rest()).startsWith("HTTP/1.1 400 Bad Request\r\n");
-            assertThat(left.get(5, TimeUnit.SECONDS)).isFalse();
-            assertThat(whole.send(post("/upload", "abcd")).halfClose().rest())
-                    .startsWith("HTTP/1.1 200 OK\r\n")
-                    .endsWith("abcd");
-            assertThat(unread.send(post("/fine", "ab")).halfClose().rest())
-                    .startsWith("HTTP/1.1 200 OK\r\n")
-                    .endsWith("fine");
-        }
+        server.serve(routes);
+        HttpConversation talk = server.talk();
+        HttpConversation whole = server.talk();
+        HttpConversation unread = server.talk();
+        assertThat(talk.send(post("/upload", "ab")).halfClose().rest()).startsWith("HTTP/1.1 400 Bad Request\r\n");
+        assertThat(left.get(5, TimeUnit.SECONDS)).isFalse();
+        assertThat(whole.send(post("/upload", "abcd")).halfClose().rest())
+                .startsWith("HTTP/1.1 200 OK\r\n")
+                .endsWith("abcd");
+        assertThat(unread.send(post("/fine", "ab")).halfClose().rest())
+                .startsWith("HTTP/1.1 200 OK\r\n")
+                .endsWith("fine");
     }
 }

@@ -6,6 +6,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Requests are accepted or rejected as etcd 3.7.3 does for the same bytes. */
@@ -18,11 +19,12 @@ class HttpRequestsTest {
             body -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8(exchange.path() + "|" + body.toUtf8())),
             () -> exchange.respond(413, Metadata.EMPTY, Bytes.EMPTY));
 
+    @AutoClose
+    private final TestServer server = new TestServer();
+
     private String talk(String sent) throws IOException {
-        try (TestServer server = new TestServer(echo);
-                HttpConversation talk = new HttpConversation(server)) {
-            return talk.send(sent).halfClose().rest();
-        }
+        HttpConversation talk = server.serve(echo).talk();
+        return talk.send(sent).halfClose().rest();
     }
 
     /** Sends it as the connection's second request, since the very first line also selects the protocol. */

@@ -11,6 +11,7 @@ import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Checks HTTP/1.x on the shared port byte for byte, with the Date header removed. */
@@ -52,6 +53,9 @@ class HttpTest {
                             exchange.respond(200, Metadata.EMPTY, Bytes.utf8(exchange.path() + " " + exchange.query())))
             .build();
 
+    @AutoClose
+    private final TestServer server = new TestServer();
+
     private static void stream(HttpExchange exchange) {
         exchange.start(200, Metadata.EMPTY);
         exchange.write(Bytes.utf8("one\n"));
@@ -79,10 +83,8 @@ class HttpTest {
     }
 
     private String talk(String sent) throws IOException {
-        try (TestServer server = new TestServer(routes);
-                HttpConversation talk = new HttpConversation(server)) {
-            return talk.send(sent).halfClose().rest().replaceAll("(?i)date: [^\r]*\r\n", "");
-        }
+        HttpConversation talk = server.serve(routes).talk();
+        return talk.send(sent).halfClose().rest().replaceAll("(?i)date: [^\r]*\r\n", "");
     }
 
     @Test
@@ -140,13 +142,11 @@ class HttpTest {
 
     @Test
     void streamsAreChunkedAndNotForOldClients() throws IOException {
-        try (TestServer server = new TestServer(routes);
-                HttpConversation talk = new HttpConversation(server)) {
-            talk.send("GET /stream HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
-            assertThat(talk.rest())
-                    .contains("transfer-encoding: chunked")
-                    .endsWith("\r\n\r\n4\r\none\n\r\n4\r\ntwo\n\r\n0\r\n\r\n");
-        }
+        HttpConversation talk = server.serve(routes).talk();
+        talk.send("GET /stream HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
+        assertThat(talk.rest())
+                .contains("transfer-encoding: chunked")
+                .endsWith("\r\n\r\n4\r\none\n\r\n4\r\ntwo\n\r\n0\r\n\r\n");
         assertThat(talk("GET /stream HTTP/1.0\r\n\r\n")).isEqualTo("HTTP/1.0 200 OK\r\n\r\none\ntwo\n");
     }
 
@@ -171,11 +171,9 @@ class HttpTest {
 
     @Test
     void anUpgradedConnectionIsAPlainStream() throws IOException {
-        try (TestServer server = new TestServer(routes);
-                HttpConversation talk = new HttpConversation(server)) {
-            talk.send("GET /upgrade HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n");
-            assertThat(talk.head()).startsWith("HTTP/1.1 101 Switching Protocols\r\n");
-            assertThat(talk.send("hello").halfClose().rest()).isEqualTo("hello");
-        }
+        HttpConversation talk = server.serve(routes).talk();
+        talk.send("GET /upgrade HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n");
+        assertThat(talk.head()).startsWith("HTTP/1.1 101 Switching Protocols\r\n");
+        assertThat(talk.send("hello").halfClose().rest()).isEqualTo("hello");
     }
 }

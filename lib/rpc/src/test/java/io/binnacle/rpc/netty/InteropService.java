@@ -30,6 +30,8 @@ import java.util.concurrent.TimeUnit;
 final class InteropService {
 
     private static final String NAME = "grpc.testing.TestService";
+    private static final String HEAD = "x-grpc-test-echo-initial";
+    private static final String TRAILER = "x-grpc-test-echo-trailing-bin";
 
     private InteropService() {}
 
@@ -62,28 +64,19 @@ final class InteropService {
         return Payload.newBuilder().setBody(ByteString.copyFrom(new byte[size])).build();
     }
 
-    private static Metadata echoHead(Call call) {
-        String value = call.headers().get("x-grpc-test-echo-initial");
-        return value == null ? Metadata.EMPTY : Metadata.of("x-grpc-test-echo-initial", value);
-    }
-
-    private static Metadata echoTrailers(Call call) {
-        Bytes value = call.headers().binary("x-grpc-test-echo-trailing-bin");
-        return value == null
-                ? Metadata.EMPTY
-                : Metadata.builder()
-                        .addBinary("x-grpc-test-echo-trailing-bin", value)
-                        .build();
+    private static Metadata echo(Call call, String name) {
+        String value = call.headers().get(name);
+        return value == null ? Metadata.EMPTY : Metadata.of(name, value);
     }
 
     private static void finish(Call call, EchoStatus status) {
-        call.finish(new Status(Code.of(status.getCode()), status.getMessage()), echoTrailers(call));
+        call.finish(new Status(Code.of(status.getCode()), status.getMessage()), echo(call, TRAILER));
     }
 
     private static CallHandler unary() {
         return TestServer.onMessage((call, message) -> {
             SimpleRequest request = parse(SimpleRequest.parser(), message);
-            call.responseHeaders(echoHead(call));
+            call.responseHeaders(echo(call, HEAD));
             if (request.hasResponseStatus()) {
                 finish(call, request.getResponseStatus());
                 return;
@@ -91,7 +84,7 @@ final class InteropService {
             call.send(bytes(SimpleResponse.newBuilder()
                     .setPayload(payload(request.getResponseSize()))
                     .build()));
-            call.finish(Status.OK, echoTrailers(call));
+            call.finish(Status.OK, echo(call, TRAILER));
         });
     }
 
@@ -130,7 +123,7 @@ final class InteropService {
 
         Output(Call call) {
             this.call = call;
-            call.responseHeaders(echoHead(call));
+            call.responseHeaders(echo(call, HEAD));
             if (call.path().endsWith("FullDuplexCall")) {
                 call.request(1);
             } else {
@@ -170,7 +163,7 @@ final class InteropService {
             while (!waiting && !call.ended() && call.writable()) {
                 ResponseParameters next = queue.poll();
                 if (next == null) {
-                    if (last) call.finish(Status.OK, echoTrailers(call));
+                    if (last) call.finish(Status.OK, echo(call, TRAILER));
                     return;
                 }
                 if (next.getIntervalUs() == 0) {

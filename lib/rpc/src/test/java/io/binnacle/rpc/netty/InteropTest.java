@@ -11,7 +11,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
@@ -35,35 +34,21 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Runs gRPC's standard interop test cases with grpc-java's client and published stubs. */
 class InteropTest {
 
-    private TestServer server;
-    private ManagedChannel channel;
-    private TestServiceGrpc.TestServiceBlockingStub blocking;
-    private TestServiceGrpc.TestServiceStub async;
+    @AutoClose
+    private final TestServer server =
+            new TestServer().serve(InteropService.methods().toArray(RpcMethod[]::new));
 
-    @BeforeEach
-    void open() throws Exception {
-        server = new TestServer(InteropService.methods().toArray(RpcMethod[]::new));
-
-        channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
-                .usePlaintext()
-                .maxInboundMessageSize(16 << 20)
-                .build();
-        blocking = TestServiceGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
-        async = TestServiceGrpc.newStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
-        server.close();
-    }
+    private final ManagedChannel channel = server.channel(server.port());
+    private final TestServiceGrpc.TestServiceBlockingStub blocking =
+            TestServiceGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
+    private final TestServiceGrpc.TestServiceStub async =
+            TestServiceGrpc.newStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
 
     /** Collects a call's events. */
     private static final class Events<M> implements StreamObserver<M> {

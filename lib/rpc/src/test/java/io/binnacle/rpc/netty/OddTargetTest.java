@@ -10,9 +10,8 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,14 +24,10 @@ class OddTargetTest {
     private static final List<String> HOSTS =
             List.of("a", "a_b", "a..b", ".", "-", "a\"<b>", "é", "\u0080", "::1%a b", "*", "a".repeat(300), "[x]", "");
 
-    private final LinkedBlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
-    private final RpcLoops loops = RpcLoops.start(1, "odd-loop", failures::add);
+    @AutoClose
+    private final TestServer server = new TestServer();
 
-    @AfterEach
-    void stop() {
-        loops.close();
-        assertThat(failures).isEmpty();
-    }
+    private final RpcLoops loops = server.loops;
 
     private String failure(HttpTarget target) throws Exception {
         NettyHttpClient client = new NettyHttpClient(

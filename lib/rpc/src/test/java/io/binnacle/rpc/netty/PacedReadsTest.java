@@ -10,21 +10,24 @@ import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** How much of a large request the transport takes before it is the request's turn. */
 class PacedReadsTest {
 
+    @AutoClose
+    private final TestServer server = new TestServer();
+
     @Test
     void aBodyOnAReusedConnectionBeginsWithASmallRead() throws IOException {
         String request = "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 1000000\r\n\r\n" + "v".repeat(1_000_000);
-        try (TestServer server = new TestServer(PacedReadsTest::answerWithTheFirstChunksLength);
-                HttpConversation client = new HttpConversation(server)) {
-            client.send(request).answer();
-            String answer = client.send(request).answer();
-            assertThat(Integer.parseInt(answer.substring(answer.lastIndexOf('\n') + 1)))
-                    .isBetween(1, 4096);
-        }
+        HttpConversation client =
+                server.serve(PacedReadsTest::answerWithTheFirstChunksLength).talk();
+        client.send(request).answer();
+        String answer = client.send(request).answer();
+        assertThat(Integer.parseInt(answer.substring(answer.lastIndexOf('\n') + 1)))
+                .isBetween(1, 4096);
     }
 
     private static void answerWithTheFirstChunksLength(HttpExchange exchange) {

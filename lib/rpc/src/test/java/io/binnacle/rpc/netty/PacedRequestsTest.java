@@ -10,8 +10,6 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.RpcMethod;
-import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.testing.integration.Messages.Payload;
 import io.grpc.testing.integration.Messages.SimpleRequest;
 import io.grpc.testing.integration.Messages.SimpleResponse;
@@ -23,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,10 +38,12 @@ class PacedRequestsTest {
     private final ConcurrentLinkedQueue<Integer> seen = new ConcurrentLinkedQueue<>();
 
     private final AtomicLong peakBytes = new AtomicLong();
-    private final TestServer server;
+
+    @AutoClose
+    private final TestServer server = new TestServer();
 
     /** The service holds each request for a millisecond. */
-    PacedRequestsTest() throws IOException {
+    PacedRequestsTest() {
         var handler = TestServer.onMessage((call, message) -> {
             seen.add(message.length());
             peakBytes.accumulateAndGet(heldBytes(), Math::max);
@@ -54,7 +54,7 @@ class PacedRequestsTest {
             };
             call.loop().schedule(done, TimeUnit.MILLISECONDS.toNanos(1));
         });
-        server = new TestServer(
+        server.serve(
                 TestServer.ECHO,
                 new RpcMethod("test.Test", "EachEchoed", CallKind.BIDI, call -> {
                     call.request(Integer.MAX_VALUE);
@@ -62,11 +62,6 @@ class PacedRequestsTest {
                             .start(call);
                 }),
                 new RpcMethod("grpc.testing.TestService", "UnaryCall", CallKind.UNARY, handler, intake));
-    }
-
-    @AfterEach
-    void close() {
-        server.close();
     }
 
     private long heldBytes() {
@@ -98,71 +93,64 @@ class PacedRequestsTest {
     @Test
     void aLargeRequestGetsNoWindowUntilThereIsRoomAndASmallOnePassesIt() throws IOException {
         intake.hold(ROOM_BYTES);
-        try (RawClient client = RawClient.open(server.port())) {
-            beginMebibyte(client, 1, 3);
-            client.call(3, PACED, 3000);
-            client.call(5, PACED, 2000);
-            assertThat(settle(client)).noneMatch(frame -> frame.stream() == 1);
-            assertThat(seen).containsExactly(2000);
+        RawClient client = server.client();
+        beginMebibyte(client, 1, 3);
+        client.call(3, PACED, 3000);
+        client.call(5, PACED, 2000);
+        assertThat(settle(client)).noneMatch(frame -> frame.stream() == 1);
+        assertThat(seen).containsExactly(2000);
 
-            intake.release(ROOM_BYTES);
-            assertThat(awaitWindow(client, 1)).isGreaterThanOrEqualTo(1 << 20);
-        }
+        intake.release(ROOM_BYTES);
+        assertThat(awaitWindow(client, 1)).isGreaterThanOrEqualTo(1 << 20);
     }
 
     @Test
     void smallRequestsOfOneConnectionPassALargeOneOfAnotherButNotAll() throws IOException {
         intake.hold(ROOM_BYTES);
-        try (RawClient large = RawClient.open(server.port());
-                RawClient busy = RawClient.open(server.port())) {
-            large.call(1, PACED, 10_000);
-            settle(large);
-            for (int stream = 1; stream < 30; stream += 2) busy.call(stream, PACED, 3000);
-            settle(busy);
+        RawClient large = server.client();
+        RawClient busy = server.client();
+        large.call(1, PACED, 10_000);
+        settle(large);
+        for (int stream = 1; stream < 30; stream += 2) busy.call(stream, PACED, 3000);
+        settle(busy);
 
-            intake.release(Call.LARGE_BYTES); // room for one at a time
-            large.next(RawClient.DATA);
-            assertThat(seen).startsWith(3000, 3000, 3000, 3000, 3000, 10_000);
-        }
+        intake.release(Call.LARGE_BYTES); // room for one at a time
+        large.next(RawClient.DATA);
+        assertThat(seen).startsWith(3000, 3000, 3000, 3000, 3000, 10_000);
     }
 
     @Test
     void requestsThatStopArrivingKeepNoOtherOutEvenOnTheirOwnConnection() throws IOException {
-        try (RawClient client = RawClient.open(server.port())) {
-            beginMebibyte(client, 1, 1);
-            client.send(RawClient.PING, 0, 0, new byte[8]);
-            client.next(RawClient.PING);
-            assertThat(intake.isOpen()).as("without a whole sample").isTrue();
+        RawClient client = server.client();
+        beginMebibyte(client, 1, 1);
+        client.ping();
+        assertThat(intake.isOpen()).as("without a whole sample").isTrue();
 
-            for (int stream = 3; stream < 11; stream += 2) beginMebibyte(client, stream, 3);
-            client.call(11, PACED, 5000);
-            assertThat(client.answer(11).trailers()).containsEntry("grpc-status", "0");
-        }
+        for (int stream = 3; stream < 11; stream += 2) beginMebibyte(client, stream, 3);
+        client.call(11, PACED, 5000);
+        assertThat(client.answer(11).trailers()).containsEntry("grpc-status", "0");
     }
 
     @Test
     void aRequestThatArrivesSlowlyTakesNoRoomOfTheQuickOnes() throws Exception {
-        try (RawClient client = RawClient.open(server.port())) {
-            beginMebibyte(client, 1, 1);
-            for (int sent = 0; sent < 2; sent++) {
-                client.send(RawClient.PING, 0, 0, new byte[8]);
-                client.next(RawClient.PING);
-                Thread.sleep(100); // the client's pace, at which the request would take several seconds
-                client.send(RawClient.DATA, 0, 1, new byte[16_000]);
-            }
-
-            awaitWindow(client, 1);
-            assertThat(intake.isOpen()).isTrue();
+        RawClient client = server.client();
+        beginMebibyte(client, 1, 1);
+        for (int sent = 0; sent < 2; sent++) {
+            client.ping();
+            Thread.sleep(100); // the client's pace, at which the request would take several seconds
+            client.send(RawClient.DATA, 0, 1, new byte[16_000]);
         }
+
+        awaitWindow(client, 1);
+        assertThat(intake.isOpen()).isTrue();
     }
 
     @Test
     void aRequestThatIsCutShortWithinItsBeginningFails() throws IOException {
-        try (RawClient client = RawClient.open(server.port())) {
-            beginMebibyte(client, 1, 1);
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1);
-            assertThat(client.answer(1).headers()).containsEntry("grpc-message", "unexpected EOF");
-        }
+        RawClient client = server.client();
+        beginMebibyte(client, 1, 1);
+        client.send(RawClient.DATA, RawClient.END_STREAM, 1);
+        assertThat(client.answer(1).headers()).containsEntry("grpc-message", "unexpected EOF");
     }
 
     @Test
@@ -170,60 +158,51 @@ class PacedRequestsTest {
         BufferBudget budget = server.loops.buffers();
         BufferBudget.Account others = budget.new Account(0, false, () -> {});
         others.add(budget.heap().max() / 5 * 4);
-        try (RawClient client = RawClient.open(server.port())) {
-            client.call(1, PACED, 10_000);
-            assertThat(client.answer(1).trailers()).as("one that need not wait").containsEntry("grpc-status", "0");
+        RawClient client = server.client();
+        client.call(1, PACED, 10_000);
+        assertThat(client.answer(1).trailers()).as("one that need not wait").containsEntry("grpc-status", "0");
 
-            intake.hold(ROOM_BYTES);
-            client.call(3, PACED, 10_000);
-            client.next(RawClient.SETTINGS);
-            assertThat(client.next(RawClient.RST_STREAM).payload()).containsExactly(0, 0, 0, 7);
-        }
+        intake.hold(ROOM_BYTES);
+        client.call(3, PACED, 10_000);
+        client.next(RawClient.SETTINGS);
+        assertThat(client.next(RawClient.RST_STREAM).payload()).containsExactly(0, 0, 0, 7);
     }
 
     @Test
     void cancelledRequestsLeaveNothingBehind() throws IOException {
-        try (RawClient client = RawClient.open(server.port())) {
-            for (int stream = 1; stream < 60; stream += 2) beginMebibyte(client, stream, stream % 4);
-            for (int stream = 1; stream < 60; stream += 2) client.cancel(stream);
-            settle(client);
-            assertThat(intake.isOpen()).isTrue();
-            assertThat(heldBytes()).isLessThan(1000);
-        }
+        RawClient client = server.client();
+        for (int stream = 1; stream < 60; stream += 2) beginMebibyte(client, stream, stream % 4);
+        for (int stream = 1; stream < 60; stream += 2) client.cancel(stream);
+        settle(client);
+        assertThat(intake.isOpen()).isTrue();
+        assertThat(heldBytes()).isLessThan(1000);
     }
 
     @Test
     void anOpenStreamWhoseWindowIsNarrowedBelowWhatItHasSentGetsMore() throws IOException {
         intake.hold(ROOM_BYTES);
-        try (RawClient client = RawClient.open(server.port())) {
-            client.begin(1, "/test.Test/EachEchoed");
-            client.send(RawClient.DATA, 0, 1, RawClient.message(new byte[10_000]));
-            for (int stream = 3; stream < 40; stream += 2) client.call(stream, PACED, 3000);
-            assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, 8, 5);
+        RawClient client = server.client();
+        client.begin(1, "/test.Test/EachEchoed");
+        client.send(RawClient.DATA, 0, 1, RawClient.message(new byte[10_000]));
+        for (int stream = 3; stream < 40; stream += 2) client.call(stream, PACED, 3000);
+        assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, 8, 5);
 
-            client.send(RawClient.SETTINGS, RawClient.ACK, 0);
-            assertThat(awaitWindow(client, 1)).isEqualTo(10_005);
-        }
+        client.send(RawClient.SETTINGS, RawClient.ACK, 0);
+        assertThat(awaitWindow(client, 1)).isEqualTo(10_005);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {30_000, 100_000, 1_000_000})
     void aBurstOfAHundredMegabytesIsAnsweredAndMostlyStaysInTheClient(int bytes) throws Exception {
-        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
-                .usePlaintext()
+
+        SimpleRequest request = SimpleRequest.newBuilder()
+                .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[bytes])))
                 .build();
-        try {
-            SimpleRequest request = SimpleRequest.newBuilder()
-                    .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[bytes])))
-                    .build();
-            var stub = TestServiceGrpc.newFutureStub(channel);
-            List<ListenableFuture<SimpleResponse>> calls = new ArrayList<>();
-            while (calls.size() < 100_000_000 / bytes) calls.add(stub.unaryCall(request));
-            Futures.allAsList(calls).get(60, TimeUnit.SECONDS);
-            // What the client sends before it hears of the narrow windows is bounded by the connection's 16 MiB.
-            assertThat(peakBytes.get()).isLessThan(30_000_000);
-        } finally {
-            channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
-        }
+        var stub = TestServiceGrpc.newFutureStub(server.channel(server.port()));
+        List<ListenableFuture<SimpleResponse>> calls = new ArrayList<>();
+        while (calls.size() < 100_000_000 / bytes) calls.add(stub.unaryCall(request));
+        Futures.allAsList(calls).get(60, TimeUnit.SECONDS);
+        // What the client sends before it hears of the narrow windows is bounded by the connection's 16 MiB.
+        assertThat(peakBytes.get()).isLessThan(30_000_000);
     }
 }

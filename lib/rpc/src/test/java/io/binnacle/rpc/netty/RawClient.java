@@ -111,8 +111,19 @@ final class RawClient implements AutoCloseable {
         send(DATA, END_STREAM, stream, message(new byte[messageBytes]));
     }
 
+    /** Sends a request that has no body. */
+    void ask(int stream, byte[] headers) throws IOException {
+        send(HEADERS, END_HEADERS | END_STREAM, stream, headers);
+    }
+
     void cancel(int stream) throws IOException {
         send(RST_STREAM, 0, stream, new byte[] {0, 0, 0, 8});
+    }
+
+    /** Returns once the server has processed everything sent so far. */
+    void ping() throws IOException {
+        send(PING, 0, 0, new byte[8]);
+        next(PING);
     }
 
     void widen(int stream, int bytes) throws IOException {

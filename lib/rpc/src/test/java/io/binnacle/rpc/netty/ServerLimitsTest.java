@@ -14,12 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,25 +33,18 @@ class ServerLimitsTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
     private static final String NEVER = "GET /never HTTP/1.1\r\nHost: a\r\n\r\n";
 
-    private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    private final RpcLoops loops = RpcLoops.start(1, "test-loop", failures::add);
-    private final List<AutoCloseable> opened = new ArrayList<>();
+    @AutoClose
+    private final TestServer server = new TestServer();
+
+    private final RpcLoops loops = server.loops;
     private final Allowance connections = new Allowance(4);
     private final Allowance callBytes = new Allowance(200_000);
 
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : opened.reversed()) each.close();
-        loops.close();
-        assertThat(failures).isEmpty();
-    }
-
-    private int serve(boolean closesIdle, String... probes) throws IOException {
-        RpcServer server = TestServer.serve(RpcServer.builder(loops)
+    private int serve(boolean closesIdle, String... probes) {
+        server.serve(server.builder()
                 .limits(new ServerLimits(connections, closesIdle, callBytes, List.of(probes)))
                 .methods(List.of(ECHO))
                 .http(ServerLimitsTest::handle));
-        opened.add(server);
         return server.port();
     }
 
@@ -62,8 +54,7 @@ class ServerLimitsTest {
     }
 
     private Socket connect(int port, String sent) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        opened.add(socket);
+        Socket socket = server.own(new Socket(InetAddress.getLoopbackAddress(), port));
         send(socket, sent);
         return socket;
     }
@@ -116,12 +107,10 @@ class ServerLimitsTest {
 
     @Test
     void aListenerAcceptsAgainIfAnotherThreadReachesTheLimitAndItsOwnLoopMakesRoom() throws IOException {
-        RpcLoops pureJava = RpcLoops.startPureJava(1, "test-loop", failures::add);
-        opened.add(pureJava);
-        RpcServer server = TestServer.serve(RpcServer.builder(pureJava)
+        RpcLoops pureJava = server.own(RpcLoops.startPureJava(1, "test-loop", server.failures::add));
+        server.serve(RpcServer.builder(pureJava)
                 .limits(new ServerLimits(connections, false, callBytes))
                 .http(ServerLimitsTest::handle));
-        opened.add(server);
         expectAnswer(connect(server.port(), GET));
 
         Runnable fillAndFree = () -> {

@@ -1,23 +1,36 @@
 package io.binnacle.rpc.netty;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.TlsSettings;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** A server on a free loopback port that records the exceptions its services throw. */
-final class TestServer implements AutoCloseable {
+/** An event loop for servers on free loopback ports. It records the exceptions that their services throw. */
+public final class TestServer implements AutoCloseable {
 
     static final Lookups<InetAddress, String> NO_NAMES = new Lookups<>(unused -> Lookups.Found.none("no names"));
 
@@ -26,25 +39,72 @@ final class TestServer implements AutoCloseable {
 
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     final RpcLoops loops = RpcLoops.start(1, "test-loop", failures::add);
-    final RpcServer server;
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private @Nullable RpcServer newest;
 
-    TestServer(RpcConfig config, HttpHandler http, RpcMethod... methods) throws IOException {
-        server = serve(RpcServer.builder(loops).config(config).http(http).methods(List.of(methods)));
+    TestServer serve(RpcMethod... methods) {
+        return serve(RpcConfig.defaults(), methods);
     }
 
-    TestServer(HttpHandler http) throws IOException {
-        this(RpcConfig.defaults(), http);
+    public TestServer serve(RpcConfig config, RpcMethod... methods) {
+        return serve(builder().config(config).http(HttpExchange::abort).methods(List.of(methods)));
     }
 
-    TestServer(RpcMethod... methods) throws IOException {
-        this(RpcConfig.defaults(), exchange -> exchange.abort(), methods);
+    TestServer serve(HttpHandler http) {
+        return serve(builder().http(http));
     }
 
-    /** Starts a server on a free loopback port. */
-    static RpcServer serve(RpcServer.Builder builder) throws IOException {
-        RpcServer server = builder.bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server.serve();
-        return server;
+    public RpcServer.Builder builder() {
+        return RpcServer.builder(loops);
+    }
+
+    /** Starts a server. The methods below mean the newest one. */
+    public TestServer serve(RpcServer.Builder builder) {
+        try {
+            newest = own(builder.bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))));
+        } catch (IOException noPort) {
+            throw new UncheckedIOException(noPort);
+        }
+        newest.serve();
+        return this;
+    }
+
+    public TestServer serve(RpcServer.Builder builder, TlsSettings tls, Consumer<String> refusals)
+            throws IOException, GeneralSecurityException {
+        return serve(builder.encryption(
+                new TlsEncryption(tls, NO_NAMES, (remote, name, chain, why) -> refusals.accept(why))));
+    }
+
+    RpcServer running() {
+        return Check.present(newest);
+    }
+
+    public int port() {
+        return running().port();
+    }
+
+    RawClient client() throws IOException {
+        return own(RawClient.open(port()));
+    }
+
+    HttpConversation talk() throws IOException {
+        return own(new HttpConversation(this));
+    }
+
+    /** A channel of grpc-java to this port, which may be that of a relay. */
+    ManagedChannel channel(int port) {
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", port)
+                .usePlaintext()
+                .maxInboundMessageSize(16 << 20)
+                .build();
+        opened.add(() -> channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS));
+        return channel;
+    }
+
+    /** Closes it at the end, before all that was opened earlier. */
+    <T extends AutoCloseable> T own(T resource) {
+        opened.add(resource);
+        return resource;
     }
 
     static RpcMethod unary(String name, BiConsumer<Call, Bytes> answer) {
@@ -64,13 +124,9 @@ final class TestServer implements AutoCloseable {
         };
     }
 
-    int port() {
-        return server.port();
-    }
-
     @Override
     public void close() {
-        server.close();
+        assertAll(opened.reversed().stream().map(resource -> resource::close));
         loops.close();
         if (!failures.isEmpty()) throw new AssertionError("a service threw", failures.peek());
     }

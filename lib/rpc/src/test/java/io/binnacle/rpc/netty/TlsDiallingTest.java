@@ -7,6 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.url.IpLiterals;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.TlsDialSettings;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,8 +39,9 @@ class TlsDiallingTest {
     private final Path directory;
 
     private final LinkedBlockingQueue<String> refused = new LinkedBlockingQueue<>();
-    private final RpcLoops loops = RpcLoops.start(1, "dial-loop", failure -> refused.add("failure: " + failure));
-    private @Nullable RpcServer server;
+
+    @AutoClose
+    private final TestServer server = new TestServer();
 
     private final Made authority = make("authority", "secp256r1", List.of(), null);
     private final Made stranger = make("stranger", "secp256r1", List.of(), null);
@@ -49,21 +51,13 @@ class TlsDiallingTest {
         store("member", make("member", "secp256r1", List.of("127.0.0.1"), authority));
     }
 
-    @AfterEach
-    void stop() {
-        if (server != null) server.close();
-        loops.close();
-        assertThat(refused).noneMatch(line -> line.startsWith("failure"));
-    }
-
     private static Made make(String name, String curve, List<String> hosts, @Nullable Made issuer) throws Exception {
         Subject subject = new Subject("", name, hosts, issuer == null, issuer == null ? List.of() : USAGES);
         return TlsFixtures.certificate(subject, curve, issuer);
     }
 
     private void store(String name, Made made) throws Exception {
-        Files.writeString(directory.resolve(name + ".crt"), made.certificatePem());
-        Files.writeString(directory.resolve(name + ".key"), made.keyPem());
+        TlsFixtures.write(made, directory, name);
     }
 
     private Authorities trusting(Made made) throws Exception {
@@ -85,22 +79,22 @@ class TlsDiallingTest {
                 BOTH,
                 List.of("h2"),
                 false);
-        server = TestServer.serve(RpcServer.builder(loops)
-                .http(exchange -> exchange.respond(
-                        200,
-                        Metadata.EMPTY,
-                        Bytes.utf8(exchange.peerCertificates().size() + " shown")))
-                .encryption(new TlsEncryption(
-                        settings, TestServer.NO_NAMES, (remote, asked, shown, why) -> refused.add(why))));
-        return server.port();
+        HttpHandler counts = exchange -> exchange.respond(
+                200, Metadata.EMPTY, Bytes.utf8(exchange.peerCertificates().size() + " shown"));
+        return server.serve(server.builder().http(counts), settings, refused::add)
+                .port();
     }
 
-    private TlsDialSettings dialling(@Nullable String name, Made trusted, boolean unchecked, List<String> names)
-            throws Exception {
+    private TlsDialSettings dialling(@Nullable String name, Made trusted, List<String> names) throws Exception {
+        return dialling(name, trusting(trusted), false, names);
+    }
+
+    private TlsDialSettings dialling(
+            @Nullable String name, Authorities trusted, boolean unchecked, List<String> names) {
         return new TlsDialSettings(
                 name == null ? null : directory.resolve(name + ".crt"),
                 name == null ? null : directory.resolve(name + ".key"),
-                trusting(trusted),
+                trusted,
                 unchecked,
                 "",
                 List.of(),
@@ -111,10 +105,13 @@ class TlsDiallingTest {
 
     /** Returns the response, or the error message if the request failed. */
     private String get(TlsDialSettings settings, int port) throws Exception {
-        NettyHttpClient client = new NettyHttpClient(loops, new TlsDialling(settings));
+        NettyHttpClient client = new NettyHttpClient(server.loops, new TlsDialling(settings));
         HttpTarget target = new HttpTarget(true, "127.0.0.1", port);
         Collected answer = new Collected();
-        loops.at(0).execute(() -> answer.get(client, loops.at(0), target, "/", TimeUnit.SECONDS.toNanos(SECONDS_MAX)));
+        server.loops
+                .at(0)
+                .execute(() ->
+                        answer.get(client, server.loops.at(0), target, "/", TimeUnit.SECONDS.toNanos(SECONDS_MAX)));
         answer.done.get(SECONDS_MAX, TimeUnit.SECONDS);
         return answer.failure.isEmpty() ? answer.body.toString(StandardCharsets.UTF_8) : answer.failure;
     }
@@ -127,8 +124,7 @@ class TlsDiallingTest {
     void membersThatKnowEachOtherSpeak() throws Exception {
         int port = serve("member", trusting(authority), List.of("member"));
 
-        assertThat(get(dialling("member", authority, false, List.of("member")), port))
-                .isEqualTo("1 shown");
+        assertThat(get(dialling("member", authority, List.of("member")), port)).isEqualTo("1 shown");
         assertThat(refused).isEmpty();
     }
 
@@ -136,13 +132,13 @@ class TlsDiallingTest {
     void aServerOfAnotherAuthorityNameOrAddressIsNotSpokenWith() throws Exception {
         int port = serve("member", Authorities.system(), List.of());
 
-        assertThat(get(dialling(null, stranger, false, List.of()), port))
+        assertThat(get(dialling(null, stranger, List.of()), port))
                 .isEqualTo("tls: failed to verify certificate: x509: certificate signed by unknown authority");
         assertThat(refusal()).isEqualTo("remote error: tls: bad certificate");
-        assertThat(get(dialling(null, authority, false, List.of("another")), port))
+        assertThat(get(dialling(null, authority, List.of("another")), port))
                 .isEqualTo("client certificate authentication failed");
         store("member", make("member", "secp256r1", List.of("10.0.0.5", "::1"), authority));
-        assertThat(get(dialling(null, authority, false, List.of()), port))
+        assertThat(get(dialling(null, authority, List.of()), port))
                 .isEqualTo("tls: failed to verify certificate: x509: certificate is valid for 10.0.0.5, ::1, not"
                         + " 127.0.0.1");
     }
@@ -152,10 +148,10 @@ class TlsDiallingTest {
         int port = serve("member", trusting(authority), List.of());
         store("strange", make("member", "secp256r1", List.of(), stranger));
 
-        assertThat(get(dialling("strange", authority, false, List.of()), port))
+        assertThat(get(dialling("strange", authority, List.of()), port))
                 .isEqualTo("remote error: tls: unknown certificate authority");
         assertThat(refusal()).endsWith("unknown authority");
-        assertThat(get(dialling(null, authority, false, List.of()), port))
+        assertThat(get(dialling(null, authority, List.of()), port))
                 .isEqualTo("remote error: tls: certificate required");
         assertThat(refusal()).isEqualTo("tls: client didn't provide a certificate");
     }
@@ -167,11 +163,10 @@ class TlsDiallingTest {
         store("named", make("member", "secp256r1", List.of("10.0.0.5", "localhost"), authority));
         store("free", make("member", "secp256r1", List.of(), authority));
 
-        assertThat(get(dialling("elsewhere", authority, false, List.of()), port))
-                .isEqualTo("EOF");
+        assertThat(get(dialling("elsewhere", authority, List.of()), port)).isEqualTo("EOF");
         assertThat(refusal()).isEqualTo("x509: certificate is valid for 10.0.0.5, not 127.0.0.1");
-        assertThat(get(dialling("named", authority, false, List.of()), port)).isEqualTo("1 shown");
-        assertThat(get(dialling("free", authority, false, List.of()), port)).isEqualTo("1 shown");
+        assertThat(get(dialling("named", authority, List.of()), port)).isEqualTo("1 shown");
+        assertThat(get(dialling("free", authority, List.of()), port)).isEqualTo("1 shown");
     }
 
     @Test
@@ -180,19 +175,8 @@ class TlsDiallingTest {
         store("long", make("member", "secp521r1", List.of("127.0.0.1"), long521));
         int port = serve("long", trusting(long521), List.of());
 
-        assertThat(get(dialling("long", long521, false, List.of()), port)).isEqualTo("1 shown");
-        assertThat(get(
-                        new TlsDialSettings(
-                                directory.resolve("long.crt"),
-                                directory.resolve("long.key"),
-                                Authorities.system(),
-                                true,
-                                "",
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                BOTH),
-                        port))
+        assertThat(get(dialling("long", long521, List.of()), port)).isEqualTo("1 shown");
+        assertThat(get(dialling("long", Authorities.system(), true, List.of()), port))
                 .isEqualTo("1 shown");
     }
 
@@ -201,20 +185,19 @@ class TlsDiallingTest {
         store("long", make("member", "secp521r1", List.of("127.0.0.1"), authority));
         int port = serve("long", trusting(authority), List.of());
 
-        assertThat(get(dialling("member", authority, false, List.of()), port)).isEqualTo("1 shown");
+        assertThat(get(dialling("member", authority, List.of()), port)).isEqualTo("1 shown");
     }
 
     @Test
     void aPairThatIsReplacedOneByOneIsServedMeanwhile() throws Exception {
         int port = serve("member", Authorities.system(), List.of());
-        assertThat(get(dialling(null, authority, false, List.of()), port)).isEqualTo("0 shown");
+        assertThat(get(dialling(null, authority, List.of()), port)).isEqualTo("0 shown");
         Made next = make("next", "secp256r1", List.of("127.0.0.1"), authority);
 
         Files.writeString(directory.resolve("member.key"), next.keyPem());
-        assertThat(get(dialling(null, authority, false, List.of("member")), port))
-                .isEqualTo("0 shown");
+        assertThat(get(dialling(null, authority, List.of("member")), port)).isEqualTo("0 shown");
         Files.writeString(directory.resolve("member.crt"), next.certificatePem());
-        assertThat(get(dialling(null, authority, false, List.of("next")), port)).isEqualTo("0 shown");
+        assertThat(get(dialling(null, authority, List.of("next")), port)).isEqualTo("0 shown");
         assertThat(refused).isEmpty();
     }
 

@@ -3,7 +3,6 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.base.Skip;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
@@ -42,7 +41,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,8 +57,9 @@ class TlsTest {
     private final Path directory;
 
     private final LinkedBlockingQueue<String> refused = new LinkedBlockingQueue<>();
-    private final RpcLoops loops = RpcLoops.start(1, "tls-loop", failure -> refused.add("failure: " + failure));
-    private @Nullable RpcServer server;
+
+    @AutoClose
+    private final TestServer server = new TestServer();
 
     TlsTest(@TempDir Path directory) throws Exception {
         this.directory = directory;
@@ -68,13 +68,6 @@ class TlsTest {
 
     private static Made make(Subject subject, @Nullable Made issuer) throws GeneralSecurityException {
         return TlsFixtures.certificate(subject, "secp256r1", issuer);
-    }
-
-    @AfterEach
-    void stop() {
-        if (server != null) server.close();
-        loops.close();
-        assertThat(refused).noneMatch(line -> line.startsWith("failure"));
     }
 
     private Path file(String name, String text) throws IOException {
@@ -132,10 +125,7 @@ class TlsTest {
     }
 
     private void serve(TlsSettings settings, HttpHandler answer) throws Exception {
-        server = TestServer.serve(RpcServer.builder(loops)
-                .http(answer)
-                .encryption(new TlsEncryption(
-                        settings, TestServer.NO_NAMES, (remote, name, shown, why) -> refused.add(why))));
+        server.serve(server.builder().http(answer), settings, refused::add);
     }
 
     /** Returns the response to an HTTP request over TLS, or the end of the client's error message. */
@@ -172,15 +162,12 @@ class TlsTest {
     }
 
     private SSLSocket connect(@Nullable Made client) throws Exception {
-        return (SSLSocket) context(client).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port());
+        return (SSLSocket)
+                context(client).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.port());
     }
 
     private SSLContext context(@Nullable Made client) throws Exception {
         return TlsFixtures.client(client, Trust.only(List.of(authority.certificate())));
-    }
-
-    private int port() {
-        return Check.present(server).port();
     }
 
     private String refusal() throws InterruptedException {
@@ -279,7 +266,7 @@ class TlsTest {
     @Test
     void requestsThatAreNotGrpcsAreServedOverHttp2() throws Exception {
         serve(settings(false, null, List.of()));
-        URI address = URI.create("https://localhost:" + port() + "/some/path?query");
+        URI address = URI.create("https://localhost:" + server.port() + "/some/path?query");
         String body = "x".repeat(BODY_BYTES);
 
         try (HttpClient client =
@@ -350,7 +337,7 @@ class TlsTest {
     void plainTextIsClosedWithoutAByte() throws Exception {
         serve(settings(false, null, List.of()));
 
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             assertThat(ask(socket)).isEmpty();
         }
         assertThat(refusal()).isEqualTo("tls: first record does not look like a TLS handshake");
@@ -361,7 +348,7 @@ class TlsTest {
         serve(settings(false, null, List.of(), List.of(), BOTH, true));
 
         assertThat(ask((Made) null)).isEqualTo("secure 0");
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             assertThat(ask(socket)).isEqualTo("plain 0");
         }
     }
@@ -422,7 +409,7 @@ class TlsTest {
     }
 
     private String resumed(SSLContext context, String version) throws IOException {
-        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("localhost", port())) {
+        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("localhost", server.port())) {
             socket.setEnabledProtocols(new String[] {version});
             return ask(socket);
         } catch (IOException refusal) {
@@ -451,7 +438,7 @@ class TlsTest {
     void aHelloInFragmentsIsReadAndNoPromisedLengthIsBelieved() throws Exception {
         serve(settings(false, null, List.of()));
         byte[] hello = hello();
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.setSoTimeout(10_000);
             for (int at = 5; at < hello.length; at += 100) { // each piece in a record of its own
                 int length = Math.min(100, hello.length - at);
@@ -460,7 +447,7 @@ class TlsTest {
             }
             assertThat(socket.getInputStream().read()).isEqualTo(22); // the server's hello
         }
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.setSoTimeout(10_000);
             // a hello of 16 MiB
             socket.getOutputStream().write(new byte[] {22, 3, 1, 0, 4, 1, (byte) 0xff, (byte) 0xff, (byte) 0xff});

@@ -8,16 +8,14 @@ import io.binnacle.base.LongTest;
 import io.binnacle.base.TcpRelay;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
-import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.testing.integration.Messages.Payload;
 import io.grpc.testing.integration.Messages.SimpleRequest;
 import io.grpc.testing.integration.TestServiceGrpc;
 import io.grpc.testing.integration.TestServiceGrpc.TestServiceBlockingStub;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +28,9 @@ class UploadTest {
     private static final int ATTEMPTS = 3; // one undisturbed attempt shows what the windows allow
     private static final RpcMethod NEVER_READ = new RpcMethod(
             "test.Test", "NeverRead", CallKind.CLIENT_STREAM, TestServer.onMessage((call, message) -> {}));
+
+    @AutoClose
+    private final TestServer server = new TestServer();
 
     private static SimpleRequest request(int bytes) {
         return SimpleRequest.newBuilder()
@@ -54,45 +55,26 @@ class UploadTest {
         void run() throws Exception;
     }
 
-    private static void overADistance(Asking test) throws Exception {
-        try (TestServer server = new TestServer(InteropService.methods().toArray(RpcMethod[]::new));
-                TcpRelay far = new TcpRelay(server.port()).withRoundTrip(Duration.ofMillis(ROUND_TRIP_MILLIS))) {
-            ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", far.port())
-                    .usePlaintext()
-                    .build();
-            try {
-                TestServiceBlockingStub stub = TestServiceGrpc.newBlockingStub(channel);
-                stub.unaryCall(request(1)); // connects
-                test.with(stub);
-            } finally {
-                channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
-            }
-        }
-    }
-
-    private interface Asking {
-        void with(TestServiceBlockingStub stub) throws Exception;
-    }
-
     @LongTest
     @Test
     void aLongRequestTakesAFewRoundTrips() throws Exception {
-        overADistance(stub ->
-                assertThat(roundTrips(() -> stub.unaryCall(request(1 << 20)))).isLessThan(8));
+        server.serve(InteropService.methods().toArray(RpcMethod[]::new));
+        TcpRelay far = server.own(new TcpRelay(server.port()).withRoundTrip(Duration.ofMillis(ROUND_TRIP_MILLIS)));
+        TestServiceBlockingStub stub = TestServiceGrpc.newBlockingStub(server.channel(far.port()));
+        stub.unaryCall(request(1)); // connects
+        assertThat(roundTrips(() -> stub.unaryCall(request(1 << 20)))).isLessThan(8);
     }
 
     @Test
     void oneConnectionCarriesManyRequestsAtOnce() throws Exception {
-        try (TestServer server = new TestServer(NEVER);
-                RawClient client = RawClient.open(server.port())) {
-            client.call(1, "/test.Test/Never", 1);
-            RawClient.Frame more = client.next(RawClient.WINDOW_UPDATE);
-            assertThat(more.stream()).isZero();
-            assertThat(ByteBuffer.wrap(more.payload()).getInt()).isGreaterThan(10 << 20);
-        }
+        RawClient client = server.serve(NEVER).client();
+        client.call(1, "/test.Test/Never", 1);
+        RawClient.Frame more = client.next(RawClient.WINDOW_UPDATE);
+        assertThat(more.stream()).isZero();
+        assertThat(ByteBuffer.wrap(more.payload()).getInt()).isGreaterThan(10 << 20);
     }
 
-    private static long heldBytes(TestServer server) throws Exception {
+    private long heldBytes() throws Exception {
         return server.loops
                 .at(0)
                 .eventLoop()
@@ -100,36 +82,27 @@ class UploadTest {
                 .get();
     }
 
-    /** Waits until the server has processed everything sent so far. */
-    private static void settle(RawClient client) throws IOException {
-        client.send(RawClient.PING, 0, 0, new byte[8]);
-        client.next(RawClient.PING);
-    }
-
     @Test
     void whatNobodyReadsAndWhatIsNotWholeYetCountsAsHeld() throws Exception {
-        try (TestServer server = new TestServer(NEVER_READ, NEVER)) {
-            try (RawClient client = RawClient.open(server.port())) {
-                byte[] piece = RawClient.message(new byte[10_000]);
-                for (int stream = 1; stream < 80; stream += 2) {
-                    client.begin(stream, "/test.Test/NeverRead");
-                    for (int sent = 0; sent < 6; sent++) client.send(RawClient.DATA, 0, stream, piece);
-                }
-                settle(client);
-                assertThat(heldBytes(server)).isEqualTo(40 * 6 * 10_005L);
-
-                byte[] begun = {0, 0, 0x10, 0, 0, 1, 2, 3}; // start of a one-megabyte message
-                client.begin(81, "/test.Test/Never");
-                client.send(RawClient.DATA, 0, 81, begun);
-                settle(client);
-                assertThat(heldBytes(server)).isEqualTo(40 * 6 * 10_005L + 64 * 1024);
-
-                for (int stream = 1; stream <= 81; stream += 2) {
-                    client.cancel(stream);
-                }
-                settle(client);
-                assertThat(heldBytes(server)).isZero();
-            }
+        RawClient client = server.serve(NEVER_READ, NEVER).client();
+        byte[] piece = RawClient.message(new byte[10_000]);
+        for (int stream = 1; stream < 80; stream += 2) {
+            client.begin(stream, "/test.Test/NeverRead");
+            for (int sent = 0; sent < 6; sent++) client.send(RawClient.DATA, 0, stream, piece);
         }
+        client.ping();
+        assertThat(heldBytes()).isEqualTo(40 * 6 * 10_005L);
+
+        byte[] begun = {0, 0, 0x10, 0, 0, 1, 2, 3}; // start of a one-megabyte message
+        client.begin(81, "/test.Test/Never");
+        client.send(RawClient.DATA, 0, 81, begun);
+        client.ping();
+        assertThat(heldBytes()).isEqualTo(40 * 6 * 10_005L + 64 * 1024);
+
+        for (int stream = 1; stream <= 81; stream += 2) {
+            client.cancel(stream);
+        }
+        client.ping();
+        assertThat(heldBytes()).isZero();
     }
 }

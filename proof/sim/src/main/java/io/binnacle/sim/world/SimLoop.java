@@ -93,11 +93,6 @@ final class SimLoop implements Loop, Agent {
     }
 
     @Override
-    public int count() {
-        return Life.LOOPS;
-    }
-
-    @Override
     public long nanoTime() {
         return life.host().clock().nanoTime();
     }
