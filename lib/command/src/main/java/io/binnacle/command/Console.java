@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,6 +30,19 @@ public record Console(
                 new Output(new FileOutputStream(FileDescriptor.out)),
                 new Output(new FileOutputStream(FileDescriptor.err)),
                 onTerminal(2));
+    }
+
+    /** For a command that runs within another program. It has no input and no terminal. */
+    public static Console detached(
+            Map<String, String> environment, Path directory, OutputStream out, OutputStream err) {
+        return new Console(
+                environment, directory, InputStream.nullInputStream(), new Output(out), new Output(err), false);
+    }
+
+    /** The same with one buffer for both streams, which keeps their lines in order. */
+    public static Console detached(Map<String, String> environment, Path directory, OutputStream printed) {
+        Output both = new Output(printed);
+        return new Console(environment, directory, InputStream.nullInputStream(), both, both, false);
     }
 
     /**

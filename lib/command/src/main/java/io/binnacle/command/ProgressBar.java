@@ -2,7 +2,6 @@ package io.binnacle.command;
 
 import io.binnacle.base.text.HumanBytes;
 import java.util.Locale;
-import java.util.function.LongSupplier;
 
 /** A single-line progress bar on standard error, by default drawn only on a terminal. Not thread-safe. */
 public final class ProgressBar {
@@ -13,7 +12,6 @@ public final class ProgressBar {
     private final boolean drawn;
     private final String what;
     private final long total;
-    private final LongSupplier clockNanos;
     private final long began;
     private long lastDrawn;
     private long done;
@@ -24,14 +22,18 @@ public final class ProgressBar {
      * @param mode {@code auto} (on a terminal), {@code always} or {@code never}
      * @param total the total units of work, or 0 if unknown
      */
-    public ProgressBar(Console console, String mode, String what, long total, LongSupplier clockNanos) {
+    public ProgressBar(Console console, String mode, String what, long total) {
         this.out = console.err();
         this.drawn = mode.equals("always") || (mode.equals("auto") && console.terminal());
         this.what = what;
         this.total = total;
-        this.clockNanos = clockNanos;
-        this.began = clockNanos.getAsLong();
+        this.began = System.nanoTime();
         this.lastDrawn = began;
+    }
+
+    /** A bar in the mode that the command's flag {@code --progress} names. */
+    public ProgressBar(Invocation call, String what, long total) {
+        this(call.console(), call.flags().string("progress"), what, total);
     }
 
     /** Whether the bar is displayed, so callers can skip work needed only for display. */
@@ -42,7 +44,7 @@ public final class ProgressBar {
     /** Records completed units of work. */
     public void add(long units) {
         done += units;
-        long now = clockNanos.getAsLong();
+        long now = System.nanoTime();
         if (drawn && now - lastDrawn >= REDRAW_NANOS) {
             lastDrawn = now;
             draw(now);
@@ -51,13 +53,13 @@ public final class ProgressBar {
 
     /** Draws immediately, since the next step reports no progress until it finishes. */
     public void show() {
-        if (drawn) draw(clockNanos.getAsLong());
+        if (drawn) draw(System.nanoTime());
     }
 
     /** Draws the final state and ends the line. */
     public void end() {
         if (drawn) {
-            draw(clockNanos.getAsLong());
+            draw(System.nanoTime());
             out.print("\n").flush();
         }
     }

@@ -30,8 +30,7 @@ final class ProgramTest {
                                 .children(
                                         new Command("one", "First").runs(runs::add),
                                         new Command("other", "Second").runs(runs::add)));
-        Console console = new Console(
-                Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(out), new Output(err), false);
+        Console console = Console.detached(Map.of(), Path.of(""), out, err);
         return new Program(root, new ProgramStyle(true, true, "", List.of(), false), "").run(List.of(line), console);
     }
 

@@ -3,10 +3,8 @@ package io.binnacle.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -35,8 +33,7 @@ class BinnacleTest {
 
     private String run(int exit, String line, Map<String, String> environment) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output output = new Output(said);
-        Console console = new Console(environment, directory, InputStream.nullInputStream(), output, output, false);
+        Console console = Console.detached(environment, directory, said);
         int exited = Binnacle.run(List.of(line.split(" ", -1)), console);
         String text = said.toString(StandardCharsets.UTF_8);
         assertThat(exited).as(text).isEqualTo(exit);

@@ -69,7 +69,7 @@ class RecordedCommandLineTest {
                 }
             }
         };
-        Console console = Invocations.console(environment, directory, out, err);
+        Console console = Console.detached(environment, directory, out, err);
         FutureTask<Integer> exit = new FutureTask<>(() -> Etcdbrctl.run(arguments, console));
         Thread.ofPlatform().daemon().start(exit);
         return new Outcome(exit.get(2, TimeUnit.MINUTES), out.toString(UTF_8), err.toString(UTF_8));

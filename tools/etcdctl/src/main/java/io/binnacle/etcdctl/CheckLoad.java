@@ -51,11 +51,7 @@ final class CheckLoad implements AutoCloseable {
     /** Rejects a prefix that is in use; {@code hint} explains how to empty it. */
     static void checkUnused(Session session, String prefix, String hint) throws CommandFailure {
         ByteString key = KeyRanges.bytes(prefix);
-        RangeRequest request = RangeRequest.newBuilder()
-                .setKey(key)
-                .setRangeEnd(KeyRanges.prefixEnd(key))
-                .setLimit(1)
-                .build();
+        RangeRequest request = KeyRanges.under(key).setLimit(1).build();
         if (session.ask(Rpc.range(), request, Client.FOREVER).getKvsCount() > 0) {
             throw CommandFailure.of(
                     Exits.INVALID_INPUT, "prefix \"" + prefix + "\" has keys. Delete with " + hint + " first");
@@ -74,8 +70,7 @@ final class CheckLoad implements AutoCloseable {
     double run(int perSecond, long nanos, long writesMax, int keyBytes, int valueBytes) throws InterruptedException {
         long began = System.nanoTime();
         ByteString value = ByteString.copyFrom(new byte[valueBytes]);
-        ProgressBar progress =
-                new ProgressBar(call.console(), call.flags().string("progress"), "writing", 0, System::nanoTime);
+        ProgressBar progress = new ProgressBar(call, "writing", 0);
         List<Thread> threads = new ArrayList<>();
         for (Client client : clients) {
             threads.add(Thread.ofVirtual().start(() -> {

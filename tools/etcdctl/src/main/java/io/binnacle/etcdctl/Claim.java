@@ -75,9 +75,7 @@ final class Claim {
                 ? reply.getHeader().getRevision()
                 : reply.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
         for (boolean waited = false; ; waited = true) { // each iteration waits out one older key
-            RangeRequest older = RangeRequest.newBuilder()
-                    .setKey(prefix)
-                    .setRangeEnd(KeyRanges.prefixEnd(prefix))
+            RangeRequest older = KeyRanges.under(prefix)
                     .setLimit(1)
                     .setSortTarget(RangeRequest.SortTarget.CREATE)
                     .setSortOrder(RangeRequest.SortOrder.DESCEND)

@@ -21,12 +21,7 @@ final class DefragCommand {
         for (String endpoint : EndpointCommands.endpoints(call, settings)) {
             long began = System.nanoTime();
             try (Client client = EndpointCommands.connect(call, settings, endpoint)) {
-                ProgressBar progress = new ProgressBar(
-                        call.console(),
-                        call.flags().string("progress"),
-                        "defragmenting " + endpoint,
-                        0,
-                        System::nanoTime);
+                ProgressBar progress = new ProgressBar(call, "defragmenting " + endpoint, 0);
                 long bytes = progress.drawn()
                         ? client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos)
                                 .getDbSize()

@@ -39,9 +39,7 @@ final class LeaderWatch {
      * state.
      */
     void next() throws RpcFailure, CommandFailure, InterruptedException {
-        RangeRequest oldest = RangeRequest.newBuilder()
-                .setKey(prefix)
-                .setRangeEnd(KeyRanges.prefixEnd(prefix))
+        RangeRequest oldest = KeyRanges.under(prefix)
                 .setLimit(1)
                 .setSortTarget(RangeRequest.SortTarget.CREATE)
                 .setSortOrder(RangeRequest.SortOrder.ASCEND)

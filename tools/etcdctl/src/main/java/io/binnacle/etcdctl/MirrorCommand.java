@@ -50,7 +50,7 @@ final class MirrorCommand {
         this.target = target;
         this.flags = call.flags();
         this.err = call.err();
-        this.progress = new ProgressBar(call.console(), flags.string("progress"), "mirroring", 0, System::nanoTime);
+        this.progress = new ProgressBar(call, "mirroring", 0);
         this.prefix = KeyRanges.bytes(flags.string("prefix"));
         this.targetPrefix = KeyRanges.bytes(flags.string("dest-prefix"));
     }

@@ -158,7 +158,7 @@ final class SnapshotCommand {
             throws IOException, RpcFailure, InterruptedException {
         long total = first.getBlob().size() + first.getRemainingBytes();
         String mode = call.flags().string("progress");
-        ProgressBar bar = new ProgressBar(call.console(), mode, "saving", total, System::nanoTime);
+        ProgressBar bar = new ProgressBar(call.console(), mode, "saving", total);
         LongWork work = new LongWork(System::nanoTime, text -> log.line("info", "still saving", "progress", text));
         boolean logs = mode.equals("auto") && !bar.drawn();
         for (SnapshotResponse part = first; part != null; part = rest.next()) {

@@ -1,7 +1,5 @@
 package io.binnacle.etcdctl;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.base.Bytes;
@@ -10,33 +8,25 @@ import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import io.binnacle.rpc.netty.RpcConfig;
-import io.binnacle.rpc.netty.RpcLoops;
-import io.binnacle.rpc.netty.RpcServer;
+import io.binnacle.rpc.netty.TestServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A member with scripted responses, and a client connected to it. */
 final class ScriptedMember implements AutoCloseable {
 
-    private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    private final RpcLoops loops = RpcLoops.start(1, "member", failures::add);
-    private final RpcServer server;
+    private final TestServer server = new TestServer();
     final Client client;
 
     interface Answer {
@@ -48,11 +38,7 @@ final class ScriptedMember implements AutoCloseable {
     }
 
     ScriptedMember(List<RpcMethod> methods, Credentials who) throws Exception {
-        server = RpcServer.builder(loops)
-                .methods(methods)
-                .config(RpcConfig.defaults().withReceiveBytesMax(8 << 20))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server.serve();
+        server.serve(RpcConfig.defaults().withReceiveBytesMax(8 << 20), methods.toArray(RpcMethod[]::new));
         ClientConfig config = new ClientConfig(
                 List.of("127.0.0.1:" + server.port()),
                 new TlsSettings(false, "", "", "", false),
@@ -68,8 +54,7 @@ final class ScriptedMember implements AutoCloseable {
 
     /** A console without variables or input, which prints both of its streams to one. */
     static Console console(Path directory, OutputStream printed) {
-        Output output = new Output(printed);
-        return new Console(Map.of(), directory, InputStream.nullInputStream(), output, output, false);
+        return Console.detached(Map.of(), directory, printed);
     }
 
     String address() {
@@ -118,7 +103,5 @@ final class ScriptedMember implements AutoCloseable {
     public void close() {
         client.close();
         server.close();
-        loops.close();
-        assertThat(failures).isEmpty();
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.url.Lookups;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Credentials;
@@ -15,14 +14,11 @@ import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.TlsSettings;
-import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.rpc.netty.RpcServer;
-import io.binnacle.rpc.netty.TlsEncryption;
+import io.binnacle.rpc.netty.TestServer;
 import io.binnacle.tls.Authorities;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -32,7 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,20 +41,16 @@ class ServerNameTest {
                     + "tls: failed to verify certificate: x509: ";
 
     private final Path folder;
-    private final RpcLoops loops = RpcLoops.start(1, "member", failure -> {
-        throw new AssertionError(failure);
-    });
+
+    @AutoClose
+    private final TestServer server = new TestServer();
+
     private final Made authority;
 
     ServerNameTest(@TempDir Path folder) throws Exception {
         this.folder = folder;
         this.authority = make(new Subject("", "authority", List.of(), true, List.of()), null, Duration.ofHours(1));
         Files.writeString(folder.resolve("ca.crt"), authority.certificatePem());
-    }
-
-    @AfterEach
-    void stop() {
-        loops.close();
     }
 
     private Console console() {
@@ -89,35 +81,18 @@ class ServerNameTest {
     private String call(String host, int runs, Made own) throws Exception {
         Console console = console();
         var range = ScriptedMember.unary("KV", "Range", (call, _) -> call.reply(Bytes.EMPTY));
-        try (RpcServer server = serve(RpcServer.builder(loops).methods(List.of(range)), own, runs > 1)) {
-            ClientConfig config = config("https://" + host + ":" + server.port(), "", "");
-            String first = outcome(config, console);
-            for (int run = 1; run < runs; run++) {
-                assertThat(outcome(config, console)).isEqualTo(first);
-            }
-            return first;
+        serve(server.builder().methods(List.of(range)), own, runs > 1);
+        ClientConfig config = config("https://" + host + ":" + server.port(), "", "");
+        String first = outcome(config, console);
+        for (int run = 1; run < runs; run++) {
+            assertThat(outcome(config, console)).isEqualTo(first);
         }
+        return first;
     }
 
-    private RpcServer serve(RpcServer.Builder member, Made own, boolean wantsCertificate) throws Exception {
-        TlsSettings tls = new TlsSettings(
-                Files.writeString(folder.resolve("server.crt"), own.certificatePem()),
-                Files.writeString(folder.resolve("server.key"), own.keyPem()),
-                wantsCertificate,
-                Authorities.in(folder.resolve("ca.crt"), _ -> {}),
-                null,
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                List.of("TLSv1.2", "TLSv1.3"),
-                List.of("h2", "http/1.1"),
-                false);
-        member.encryption(
-                new TlsEncryption(tls, new Lookups<>(_ -> Lookups.Found.none("no names")), (_, _, _, _) -> {}));
-        RpcServer server = member.bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server.serve();
-        return server;
+    private void serve(RpcServer.Builder member, Made own, boolean wantsCertificate) throws Exception {
+        Authorities trusted = Authorities.in(folder.resolve("ca.crt"), _ -> {});
+        server.serve(member, TlsFixtures.serving(own, folder, wantsCertificate, trusted, "h2", "http/1.1"), _ -> {});
     }
 
     private static ClientConfig config(String endpoint, String certificate, String key) {
@@ -182,10 +157,9 @@ class ServerNameTest {
                 authority,
                 Duration.ofHours(1));
         Bytes metrics = Bytes.utf8("a 1\nprocess_resident_memory_bytes 1.5e+06\n");
-        var member = RpcServer.builder(loops).http(exchange -> exchange.respond(200, Metadata.EMPTY, metrics));
-        try (RpcServer server = serve(member, own, true)) {
-            ClientConfig config = config("localhost:" + server.port(), "server.crt", "server.key");
-            assertThat(CheckDatascale.resident(console(), config)).isEqualTo(1.5e6);
-        }
+        var member = server.builder().http(exchange -> exchange.respond(200, Metadata.EMPTY, metrics));
+        serve(member, own, true);
+        ClientConfig config = config("localhost:" + server.port(), "server.crt", "server.key");
+        assertThat(CheckDatascale.resident(console(), config)).isEqualTo(1.5e6);
     }
 }

@@ -59,8 +59,7 @@ final class Defrag {
                     inUse,
                     "current-db-size-in-use",
                     HumanBytes.format(inUse));
-            ProgressBar progress = new ProgressBar(
-                    call.console(), call.flags().string("progress"), "defragmenting", inUse, System::nanoTime);
+            ProgressBar progress = new ProgressBar(call, "defragmenting", inUse);
             long[] after = rewrite(file, scratch, progress);
             inherit(path, scratch);
             SystemDisk disk = new SystemDisk();

@@ -132,8 +132,7 @@ final class SnapshotRestore {
             boolean walExisted = Files.exists(wal);
             Path snap = directory(disk, call.console().file(joined(dataDir, DataLayout.SNAP)));
             Path db = call.console().file(joined(dataDir, DataLayout.DATABASE));
-            ProgressBar progress = new ProgressBar(
-                    call.console(), flags.string("progress"), "restoring", file.contentBytes(), System::nanoTime);
+            ProgressBar progress = new ProgressBar(call, "restoring", file.contentBytes());
             file.copyTo(disk, db, flags.bool("skip-hash-check"), progress);
             progress.end();
             if (walExisted) {

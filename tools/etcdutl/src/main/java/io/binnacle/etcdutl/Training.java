@@ -2,8 +2,6 @@ package io.binnacle.etcdutl;
 
 import io.binnacle.command.Console;
 import io.binnacle.command.NativeLine;
-import io.binnacle.command.Output;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,10 +13,9 @@ public final class Training {
     /** Runs the training commands. Arguments are ignored. */
     public static void main(String[] arguments) {
         for (String line : new String[] {"version", "snapshot restore --help", "snapshot status /dev/null"}) {
-            Output nowhere = new Output(OutputStream.nullOutputStream());
             Etcdutl.run(
                     NativeLine.of(line.split(" ")),
-                    new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), nowhere, nowhere, false));
+                    Console.detached(Map.of(), Path.of(""), OutputStream.nullOutputStream()));
         }
     }
 }

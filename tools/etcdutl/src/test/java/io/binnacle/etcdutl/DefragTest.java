@@ -7,9 +7,7 @@ import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.io.SystemDisk;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,11 +41,10 @@ class DefragTest {
         }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         Object before = Files.getAttribute(file, "unix:ino");
-        Output out = new Output(new ByteArrayOutputStream());
 
         int exit = Etcdutl.run(
                 List.of("defrag", "--data-dir", directory.toString()),
-                new Console(Map.of(), Path.of(""), new ByteArrayInputStream(new byte[0]), out, out, false));
+                Console.detached(Map.of(), Path.of(""), new ByteArrayOutputStream()));
 
         assertThat(exit).isZero();
         assertThat(Files.getAttribute(file, "unix:ino")).isNotEqualTo(before);

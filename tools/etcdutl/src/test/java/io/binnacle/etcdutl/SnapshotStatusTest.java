@@ -7,10 +7,8 @@ import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.io.SystemDisk;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,11 +26,9 @@ class SnapshotStatusTest {
 
     private static Said status(Path file) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output out = new Output(said);
         int exit = Etcdutl.run(
-                List.of("snapshot", "status", file.toString()),
-                new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), out, out, false));
-        out.flush();
+                List.of("snapshot", "status", file.toString()), Console.detached(Map.of(), Path.of(""), said));
+
         return new Said(exit, said.toString(StandardCharsets.UTF_8));
     }
 

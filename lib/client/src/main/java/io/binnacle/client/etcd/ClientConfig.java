@@ -44,22 +44,17 @@ public record ClientConfig(
 
     /** A copy with different endpoints for the same cluster. */
     public ClientConfig at(List<String> others) {
-        return new ClientConfig(
-                others,
-                tls,
-                credentials,
-                dialNanos,
-                keepaliveNanos,
-                keepaliveTimeoutNanos,
-                sendBytesMax,
-                receiveBytesMax,
-                threads);
+        return with(others, threads);
     }
 
     /** A copy that uses virtual threads, for runs with too many connections for platform threads. */
     public ClientConfig many() {
+        return with(endpoints, Thread.ofVirtual().factory());
+    }
+
+    private ClientConfig with(List<String> urls, ThreadFactory factory) {
         return new ClientConfig(
-                endpoints,
+                urls,
                 tls,
                 credentials,
                 dialNanos,
@@ -67,7 +62,7 @@ public record ClientConfig(
                 keepaliveTimeoutNanos,
                 sendBytesMax,
                 receiveBytesMax,
-                Thread.ofVirtual().factory());
+                factory);
     }
 
     /** Whether connections use TLS, which the first endpoint decides. */

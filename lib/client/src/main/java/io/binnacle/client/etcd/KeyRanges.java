@@ -1,6 +1,7 @@
 package io.binnacle.client.etcd;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
@@ -21,5 +22,10 @@ public final class KeyRanges {
     public static ByteString prefixEnd(ByteString prefix) {
         return ByteString.copyFrom(
                 Range.prefixEnd(Bytes.of(prefix.toByteArray())).toByteArray());
+    }
+
+    /** A read of the keys with a prefix. */
+    public static RangeRequest.Builder under(ByteString prefix) {
+        return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(prefixEnd(prefix));
     }
 }

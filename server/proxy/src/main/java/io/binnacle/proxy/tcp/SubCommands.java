@@ -2,11 +2,9 @@ package io.binnacle.proxy.tcp;
 
 import io.binnacle.command.Command;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.command.Program;
 import io.binnacle.command.ProgramStyle;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -28,8 +26,7 @@ public final class SubCommands {
      */
     public static int run(Command command, List<String> line, OutputStream out, PrintStream err) {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        Console console = new Console(
-                Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(out), new Output(errors), false);
+        Console console = Console.detached(Map.of(), Path.of(""), out, errors);
         Command root = new Command("etcd", "etcd server").children(command);
         int exit = new Program(root, new ProgramStyle(true, false, "", List.of(), false), "").run(line, console);
         String errorText = errors.toString(StandardCharsets.UTF_8);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.cli.Binnacle;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.DataPart;
 import io.binnacle.io.Disk;
@@ -13,7 +12,6 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.io.WaitSignal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +62,7 @@ class DirectoryCommandsTest {
         List<String> words = shell.inputReader().lines().toList();
         assertThat(words).first().isEqualTo("binnacle");
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output output = new Output(said);
-        Console console = new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false);
+        Console console = Console.detached(Map.of(), temp, said);
         int exited = Binnacle.run(words.subList(1, words.size()), console);
         String text = said.toString(StandardCharsets.UTF_8);
         assertThat(exited).as(text).isEqualTo(exit);

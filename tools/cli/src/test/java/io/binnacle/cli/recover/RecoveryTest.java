@@ -11,7 +11,6 @@ import io.binnacle.backend.BoltBackend;
 import io.binnacle.base.Bytes;
 import io.binnacle.cli.Binnacle;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.DataPart;
 import io.binnacle.io.Disk;
@@ -30,7 +29,6 @@ import io.binnacle.wal.Wal;
 import io.binnacle.wal.WalConfig;
 import io.binnacle.wal.WalReading;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,9 +86,7 @@ class RecoveryTest {
                 new ArrayList<>(List.of("recover", "--data-dir=" + data, "--wal-dir=" + wal, "--bump-revision=1000"));
         line.addAll(more.length == 0 ? List.of("--lost=q,r") : List.of(more));
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output output = new Output(said);
-        int exit =
-                Binnacle.run(line, new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
+        int exit = Binnacle.run(line, Console.detached(Map.of(), temp, said));
         String text = said.toString(StandardCharsets.UTF_8);
         assertThat(exit).as(text).isEqualTo(expected);
         return text;

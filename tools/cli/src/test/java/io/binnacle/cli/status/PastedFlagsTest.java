@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.command.Command;
 import io.binnacle.command.Console;
 import io.binnacle.command.Flag;
-import io.binnacle.command.Output;
 import io.binnacle.command.Program;
 import io.binnacle.etcdctl.ConnectionFlags;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,9 +24,7 @@ class PastedFlagsTest {
         prlimit --pid=PID              | prlimit --pid=PID
         """)
     void aCureGetsTheFlagsThatWereGivenButNoPasswordAndNoVariable(String cure, String pasted) throws Exception {
-        var nowhere = new Output(OutputStream.nullOutputStream());
-        var console = new Console(
-                Map.of("ETCDCTL_CACERT", "ca"), Path.of(""), InputStream.nullInputStream(), nowhere, nowhere, false);
+        var console = Console.detached(Map.of("ETCDCTL_CACERT", "ca"), Path.of(""), OutputStream.nullOutputStream());
         var command = new Command("test", "").flags(ConnectionFlags.all().toArray(Flag[]::new));
         var call =
                 Program.parse(command, List.of("--endpoints=a:1,b:1", "--cert=my cert", "--user=me:secret"), console);

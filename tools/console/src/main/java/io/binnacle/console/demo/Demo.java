@@ -7,7 +7,6 @@ import io.binnacle.base.Threads;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
-import io.binnacle.command.Output;
 import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Source;
 import io.binnacle.embedded.EtcdCluster;
@@ -21,7 +20,6 @@ import io.binnacle.toolkit.store.Scratch;
 import io.binnacle.toolkit.store.StoreFlags;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
@@ -50,8 +48,7 @@ public final class Demo implements Closeable {
         this.scratch = scratch;
         this.cluster = cluster;
         this.log = log;
-        Output nowhere = new Output(OutputStream.nullOutputStream());
-        console = new Console(Map.of(), scratch.path(), InputStream.nullInputStream(), nowhere, nowhere, false);
+        console = Console.detached(Map.of(), scratch.path(), OutputStream.nullOutputStream());
     }
 
     /** Starts the members, and returns once they have their past. */

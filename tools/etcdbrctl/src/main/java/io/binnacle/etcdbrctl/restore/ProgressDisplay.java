@@ -60,7 +60,7 @@ final class ProgressDisplay implements Consumer<RestoreProgress> {
         if (began || done < shownBytes) {
             if (bar != null) bar.end();
             long total = progress.totalBytes();
-            bar = total == 0 ? null : new ProgressBar(console, mode, phase.word(), total, System::nanoTime);
+            bar = total == 0 ? null : new ProgressBar(console, mode, phase.word(), total);
         } else if (bar != null) {
             bar.add(done - shownBytes);
         }

@@ -12,7 +12,6 @@ import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
-import io.binnacle.command.Output;
 import io.binnacle.command.Program;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.schedule.SystemScheduler;
@@ -21,7 +20,6 @@ import io.binnacle.etcdbrctl.source.GrpcSource;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.objects.FolderStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -50,11 +48,10 @@ class CaptureTest {
     }
 
     private Capture capture(long deltaBytesMax) throws CommandFailure, IOException {
-        Output nowhere = new Output(OutputStream.nullOutputStream());
         Invocation call = Program.parse(
                 new Command("test", "").flags(BackupFlags.flags()),
                 List.of("--delta-snapshot-period=24h", "--delta-snapshot-memory-limit=" + deltaBytesMax),
-                new Console(Map.of(), temp, InputStream.nullInputStream(), nowhere, nowhere, false));
+                Console.detached(Map.of(), temp, OutputStream.nullOutputStream()));
         Archive archive = new Archive(new FolderStore(temp), Archive.Settings.plain());
         return new Capture(
                 new Context(

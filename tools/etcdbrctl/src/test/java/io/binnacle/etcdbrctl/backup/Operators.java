@@ -137,12 +137,12 @@ final class Operators {
         boolean recorded = world.archive().profile().retention() != null;
         RetentionRequest retention = recorded && random.nextBoolean()
                 ? RetentionRequest.of(little, RetentionRequest.Caller.ONE_OFF)
-                : RetentionRequest.none(RetentionRequest.Caller.ONE_OFF);
+                : World.NO_FLAGS;
         once(world.run(site, random.nextInt(5) == 0 ? Keyring.NONE : keys, retention), random.nextInt(3) == 0);
     }
 
     private World.Run timer(ModelSite site) throws IOException {
-        return world.run(site, keys, RetentionRequest.none(RetentionRequest.Caller.ONE_OFF));
+        return world.run(site, keys, World.NO_FLAGS);
     }
 
     private boolean once(World.Run run, boolean full) throws IOException, InterruptedException {

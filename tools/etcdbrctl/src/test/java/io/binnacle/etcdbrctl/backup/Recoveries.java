@@ -159,7 +159,7 @@ final class Recoveries {
     }
 
     private void backUp(ModelSite host) throws IOException, InterruptedException {
-        World.Run run = world.run(host, world.keys, WriterTest.NO_FLAGS);
+        World.Run run = world.run(host, world.keys, World.NO_FLAGS);
         Promises.require(run.once(false), "a living cluster's run has failed: " + run.failures);
         Timeline own = Check.present(run.ownBranch().catalog().current());
         Promises.require(
@@ -177,7 +177,7 @@ final class Recoveries {
     private void startOrStop(ModelSite host) throws IOException {
         World.Run service = service(host);
         if (service == null) {
-            world.run(host, world.keys, WriterTest.NO_FLAGS).serve();
+            world.run(host, world.keys, World.NO_FLAGS).serve();
         } else {
             service.close();
         }

@@ -48,6 +48,8 @@ final class World implements Closeable {
     /** Enough for a service to notice a fault, and to store and verify a base. */
     static final Duration SETTLING = Duration.ofMinutes(6);
 
+    static final RetentionRequest NO_FLAGS = RetentionRequest.none(RetentionRequest.Caller.ONE_OFF);
+
     private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
     /** One process of {@code etcdbrctl snapshot}. */
@@ -134,6 +136,7 @@ final class World implements Closeable {
     final List<Throwable> crashes = new ArrayList<>();
     final Path temp;
     private final Path scratch;
+    private final long seed;
 
     /** How far the writers' clock is off. The store's clock is always right. */
     Duration clockError = Duration.ZERO;
@@ -143,6 +146,7 @@ final class World implements Closeable {
     String dropped;
 
     World(long seed, Path temp) throws IOException {
+        this.seed = seed;
         this.random = new Random(seed);
         this.scheduler = new SeededScheduler(random);
         this.temp = Files.createTempDirectory(temp, "world");
@@ -160,8 +164,7 @@ final class World implements Closeable {
                 try {
                     return script.run(world);
                 } catch (IOException | RuntimeException | AssertionError e) {
-                    throw new AssertionError(
-                            String.join("\n", world.trace) + "\n-Dtest.seed=" + seed + ": " + e.getMessage(), e);
+                    throw world.traced(e);
                 }
             }
         });
@@ -192,6 +195,12 @@ final class World implements Closeable {
 
     void log(String line) {
         trace.add(now() + " " + line.replaceAll(Pattern.quote(temp.toString()) + "\\S*", "TEMP"));
+    }
+
+    /** Adds to a failure all that has happened, and the seed that repeats it. */
+    AssertionError traced(Throwable failure) {
+        return new AssertionError(
+                String.join("\n", trace) + "\n-Dtest.seed=" + seed + ": " + failure.getMessage(), failure);
     }
 
     /** The archive as a new process with the key and the right time sees it. */

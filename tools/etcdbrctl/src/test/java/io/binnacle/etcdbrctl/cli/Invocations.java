@@ -8,7 +8,6 @@ import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
 import io.binnacle.command.Program;
 import io.binnacle.toolkit.cli.Log;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,12 +27,7 @@ public final class Invocations {
 
     /** A console without input and output. */
     public static Console console(Map<String, String> environment) {
-        return console(environment, Path.of(""), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
-    }
-
-    public static Console console(Map<String, String> environment, Path directory, OutputStream out, OutputStream err) {
-        return new Console(
-                environment, directory, InputStream.nullInputStream(), new Output(out), new Output(err), false);
+        return Console.detached(environment, Path.of(""), OutputStream.nullOutputStream());
     }
 
     /** Parses words for a command with these flags. */

@@ -13,16 +13,12 @@ import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
-import io.binnacle.rpc.netty.RpcLoops;
-import io.binnacle.rpc.netty.RpcServer;
+import io.binnacle.rpc.netty.TestServer;
 import io.binnacle.toolkit.cluster.ClusterConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** A member that sends its snapshot in parts, which together take longer than the limit. */
@@ -55,11 +51,8 @@ final class SlowMemberTest {
                         "Snapshot",
                         CallKind.SERVER_STREAM,
                         call -> new Sender(call, stallsAfter)));
-        try (RpcLoops loops = RpcLoops.start(1, "member", Assertions::fail);
-                RpcServer server = RpcServer.builder(loops)
-                        .methods(methods)
-                        .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
-            server.serve();
+        try (TestServer server = new TestServer()) {
+            server.serve(server.builder().methods(methods));
             List<String> urls = List.of("http://127.0.0.1:" + server.port());
             ClusterConnection usual =
                     ClusterFlags.read(Invocations.of(ClusterFlags.flags(), Map.of(), "--endpoints=" + urls.getFirst()));

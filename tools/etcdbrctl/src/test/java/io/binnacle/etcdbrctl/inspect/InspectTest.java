@@ -11,8 +11,8 @@ import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
+import io.binnacle.command.Console;
 import io.binnacle.etcdbrctl.Etcdbrctl;
-import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.objects.FolderStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class InspectTest {
         List<String> words =
                 Stream.concat(Stream.of(line.split(" ", -1)), Stream.of(more)).toList();
         Outcome outcome = new Outcome(
-                Etcdbrctl.run(words, Invocations.console(Map.of("PATH", System.getenv("PATH")), home, out, err)),
+                Etcdbrctl.run(words, Console.detached(Map.of("PATH", System.getenv("PATH")), home, out, err)),
                 out.toString(StandardCharsets.UTF_8),
                 err.toString(StandardCharsets.UTF_8));
         assertThat(outcome.exit).as("%s", outcome).isEqualTo(exit);

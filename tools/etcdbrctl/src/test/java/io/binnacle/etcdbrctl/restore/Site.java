@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.archive.Archive;
 import io.binnacle.base.Check;
+import io.binnacle.command.Console;
 import io.binnacle.etcdbrctl.Etcdbrctl;
-import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.etcdbrctl.fixture.PodBackups;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.ObjectStore;
@@ -85,7 +85,7 @@ final class Site {
                         "--snapstore-temp-directory=" + root.resolve("temp"),
                         "--output=json"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int exit = Etcdbrctl.run(words, Invocations.console(Map.of(), root, out, err));
+        int exit = Etcdbrctl.run(words, Console.detached(Map.of(), root, out, err));
         return new Run(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

@@ -6,10 +6,8 @@ import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
-import io.binnacle.command.Output;
 import io.binnacle.command.Program;
 import io.binnacle.toolkit.cli.Log;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,11 +29,10 @@ class BackupFlagsTest {
         """)
     void settingsThatCannotWorkAreRefusedAtTheStart(String words, String why, @TempDir Path temp)
             throws CommandFailure {
-        Output nowhere = new Output(OutputStream.nullOutputStream());
         Invocation call = Program.parse(
                 new Command("test", "").flags(BackupFlags.flags()).flags(Log.FLAG),
                 List.of((words + " --store-folder=store").split(" ", -1)),
-                new Console(Map.of(), temp, InputStream.nullInputStream(), nowhere, nowhere, false));
+                Console.detached(Map.of(), temp, OutputStream.nullOutputStream()));
         assertThatThrownBy(() -> BackupFlags.open(call))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining(why);

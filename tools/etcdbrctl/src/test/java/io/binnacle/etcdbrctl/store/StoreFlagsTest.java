@@ -7,12 +7,10 @@ import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Flag;
-import io.binnacle.command.Output;
 import io.binnacle.command.Program;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.toolkit.store.StoreFlags;
 import io.binnacle.toolkit.store.StoreSettings;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +36,7 @@ final class StoreFlagsTest {
                 .flags(Stream.of(StoreFlags.values())
                         .flatMap(each -> each.flags().stream())
                         .toArray(Flag[]::new));
-        var nowhere = new Output(OutputStream.nullOutputStream());
-        var console = new Console(environment, folder, InputStream.nullInputStream(), nowhere, nowhere, false);
+        var console = Console.detached(environment, folder, OutputStream.nullOutputStream());
         return role.read(
                 Program.parse(command, List.of(line.split(" ")), console).flags(), console);
     }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +22,8 @@ final class KeyCommandTest {
     private Instant now = Instant.EPOCH;
 
     private KeyCommand keyCommand(String line, Duration timeout) {
-        Output nowhere = new Output(OutputStream.nullOutputStream());
-        Console console = new Console(
-                Map.of("PATH", System.getenv("PATH")), home, InputStream.nullInputStream(), nowhere, nowhere, false);
+        Console console =
+                Console.detached(Map.of("PATH", System.getenv("PATH")), home, OutputStream.nullOutputStream());
         return new KeyCommand("--flag", line, console, timeout, () -> now);
     }
 
