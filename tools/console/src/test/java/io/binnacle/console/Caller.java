@@ -106,6 +106,16 @@ public class Caller implements AutoCloseable {
                 folder -> folder.get("keys").isNumber());
     }
 
+    /** The plan of an undo, which must be possible. */
+    public final JsonNode plan(Map<String, ?> subject) {
+        return post("/api/undo/plan", subject).ok();
+    }
+
+    /** Confirms a plan. */
+    public final Answer apply(JsonNode plan) {
+        return post("/api/undo/apply", Map.of("id", plan.get("id").asText()));
+    }
+
     private HttpRequest.Builder posting(String path, Map<String, ?> body) {
         return HttpRequest.newBuilder(URI.create(origin() + path))
                 .header("Content-Type", "application/json")

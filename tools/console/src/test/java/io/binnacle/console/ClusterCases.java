@@ -1,6 +1,5 @@
 package io.binnacle.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,14 +7,11 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
 import io.binnacle.client.HttpPage;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.status.Scrape;
-import io.binnacle.etcdbrctl.Etcdbrctl;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,14 +65,6 @@ abstract class ClusterCases {
         return RunningConsole.start(
                 Stream.concat(Stream.of("--endpoints", endpoint, "--command-timeout=60s"), Arrays.stream(flags))
                         .toArray());
-    }
-
-    private void backUp() {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        List<String> line = List.of("snapshot", "--once", "--endpoints=" + endpoint, "--store-folder=" + backups());
-        assertThat(Etcdbrctl.run(line, RunningConsole.console(log, log)))
-                .as(log.toString(UTF_8))
-                .isZero();
     }
 
     private Path backups() {
@@ -138,15 +126,8 @@ abstract class ClusterCases {
 
     @Test
     void changesAppearLiveAndAnEditIsGuardedByItsRevision() {
-        long lease = writer.call(
-                        Rpc.leaseGrant(),
-                        LeaseGrantRequest.newBuilder().setTTL(600).build())
-                .getID();
-        long first = writer.call(
-                        Rpc.put(),
-                        Writer.request("/app/mode", "slow").setLease(lease).build())
-                .getHeader()
-                .getRevision();
+        long lease = writer.grant(0);
+        long first = writer.put("/app/mode", "slow", lease);
         try (RunningConsole console = console("--allow-writes")) {
             console.tree();
             assertThat(console.get("/api/key", "key", "/app/mode")
@@ -205,7 +186,7 @@ abstract class ClusterCases {
     @Test
     void aDeletedNamespaceIsPutBackFromTheBackupsAfterACompaction() {
         writer.put(NAMESPACE, "{\"kind\":\"Namespace\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"shop\"}}");
-        backUp();
+        Run.backUp(endpoint, backups());
         writer.fill(5, at -> "/registry/configmaps/shop/c" + at, "{}");
         long whole = writer.put("/registry/configmaps/other/kept", "old");
         Map<String, String> before = writer.read("/registry/", 0);
@@ -213,7 +194,7 @@ abstract class ClusterCases {
         writer.delete("/registry/configmaps/shop/");
         writer.delete(NAMESPACE);
         writer.put("/registry/configmaps/other/kept", "new");
-        backUp();
+        Run.backUp(endpoint, backups());
         writer.compact();
 
         try (RunningConsole forgetful = console()) {
@@ -232,15 +213,14 @@ abstract class ClusterCases {
                             .text())
                     .contains("conflict", "already being deleted");
 
-            JsonNode plan =
-                    console.post("/api/undo/plan", Map.of("namespace", "shop")).ok();
+            JsonNode plan = console.plan(Map.of("namespace", "shop"));
             assertThat(plan.at("/shown/revision").asLong()).isEqualTo(whole);
             assertThat(plan.get("added").asInt()).isEqualTo(6);
             assertThat(writer.read("/registry/", 0)).hasSize(1);
             writer.put("/registry/configmaps/shop/c3", "meanwhile");
-            Map<String, String> apply = Map.of("id", plan.get("id").asText());
-            assertThat(console.post("/api/undo/apply", apply).text()).contains("\"written\":5", "shop/c3");
-            assertThat(console.post("/api/undo/apply", apply).status()).isEqualTo(409);
+
+            assertThat(console.apply(plan).text()).contains("\"written\":5", "shop/c3");
+            assertThat(console.apply(plan).status()).isEqualTo(409);
             before.put("/registry/configmaps/shop/c3", "meanwhile");
             before.put("/registry/configmaps/other/kept", "new");
             assertThat(writer.read("/registry/", 0)).isEqualTo(before);
@@ -301,20 +281,17 @@ abstract class ClusterCases {
 
     @Test
     void anUndoWritesLeasedKeysOnlyOnRequestAndLeavesOutWhatIsNamed() {
-        long lease = writer.call(
-                        Rpc.leaseGrant(),
-                        LeaseGrantRequest.newBuilder().setTTL(600).build())
-                .getID();
-        writer.call(Rpc.put(), Writer.request("/leased", "old").setLease(lease).build());
+        long lease = writer.grant(0);
+        writer.put("/leased", "old", lease);
         String pod = "/registry/pods/a/b";
         writer.put("/held", "old");
         long at = writer.put(pod, "old");
         writer.delete("/");
-        writer.call(Rpc.put(), Writer.request("/held", "new").setLease(lease).build());
+        writer.put("/held", "new", lease);
         try (RunningConsole console = console()) {
             BiFunction<String, Object, List<String>> planned = (name, value) -> {
                 var body = Map.of("prefix", "/", "at", at, name, value);
-                return console.post("/api/undo/plan", body).ok().get("keys").findValuesAsText("key");
+                return console.plan(body).get("keys").findValuesAsText("key");
             };
             assertThat(planned.apply("withLeased", true)).containsExactly("/leased", pod);
             assertThat(planned.apply("withHeld", true)).containsExactly("/held", pod);
@@ -327,11 +304,9 @@ abstract class ClusterCases {
     void smallKeysAndTheLeasesInViewTakeFewRequests() throws Exception {
         writer.fill(20_000, at -> "/jobs/" + at, "x");
         for (int id = 1; id <= 9; id++) {
-            writer.call(
-                    Rpc.leaseGrant(),
-                    LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build());
+            writer.grant(id);
         }
-        writer.call(Rpc.put(), Writer.request("/a", "").setLease(1).build());
+        writer.put("/a", "", 1);
         try (RunningConsole console = console()) {
             JsonNode leases = console.get("/api/leases", "limit", 1, "id", 7).ok();
             assertThat(leases.findValuesAsText("id")).containsExactly("1", "7");
@@ -360,20 +335,14 @@ abstract class ClusterCases {
             for (String path : List.of("/api/key", "/api/history", "/api/diff"))
                 assertThat(console.get(path, "key", "/other").text()).contains("outside the console's prefix");
             writer.delete("/own/a");
-            assertThat(console.post("/api/undo/plan", Map.of("prefix", "/own/a", "at", last))
-                            .ok()
-                            .hasNonNull("command"))
+            assertThat(console.plan(Map.of("prefix", "/own/a", "at", last)).hasNonNull("command"))
                     .isTrue();
-            assertThat(console.post("/api/undo/plan", Map.of("prefix", "/", "at", last))
-                            .ok()
-                            .hasNonNull("command"))
+            assertThat(console.plan(Map.of("prefix", "/", "at", last)).hasNonNull("command"))
                     .isFalse();
         }
         try (RunningConsole console = console("--prefix=/own/", "--allow-writes")) {
-            writer.call(
-                    Rpc.leaseGrant(),
-                    LeaseGrantRequest.newBuilder().setID(1).setTTL(600).build());
-            writer.call(Rpc.put(), Writer.request("/leased", "").setLease(1).build());
+            writer.grant(1);
+            writer.put("/leased", "", 1);
             assertThat(List.of(
                             console.post("/api/put", Map.of("key", "/new", "value", "", "modRevision", 0))
                                     .text(),
@@ -436,12 +405,12 @@ abstract class ClusterCases {
     }
 
     private static String danger(Caller console, Map<String, ?> subject) {
-        return console.post("/api/undo/plan", subject).ok().path("danger").asText("");
+        return console.plan(subject).path("danger").asText("");
     }
 
     private static String undo(Caller console, Map<String, ?> subject) {
-        String id = console.post("/api/undo/plan", subject).ok().get("id").asText();
-        console.post("/api/undo/apply", Map.of("id", id)).ok();
-        return id;
+        JsonNode plan = console.plan(subject);
+        console.apply(plan).ok();
+        return plan.get("id").asText();
     }
 }

@@ -5,39 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.client.etcd.Rpc;
-import io.binnacle.embedded.EtcdCluster;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.zip.CRC32C;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands look into Kubernetes' compression frames, and are careful with those that they cannot read. */
-final class CompressedObjectsTest {
+final class CompressedObjectsTest extends WithMember {
     private static final String NAMESPACE = "/registry/namespaces/shop";
     private static final String CLAIM = "/registry/persistentvolumeclaims/shop/data";
     private static final String MARK = ",\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"";
     private static final int STORED = 0;
     private static final int UNKNOWN = 9;
-
-    private final EtcdCluster cluster = EtcdCluster.builder().start();
-    private final String live = "--endpoints=" + cluster.clientEndpoints().getFirst();
-    private final Writer writer =
-            new Writer(cluster.clientEndpoints().getFirst().toString());
-
-    @TempDir
-    Path backups;
-
-    @AfterEach
-    void stop() {
-        writer.close();
-        cluster.close();
-    }
 
     private long put(String key, int algorithm, String uid, String more) {
         byte[] head = {0, 'k', '8', 's', (byte) algorithm};
@@ -58,10 +40,6 @@ final class CompressedObjectsTest {
                 .getRevision();
     }
 
-    private void backUp() {
-        Run.ofBackups(backups, "snapshot", "--once", live).ok();
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {STORED, UNKNOWN})
     void aClaimThatWasMadeAnewStaysWhetherItCanBeReadOrNot(int algorithm) {
@@ -70,7 +48,7 @@ final class CompressedObjectsTest {
         put(CLAIM, algorithm, "new", "");
         Map<String, String> living = writer.read("/", 0);
 
-        Run run = Run.of("put-back", live, "--prefix=/registry/persistentvolumeclaims/", "--at=" + at, "-y");
+        Run run = run("put-back", "--prefix=/registry/persistentvolumeclaims/", "--at=" + at, "-y");
 
         assertThat(writer.read("/", 0)).isEqualTo(living);
         assertThat(run.out()).contains(CLAIM + "\tit was made anew");
@@ -85,7 +63,7 @@ final class CompressedObjectsTest {
         writer.put("/plain", "new");
         writer.put(CLAIM, "new");
 
-        Run.of("put-back", live, "--prefix=/", "--at=" + at, "--force", "-y");
+        run("put-back", "--prefix=/", "--at=" + at, "--force", "-y");
 
         assertThat(writer.read("/", 0)).isEqualTo(Map.of("/plain", "old", CLAIM, "new"));
     }
@@ -113,8 +91,8 @@ final class CompressedObjectsTest {
         put(NAMESPACE, STORED, "shop", "");
         long before = put(CLAIM, STORED, "data", "");
         put(CLAIM, STORED, "data", ",\"labels\":{\"colour\":\"green\"}");
-        assertThat(Run.of("get", live, CLAIM).ok()).contains("colour: green");
-        assertThat(Run.of("export", live, "--namespace=shop").ok()).contains("colour: green");
+        assertThat(run("get", CLAIM).ok()).contains("colour: green");
+        assertThat(run("export", "--namespace=shop").ok()).contains("colour: green");
         long marked = put(NAMESPACE, STORED, "shop", MARK);
         backUp();
 
@@ -122,11 +100,10 @@ final class CompressedObjectsTest {
                         .ok())
                 .contains("colour: green");
         assertThat(Run.ofBackups(backups, "log", "--since=1").ok()).contains("terminating");
-        assertThat(Run.of("put-back", live, "--namespace=shop", "--overwrite", "--at=" + before, "--show-diff", "-y")
+        assertThat(run("put-back", "--namespace=shop", "--overwrite", "--at=" + before, "--show-diff", "-y")
                         .ok())
                 .contains("colour: green");
-        assertThat(Run.of("put-back", live, "--namespace=shop", "--at=" + marked, "-y")
-                        .refusal())
+        assertThat(run("put-back", "--namespace=shop", "--at=" + marked, "-y").refusal())
                 .contains("already being deleted");
     }
 }

@@ -3,34 +3,15 @@ package io.binnacle.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
-import io.binnacle.embedded.EtcdCluster;
-import io.binnacle.etcdctl.Etcdctl;
-import java.io.ByteArrayOutputStream;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A namespace is found under its prefixes, and comes back whole. */
-final class NamespaceTest {
+final class NamespaceTest extends WithMember {
     private static final String ROUTE = "/openshift.io/routes/shop/web";
     private static final String OWNED = ",\"ownerReferences\":[{\"kind\":\"%s\",\"controller\":true}]";
-
-    private final EtcdCluster cluster = EtcdCluster.builder().start();
-    private final String endpoint = cluster.clientEndpoints().getFirst().toString();
-    private final Writer writer = new Writer(endpoint);
-
-    @TempDir
-    Path folder;
-
-    @AfterEach
-    void stop() {
-        writer.close();
-        cluster.close();
-    }
 
     private void store(String key, String version, String kind, String metadata) {
         writer.put(
@@ -44,21 +25,12 @@ final class NamespaceTest {
         store(prefix + "configmaps/shop/web", "v1", "ConfigMap", "");
     }
 
-    private void etcdctl(String... words) {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        List<String> line = Stream.concat(Stream.of("--endpoints=" + endpoint), Stream.of(words))
-                .toList();
-        assertThat(Etcdctl.run(line, RunningConsole.console(log, log))).isZero();
+    private void etcdctl(Object... words) {
+        Run.ofEtcdctl(endpoint, words).ok();
     }
 
-    private String save() {
-        etcdctl("snapshot", "save", folder.resolve("night.db").toString());
-        return "--snapshot=" + folder.resolve("night.db");
-    }
-
-    private Run run(String... line) {
-        return Run.of(Stream.concat(Stream.of(line), Stream.of("--namespace=shop", "--endpoints=" + endpoint))
-                .toArray());
+    private Run onShop(String... line) {
+        return run(Stream.concat(Stream.of(line), Stream.of("--namespace=shop")).toArray());
     }
 
     @Test
@@ -74,7 +46,7 @@ final class NamespaceTest {
         store("/registry/pods/shop/one", "v1", "Pod", "");
         writer.fill(30, at -> "/registry/secrets/shop/a" + at, "k8s:enc:kms:v2:vault:x");
 
-        Run export = run("export", "--show-secrets");
+        Run export = onShop("export", "--show-secrets");
         assertThat(export.out()
                         .lines()
                         .filter(line -> line.startsWith("kind: "))
@@ -95,7 +67,8 @@ final class NamespaceTest {
                 .contains("Left to its controller: /registry/persistentvolumeclaims/shop/scratch")
                 .contains("Alpha or beta: /registry/resourceclaims/shop/gpu")
                 .doesNotContain("databases");
-        assertThat(run("export").err()).contains("Needs --show-secrets: /registry/secrets/shop/db", "may hold others");
+        assertThat(onShop("export").err())
+                .contains("Needs --show-secrets: /registry/secrets/shop/db", "may hold others");
     }
 
     @Test
@@ -103,14 +76,15 @@ final class NamespaceTest {
         shop("/kubernetes.io/");
         store(ROUTE, "route.openshift.io/v1", "Route", "");
         var before = writer.read("/", 0);
-        String snapshot = save();
-        assertThat(run("export").ok()).contains("kind: Route");
+        String snapshot = "--snapshot=" + save("night.db");
+        assertThat(onShop("export").ok()).contains("kind: Route");
         assertThat(Run.of("export", snapshot, "--namespace=shop").ok()).contains("kind: Route");
-        assertThat(run("export", "--kubernetes-prefix=/kubernetes.io").err()).contains("/openshift.io/ are left out");
+        assertThat(onShop("export", "--kubernetes-prefix=/kubernetes.io").err())
+                .contains("/openshift.io/ are left out");
         for (String lost : List.of("/openshift.io/", "/")) {
             writer.delete(lost);
             writer.compact();
-            run("put-back", snapshot, "-y").ok();
+            onShop("put-back", snapshot, "-y").ok();
             assertThat(writer.read("/", 0)).isEqualTo(before);
         }
     }
@@ -119,15 +93,16 @@ final class NamespaceTest {
     void ofTwoClustersOnlyTheNamedOneIsWritten() {
         shop("/tenants/a/");
         shop("/tenants/b/");
-        String snapshot = save();
+        String snapshot = "--snapshot=" + save("night.db");
         String then = "--at=" + writer.revision();
         writer.delete("/tenants/a/configmaps/");
         writer.delete("/tenants/b/configmaps/");
-        for (Run refused : List.of(run("put-back", snapshot, "-y"), run("put-back", then, "-y"), run("export"))) {
+        for (Run refused :
+                List.of(onShop("put-back", snapshot, "-y"), onShop("put-back", then, "-y"), onShop("export"))) {
             assertThat(refused.failure())
                     .contains("searched under /registry/", "/tenants/a/ or --kubernetes-prefix /tenants/b/");
         }
-        run("put-back", snapshot, "-y", "--kubernetes-prefix=/tenants/b/").ok();
+        onShop("put-back", snapshot, "-y", "--kubernetes-prefix=/tenants/b/").ok();
         assertThat(writer.read("/", 0)).hasSize(3).containsKey("/tenants/b/configmaps/shop/web");
     }
 
@@ -142,14 +117,15 @@ final class NamespaceTest {
             etcdctl("user", "grant-role", user, user);
             etcdctl("role", "grant-permission", user, "--prefix", "readwrite", "/" + user + "/");
         }
-        String snapshot = save();
+        String snapshot = "--snapshot=" + save("night.db");
         users.forEach(user -> writer.delete("/" + user + "/configmaps/"));
         writer.compact();
         writer.requireLogin();
         for (String user : users) {
             String login = "--user=" + user + ":pw";
-            assertThat(run("put-back", snapshot, "-y", login).ok()).contains("/" + user + "/configmaps/", "1 written");
-            assertThat(run("export", login).ok()).contains("kind: ConfigMap");
+            assertThat(onShop("put-back", snapshot, "-y", login).ok())
+                    .contains("/" + user + "/configmaps/", "1 written");
+            assertThat(onShop("export", login).ok()).contains("kind: ConfigMap");
         }
     }
 
@@ -159,7 +135,7 @@ final class NamespaceTest {
         shop("/kubernetes.io/");
         store(ROUTE, "route.openshift.io/v1", "Route", "");
         store("/kubernetes.io/pods/shop/web-1", "v1", "Pod", OWNED.formatted("ReplicaSet"));
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--allow-writes")) {
+        try (RunningConsole console = console("--allow-writes")) {
             assertThat(console.get("/api/kinds", "namespace", "shop").text()).contains("routes", "configmaps");
             assertThat(console.get("/api/about").text()).contains("[\"/kubernetes.io/\",\"/openshift.io/\"]");
             assertThat(console.get("/api/export", "namespace", "shop")

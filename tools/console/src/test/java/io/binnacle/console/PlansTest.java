@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.embedded.EtcdCluster;
-import io.binnacle.etcdbrctl.Etcdbrctl;
-import io.binnacle.etcdctl.Etcdctl;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
@@ -26,47 +22,26 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
 /** Many keys are written at once: from snapshots, from a file, or from another prefix. */
-final class PlansTest {
-    private final EtcdCluster cluster = EtcdCluster.builder().start();
-    private final String endpoint = cluster.clientEndpoints().getFirst().toString();
-    private final Writer writer = new Writer(endpoint);
-
-    @TempDir
-    Path folder;
-
-    @AfterEach
-    void stop() {
-        writer.close();
-        cluster.close();
-    }
-
-    private Path save(Object from, String name) {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        Path file = folder.resolve(name);
-        assertThat(Etcdctl.run(
-                        List.of("--endpoints=" + from, "snapshot", "save", file.toString()),
-                        RunningConsole.console(log, log)))
-                .isZero();
-        return file;
-    }
-
-    private Run run(Object... line) {
-        return Run.of(Stream.concat(Stream.of(line), Stream.of("--endpoints=" + endpoint))
-                .toArray());
+final class PlansTest extends WithMember {
+    private void saveAnotherCluster() {
+        try (EtcdCluster other = EtcdCluster.builder().start();
+                Writer theirs = new Writer(other)) {
+            theirs.put("/a", "theirs");
+            Run.save(theirs.endpoint(), folder.resolve("other.db"));
+        }
     }
 
     @Test
     void aFolderOfSnapshotsIsAPastWithoutItsDamagedFiles() throws IOException {
         writer.put("/c/early", "1");
         long monday = writer.put("/c/a", "monday");
-        Path plain = save(endpoint, "damaged.db");
+        Path plain = save("damaged.db");
         byte[] bytes = Files.readAllBytes(plain);
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve("monday.gz")))) {
             out.write(bytes);
@@ -78,11 +53,11 @@ final class PlansTest {
         writer.delete("/c/early");
         writer.put("/c/a", "tuesday");
         writer.compact();
-        save(endpoint, "a-tuesday.db");
+        save("a-tuesday.db");
         writer.delete("/c/");
         writer.compact();
 
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+        try (RunningConsole console = console("--snapshot", folder)) {
             assertThat(console.get("/api/key", "key", "/c/a", "at", "24h ago").text())
                     .contains("monday", "snapshot");
             assertThat(console.get("/api/timeline").text()).contains("damaged.db is left out: its checksum is wrong");
@@ -92,9 +67,7 @@ final class PlansTest {
                             .asInt())
                     .isEqualTo(2);
             assertThat(console.get("/api/tree", "at", monday + 1).text()).contains("monday.gz ends at " + monday);
-            String command = console.post(
-                            "/api/undo/plan", Map.of("prefix", "/c/", "at", monday, "withoutKeys", "/c/early"))
-                    .ok()
+            String command = console.plan(Map.of("prefix", "/c/", "at", monday, "withoutKeys", "/c/early"))
                     .get("command")
                     .asText();
             Run.of(Stream.of((command + " --yes").split(" ", -1)).skip(1).toArray())
@@ -116,9 +89,9 @@ final class PlansTest {
     @Test
     void anXzFileBesideASnapshotCountsByItsContent() throws IOException {
         writer.put("/a", "older");
-        save(endpoint, "older.db");
+        save("older.db");
         writer.put("/a", "newer");
-        Path newer = save(endpoint, "newer.db");
+        Path newer = save("newer.db");
         xz("newer.db.xz", Files.readAllBytes(newer));
         Files.delete(newer);
         xz("ca.crt.xz", "a certificate".getBytes(StandardCharsets.UTF_8));
@@ -138,8 +111,7 @@ final class PlansTest {
     @Test
     void aTimeThatTheConsoleSawLeadsToASnapshotOnceItIsCompacted() {
         writer.put("/a", "saved");
-        try (RunningConsole console =
-                RunningConsole.start("--endpoints", endpoint, "--snapshot", save(endpoint, "night.db"))) {
+        try (RunningConsole console = console("--snapshot", save("night.db"))) {
             console.tree();
             writer.put("/a", "seen");
             console.get("/api/changes").ok();
@@ -154,11 +126,7 @@ final class PlansTest {
 
     @Test
     void aSnapshotOfAnotherClusterIsNeverTakenForThisOnesPast() {
-        try (EtcdCluster other = EtcdCluster.builder().start();
-                Writer theirs = new Writer(other.clientEndpoints().getFirst().toString())) {
-            theirs.put("/a", "theirs");
-            save(other.clientEndpoints().getFirst(), "other.db");
-        }
+        saveAnotherCluster();
         for (int step = 0; step < 2; step++) { // its revision lies ahead, and then means another change
             assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y")
                             .refusal())
@@ -171,7 +139,7 @@ final class PlansTest {
         assertThat(run("export", "--snapshot", folder, "--prefix=/", "--at=2").err())
                 .contains("none of this cluster's members");
         assertThat(run("get", "--snapshot", folder, "/a", "--at=2").err()).contains("none of this cluster's members");
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+        try (RunningConsole console = console("--snapshot", folder)) {
             Await.until(() -> console.get("/api/timeline").text(), text -> text.contains("other.db has none of"));
         }
         run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y", "--force").ok();
@@ -179,18 +147,11 @@ final class PlansTest {
     }
 
     @Test
-    void theBackupsAndATrustedSnapshotGoBeforeOneThatIsInDoubt(@TempDir Path backups, @TempDir Path aside)
-            throws IOException {
-        try (EtcdCluster other = EtcdCluster.builder().start();
-                Writer theirs = new Writer(other.clientEndpoints().getFirst().toString())) {
-            theirs.put("/a", "theirs");
-            save(other.clientEndpoints().getFirst(), "other.db");
-        }
+    void theBackupsAndATrustedSnapshotGoBeforeOneThatIsInDoubt(@TempDir Path aside) throws IOException {
+        saveAnotherCluster();
         long at = writer.put("/a", "ours");
-        Path ours = Files.move(save(endpoint, "ours.db"), aside.resolve("ours.db"));
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        List<String> once = List.of("snapshot", "--once", "--endpoints=" + endpoint, "--store-folder=" + backups);
-        assertThat(Etcdbrctl.run(once, RunningConsole.console(log, log))).isZero();
+        Path ours = Files.move(save("ours.db"), aside.resolve("ours.db"));
+        backUp();
         writer.delete("/a");
         writer.compact();
 
@@ -221,10 +182,9 @@ final class PlansTest {
     @Test
     void aSnapshotThatARestoreHasOvertakenIsInDoubtAndALaterTimeLeadsPastIt() throws IOException {
         writer.put("/a", "wednesday");
-        Path wednesday = save(endpoint, "wednesday.db");
+        Path wednesday = save("wednesday.db");
         writer.put("/a", "monday");
-        Files.setLastModifiedTime(
-                save(endpoint, "monday.db"), FileTime.from(Instant.now().minus(Duration.ofDays(2))));
+        Files.setLastModifiedTime(save("monday.db"), FileTime.from(Instant.now().minus(Duration.ofDays(2))));
         writer.delete("/a");
         writer.compact();
 
@@ -240,18 +200,17 @@ final class PlansTest {
     @Test
     void theUndoOfADeletionTakesASnapshotFromBeforeIt() {
         long whole = writer.put("/a", "whole");
-        save(endpoint, "before.db");
+        save("before.db");
         writer.put("/other", "");
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+        try (RunningConsole console = console("--snapshot", folder)) {
             console.tree();
             long deleted = writer.delete("/a");
             writer.put("/a", "made again");
             console.get("/api/changes").ok();
             writer.compact();
-            save(endpoint, "after.db");
+            save("after.db");
 
-            assertThat(console.post("/api/undo/plan", Map.of("key", "/a", "until", deleted))
-                            .ok()
+            assertThat(console.plan(Map.of("key", "/a", "until", deleted))
                             .at("/shown/revision")
                             .asLong())
                     .isEqualTo(whole);
@@ -261,7 +220,7 @@ final class PlansTest {
     @Test
     void aFileThatGrowsIsLeftAloneUntilItRests() throws IOException {
         Path copy = Files.writeString(folder.resolve("copy.db"), "the first part");
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+        try (RunningConsole console = console("--snapshot", folder)) {
             Supplier<String> timeline = () -> console.get("/api/timeline").text();
             Await.until(timeline, text -> text.contains("copy.db is left out"));
             Await.until(
@@ -281,7 +240,7 @@ final class PlansTest {
         List<String> keys = List.of("/registry/pods/a/b", "/registry/secrets/a/b", "/registry/secrets/a/c");
         writer.put("/registry/namespaces/a", "{}");
         keys.forEach(key -> writer.put(key, "old"));
-        String from = "--snapshot=" + save(endpoint, "night.db");
+        String from = "--snapshot=" + save("night.db");
         keys.forEach(key -> writer.put(key, "new"));
 
         for (String mistaken : List.of("--without-key=secrets", "--without-kind=/registry/secrets/a/b")) {
@@ -308,13 +267,10 @@ final class PlansTest {
         writer.put("/a/\\x00", "old");
         long at = writer.put("/a/\0x", "old");
         writer.delete("/a/");
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint)) {
-            assertThat(console.post("/api/undo/plan", Map.of("prefix", "/a/\\x00x", "at", at))
-                            .ok()
-                            .hasNonNull("command"))
+        try (RunningConsole console = console()) {
+            assertThat(console.plan(Map.of("prefix", "/a/\\x00x", "at", at)).hasNonNull("command"))
                     .isFalse();
-            assertThat(console.post("/api/undo/plan", Map.of("prefix", "/a/\\\\x00", "at", at))
-                            .ok()
+            assertThat(console.plan(Map.of("prefix", "/a/\\\\x00", "at", at))
                             .path("command")
                             .asText())
                     .contains("--prefix=$'/a/\\\\x00'");
@@ -324,7 +280,7 @@ final class PlansTest {
     @Test
     void theHistoryNamesAFewDamagedFilesAndCountsTheRest() throws IOException {
         for (int number = 0; number < 10; number++) Files.writeString(folder.resolve(number + ".db"), "damaged");
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+        try (RunningConsole console = console("--snapshot", folder)) {
             assertThat(Await.until(() -> console.get("/api/timeline").text(), text -> text.contains("is left out")))
                     .contains("7.db is left out", "More files are left out: 7.")
                     .doesNotContain("6.db");
@@ -394,12 +350,9 @@ final class PlansTest {
     void dailyWorkSparesKubernetesMasksAndLocks() {
         writer.put("/registry/pods/a/b", "{}");
         writer.put("/vault/a", "hidden");
-        writer.call(
-                Rpc.leaseGrant(),
-                LeaseGrantRequest.newBuilder().setID(7).setTTL(600).build());
-        writer.call(Rpc.put(), Writer.request("/vault/lock", "").setLease(7).build());
-        try (RunningConsole console =
-                RunningConsole.start("--endpoints", endpoint, "--allow-writes", "--mask=^/vault/")) {
+        writer.grant(7);
+        writer.put("/vault/lock", "", 7);
+        try (RunningConsole console = console("--allow-writes", "--mask=^/vault/")) {
             for (var refused : List.of(
                     Map.of("remove", "/"),
                     Map.of("remove", "/registry/pods/"),
@@ -425,7 +378,7 @@ final class PlansTest {
         writer.fill(120_000, at -> "/jobs/" + at / 500 + "/" + at, "");
         long whole = writer.compact();
         for (int step = 0; step < 20; step++) whole = writer.put("/other", "");
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint)) {
+        try (RunningConsole console = console()) {
             console.tree();
             for (int part = 0; part < 240; part++) writer.delete("/jobs/" + part + "/");
             assertThat(loss(console))
@@ -434,7 +387,7 @@ final class PlansTest {
         writer.call(
                 Rpc.compact(),
                 CompactionRequest.newBuilder().setRevision(whole + 200).build());
-        try (RunningConsole late = RunningConsole.start("--endpoints", endpoint)) {
+        try (RunningConsole late = console()) {
             assertThat(loss(late)).contains("\"count\":20000,\"partial\":true");
         }
     }

@@ -4,39 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Seed;
-import io.binnacle.embedded.EtcdCluster;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Others create, change and delete keys around a deletion. Its undo brings back what it took, and nothing else. */
-final class RandomUndoTest {
+final class RandomUndoTest extends WithMember {
     private static final int NAMES = 30;
 
-    private final EtcdCluster cluster = EtcdCluster.builder().start();
-    private final String endpoint = cluster.clientEndpoints().getFirst().toString();
-    private final Writer writer = new Writer(endpoint);
     private final Random random = new Random(Seed.value());
-
-    @TempDir
-    Path backups;
-
-    @AfterEach
-    void stop() {
-        writer.close();
-        cluster.close();
-    }
 
     @Test
     void theConsoleAndBothCommandsBringBackExactlyTheDeletedKeysThatAreStillAbsent() {
-        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--allow-writes")) {
+        try (RunningConsole console = console("--allow-writes")) {
             for (int round = 0; round < Seed.count(8, 120); round++) play(console, round);
         }
     }
@@ -55,9 +39,7 @@ final class RandomUndoTest {
         churn(folder);
         Map<String, String> living = writer.read("/", 0);
 
-        Object[] line = {
-            "put-back", "--endpoints=" + endpoint, "--" + scope + "=" + name, "--deletion=" + deletion, "-y"
-        };
+        Object[] line = {"put-back", live, "--" + scope + "=" + name, "--deletion=" + deletion, "-y"};
         Map<String, String> now = living;
         boolean whole = expected.entrySet().stream()
                 .allMatch(
@@ -65,13 +47,10 @@ final class RandomUndoTest {
         Consumer<Run> ends = run -> assertThat(run.exit()).as(run.err()).isEqualTo(whole ? 0 : 1);
         switch (round / 2 % 4) {
             case 0 -> {
-                JsonNode id = console.post("/api/undo/plan", Map.of(scope, name, "deletion", deletion))
-                        .ok()
-                        .get("id");
+                JsonNode plan = console.plan(Map.of(scope, name, "deletion", deletion));
                 for (int step = 0; step < 5; step++) write(folder); // after the plan
                 living = writer.read("/", 0);
-                if (!id.isNull())
-                    console.post("/api/undo/apply", Map.of("id", id.asText())).ok();
+                if (!plan.get("id").isNull()) console.apply(plan).ok();
             }
             case 1 -> ends.accept(Run.of(line));
             case 2 -> {
@@ -105,10 +84,6 @@ final class RandomUndoTest {
             for (int writes = random.nextInt(1, 5); writes > 0; writes--) write(folder);
         }
         return lost;
-    }
-
-    private void backUp() {
-        Run.ofBackups(backups, "snapshot", "--once", "--endpoints=" + endpoint).ok();
     }
 
     private void churn(String folder) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.command.Console;
 import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdctl.Etcdctl;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 
@@ -22,10 +24,25 @@ record Run(int exit, String out, String err) {
         return run(Etcdbrctl::run, Stream.concat(Stream.of(line), Stream.of("--store-folder=" + store)));
     }
 
+    static Run ofEtcdctl(String endpoint, Object... line) {
+        return run(Etcdctl::run, Stream.concat(Stream.of("--endpoints=" + endpoint), Stream.of(line)));
+    }
+
+    /** Saves a member's snapshot, and returns the file. */
+    static Path save(String endpoint, Path file) {
+        ofEtcdctl(endpoint, "snapshot", "save", file).ok();
+        return file;
+    }
+
+    static void backUp(String endpoint, Path store) {
+        ofBackups(store, "snapshot", "--once", "--endpoints=" + endpoint).ok();
+    }
+
     private static Run run(ToIntBiFunction<List<String>, Console> program, Stream<Object> line) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = program.applyAsInt(line.map(Object::toString).toList(), RunningConsole.console(out, err));
+        int exit = program.applyAsInt(
+                line.map(Object::toString).toList(), Console.detached(Map.of(), Path.of(""), out, err));
         return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
     }
 

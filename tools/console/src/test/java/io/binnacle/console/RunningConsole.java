@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +40,9 @@ public final class RunningConsole extends Caller {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         List<String> line = line(flags);
-        Thread thread = Thread.ofPlatform().daemon().start(() -> Main.run(line, console(out, err)));
+        Thread thread = Thread.ofPlatform()
+                .daemon()
+                .start(() -> Main.run(line, Console.detached(Map.of(), Path.of(""), out, err)));
         String url = Await.until(() -> out.toString(UTF_8), text -> text.endsWith("\n") || !thread.isAlive());
         assertThat(url).as(err.toString(UTF_8)).startsWith("http");
         return new RunningConsole(complete.apply(url.strip()), http, thread, err);
@@ -54,7 +53,8 @@ public final class RunningConsole extends Caller {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         List<String> line = line(flags);
         int exit = assertTimeoutPreemptively(
-                Duration.ofSeconds(60), () -> Main.run(line, console(new ByteArrayOutputStream(), err)));
+                Duration.ofSeconds(60),
+                () -> Main.run(line, Console.detached(Map.of(), Path.of(""), new ByteArrayOutputStream(), err)));
         assertThat(exit).isEqualTo(1);
         return err.toString(UTF_8);
     }
@@ -66,12 +66,6 @@ public final class RunningConsole extends Caller {
                 .toList();
         assertThat(line).containsAnyOf("--snapshot", "--endpoints", "--demo", "--host-root");
         return line;
-    }
-
-    /** An environment without variables. */
-    static Console console(OutputStream out, OutputStream err) {
-        return new Console(
-                Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(out), new Output(err), false);
     }
 
     /** What it has logged. */

@@ -4,64 +4,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.embedded.EtcdCluster;
-import io.binnacle.etcdctl.Etcdctl;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A recovery destroys nothing that lives now, and says what it risks. */
-final class SafeguardsTest {
+final class SafeguardsTest extends WithMember {
     private static final String NAMESPACE = "/registry/namespaces/shop";
     private static final String CLAIM = "/registry/persistentvolumeclaims/shop/data";
     private static final String SECRET = "/registry/secrets/shop/db";
     private static final String SEALED = "k8s:enc:kms:v2:vault:";
-
-    private final EtcdCluster cluster = EtcdCluster.builder().start();
-    private final String endpoint = cluster.clientEndpoints().getFirst().toString();
-    private final Writer writer = new Writer(endpoint);
-
-    @TempDir
-    Path folder;
-
-    @AfterEach
-    void stop() {
-        writer.close();
-        cluster.close();
-    }
 
     private static String object(String uid, String owner) {
         return "{\"apiVersion\":\"v1\",\"kind\":\"K\",\"metadata\":{\"uid\":\"%s\",\"ownerReferences\":[%s]}}"
                 .formatted(uid, owner.isEmpty() ? "" : "{\"uid\":\"" + owner + "\"}");
     }
 
-    private Run run(String line) {
-        return Run.of((Object[]) (line + " -y --endpoints=" + endpoint).split(" ", -1));
+    private Run confirm(String line) {
+        return run((Object[]) (line + " -y").split(" ", -1));
     }
 
     private Run goBack(String program, long revision, String flags) {
-        if (program.equals("binnacle")) return run("put-back --at=" + revision + " " + flags);
-        Path backups = folder.resolve("backups");
-        Run.ofBackups(backups, "snapshot", "--once", "--endpoints=" + endpoint).ok();
+        if (program.equals("binnacle")) return confirm("put-back --at=" + revision + " " + flags);
+        backUp();
         String line = "put-back -y --endpoints=" + endpoint + " --to-revision=" + revision + " " + flags;
         return Run.ofBackups(backups, (Object[]) line.split(" ", -1));
-    }
-
-    private RunningConsole console(Object... more) {
-        return RunningConsole.start(Stream.concat(Stream.of("--endpoints", endpoint, "--allow-writes"), Stream.of(more))
-                .toArray());
     }
 
     @ParameterizedTest
@@ -157,14 +131,14 @@ final class SafeguardsTest {
         writer.fill(9, at -> "/app/users/" + at, "");
         Map<String, String> whole = writer.read("/", 0);
         whole.keySet().forEach(writer::delete);
-        try (RunningConsole console = console()) {
+        try (RunningConsole console = console("--allow-writes")) {
             console.get("/api/changes").ok();
             Map<String, JsonNode> plans = new TreeMap<>();
             for (JsonNode burst : console.get("/api/timeline").ok().get("bursts")) {
                 if (!burst.get("kind").asText().equals("deleted")) continue;
                 String name = burst.get("name").asText();
                 var subject = Map.of("prefix", name, "deletion", burst.get("first") + "-" + burst.get("last"));
-                plans.put(name, console.post("/api/undo/plan", subject).ok());
+                plans.put(name, console.plan(subject));
             }
             assertThat(plans).containsOnlyKeys("/app/", "/app/users/");
             assertThat(plans.values().stream().map(plan -> plan.get("added").asInt()))
@@ -199,11 +173,11 @@ final class SafeguardsTest {
         writer.put("/app/jobs/done", "");
         for (int at = 0; at < 9; at++) writer.delete("/app/tenants/acme/" + (inOneRequest ? "" : at));
         writer.delete("/app/jobs/done");
-        try (RunningConsole console = console()) {
+        try (RunningConsole console = console("--allow-writes")) {
             console.get("/api/changes").ok();
             JsonNode burst = console.get("/api/timeline").ok().get("bursts").get(1);
             assertThat(burst.get("name").asText()).isEqualTo("/app/tenants/acme/");
-            assertThat(run("put-back --prefix=/app/ --deletion=" + burst.get("first") + "-" + burst.get("last"))
+            assertThat(confirm("put-back --prefix=/app/ --deletion=" + burst.get("first") + "-" + burst.get("last"))
                             .ok())
                     .contains("/app/jobs/done\tit was deleted at another time");
             assertThat(writer.read("/", 0)).hasSize(9).doesNotContainKey("/app/jobs/done");
@@ -214,30 +188,26 @@ final class SafeguardsTest {
     void aRowsUndoNamesALaterChangeAndOneThatTheSnapshotLacks() {
         writer.put("/a", "saved");
         writer.put("/b", "saved");
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        Etcdctl.run(
-                List.of("--endpoints=" + endpoint, "snapshot", "save", folder + "/night.db"),
-                RunningConsole.console(log, log));
+        save("night.db");
         writer.put("/a", "between");
         long update = writer.put("/a", "mistaken");
         writer.put("/c", "unsaved");
         long deletion = writer.delete("/");
-        try (RunningConsole console = console("--snapshot", folder)) {
-            Function<Map<String, ?>, JsonNode> plan =
-                    subject -> console.post("/api/undo/plan", subject).ok();
-            assertThat(plan.apply(Map.of("key", "/a", "undo", update))
+        try (RunningConsole console = console("--allow-writes", "--snapshot", folder)) {
+
+            assertThat(console.plan(Map.of("key", "/a", "undo", update))
                             .get("danger")
                             .asText())
                     .contains("later writes")
                     .doesNotContain("older state");
             writer.compact();
-            assertThat(plan.apply(Map.of("key", "/a", "undo", update))
+            assertThat(console.plan(Map.of("key", "/a", "undo", update))
                             .get("danger")
                             .asText())
                     .contains("older state");
-            assertThat(plan.apply(Map.of("key", "/b", "until", deletion)).hasNonNull("danger"))
+            assertThat(console.plan(Map.of("key", "/b", "until", deletion)).hasNonNull("danger"))
                     .isFalse();
-            assertThat(plan.apply(Map.of("prefix", "/", "deletion", deletion)).toString())
+            assertThat(console.plan(Map.of("prefix", "/", "deletion", deletion)).toString())
                     .contains("such as for /a", "cannot come back: 1, such as /c");
         }
     }
@@ -248,7 +218,7 @@ final class SafeguardsTest {
         writer.put("/k/later", "");
         long deletion = writer.delete("/k/a");
         writer.delete("/k/later");
-        run("put-back --max-recv-bytes=100000 --prefix=/k/ --deletion=" + deletion)
+        confirm("put-back --max-recv-bytes=100000 --prefix=/k/ --deletion=" + deletion)
                 .ok();
         assertThat(writer.read("/", 0)).hasSize(500).doesNotContainKey("/k/later");
     }
@@ -274,22 +244,18 @@ final class SafeguardsTest {
         Path file = Files.writeString(
                 folder.resolve("keys.json"),
                 "[{\"key\":\"/a\",\"value\":\"old\"},{\"key\":\"/b\",\"value\":\"lost\"}]");
-        assertThat(run("import --only-missing --show-diff " + file).ok()).contains("+lost", "/a\tit exists");
+        assertThat(confirm("import --only-missing --show-diff " + file).ok()).contains("+lost", "/a\tit exists");
         assertThat(writer.read("/", 0)).isEqualTo(Map.of("/a", "living", "/b", "lost"));
     }
 
     @Test
     void aCopyGoesIntoAFolderAndSkipsAnOriginalThatHasChanged() {
         writer.fill(200, at -> "/alpha/" + at, "old");
-        try (RunningConsole console = console()) {
+        try (RunningConsole console = console("--allow-writes")) {
             JsonNode plan = console.post("/api/bulk/plan", Map.of("copy", "/alpha/", "to", "/gamma"))
                     .ok();
             writer.put("/alpha/7", "new");
-            assertThat(console.post(
-                                    "/api/undo/apply",
-                                    Map.of("id", plan.get("id").asText()))
-                            .text())
-                    .contains("its original changed");
+            assertThat(console.apply(plan).text()).contains("its original changed");
             assertThat(writer.read("/gamma/", 0)).hasSize(199).doesNotContainKey("/gamma/7");
         }
     }
@@ -299,21 +265,17 @@ final class SafeguardsTest {
         try (EtcdCluster small = EtcdCluster.builder()
                         .withAdditionalArgs("--quota-backend-bytes=600000")
                         .start();
-                Writer own = new Writer(small.clientEndpoints().getFirst().toString());
-                RunningConsole console = RunningConsole.start(
-                        "--endpoints", small.clientEndpoints().getFirst(), "--allow-writes")) {
+                Writer own = new Writer(small);
+                RunningConsole console = RunningConsole.start("--endpoints", own.endpoint(), "--allow-writes")) {
             String file = IntStream.range(100, 229)
                     .mapToObj(at ->
                             "{\"key\":\"/%d\",\"value\":\"%s\"}".formatted(at, "v".repeat(at < 228 ? 1 : 700_000)))
                     .collect(Collectors.joining(",", "[", "]"));
             own.put("/theirs", "");
-            String id = console.post("/api/bulk/plan", Map.of("import", file))
-                    .ok()
-                    .get("id")
-                    .asText();
-            assertThat(console.post("/api/undo/apply", Map.of("id", id)).text()).contains("stopped", "128 of 129");
-            assertThat(console.post("/api/undo/plan", Map.of("undo", id))
-                            .ok()
+            JsonNode plan =
+                    console.post("/api/bulk/plan", Map.of("import", file)).ok();
+            assertThat(console.apply(plan).text()).contains("stopped", "128 of 129");
+            assertThat(console.plan(Map.of("undo", plan.get("id").asText()))
                             .get("removed")
                             .asInt())
                     .isEqualTo(128);

@@ -9,14 +9,11 @@ import io.binnacle.base.Skip;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.embedded.EtcdCluster;
-import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.io.SystemDisk;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -44,12 +41,12 @@ final class SnapshotTreeTest {
     @BeforeAll
     static void saveTwoStatesAndLoseThem() {
         cluster = EtcdCluster.builder().start();
-        writer = new Writer(endpoint(cluster));
+        writer = new Writer(cluster);
         old = writer.put("/a", "monday");
-        save(cluster, saved.resolve("old.db"));
+        Run.save(writer.endpoint(), saved.resolve("old.db"));
         writer.put("/a", "tuesday");
         writer.compact();
-        save(cluster, saved.resolve("new.db"));
+        Run.save(writer.endpoint(), saved.resolve("new.db"));
         for (int step = 0; step < 10; step++) writer.put("/other", "");
         writer.delete("/a");
         writer.compact();
@@ -59,16 +56,6 @@ final class SnapshotTreeTest {
     static void stop() {
         writer.close();
         cluster.close();
-    }
-
-    private static String endpoint(EtcdCluster of) {
-        return of.clientEndpoints().getFirst().toString();
-    }
-
-    private static void save(EtcdCluster from, Path file) {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        List<String> line = List.of("--endpoints=" + endpoint(from), "snapshot", "save", file.toString());
-        assertThat(Etcdctl.run(line, RunningConsole.console(log, log))).isZero();
     }
 
     private void shell(String script) throws IOException, InterruptedException {
@@ -93,7 +80,7 @@ final class SnapshotTreeTest {
     }
 
     private Run putBack(String... flags) {
-        Stream<String> line = Stream.of("put-back", "--endpoints=" + endpoint(cluster), "--etcd-key=/a", "--yes");
+        Stream<String> line = Stream.of("put-back", "--endpoints=" + writer.endpoint(), "--etcd-key=/a", "--yes");
         return run("b", Stream.concat(line, Stream.of(flags)).toArray(String[]::new));
     }
 
@@ -220,9 +207,9 @@ final class SnapshotTreeTest {
     void ofTwoClustersInOneTreeTheOwnIsPutBackAndTheOtherIsNamed() throws Exception {
         shell("mv *.db b");
         try (EtcdCluster other = EtcdCluster.builder().start();
-                Writer theirs = new Writer(endpoint(other))) {
+                Writer theirs = new Writer(other)) {
             for (int step = 0; step < 6; step++) theirs.put("/a", "theirs");
-            save(other, folder.resolve("b/theirs.db"));
+            Run.save(theirs.endpoint(), folder.resolve("b/theirs.db"));
         }
         assertThat(run("b", "get", "/a").err()).contains("theirs.db is shown, but shares no member with new.db");
         assertThat(putBack("--dry-run").err()).contains("theirs.db is of another cluster");

@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.embedded.EtcdCluster;
-import io.binnacle.etcdbrctl.Etcdbrctl;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -27,10 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class TroubleTest {
     @TempDir
     Path directory;
-
-    private static String endpoint(EtcdCluster cluster) {
-        return cluster.clientEndpoints().getFirst().toString();
-    }
 
     private static String endpoints(EtcdCluster cluster) {
         return cluster.clientEndpoints().stream().map(URI::toString).collect(Collectors.joining(","));
@@ -87,7 +81,7 @@ class TroubleTest {
                 try (EtcdCluster cluster = EtcdCluster.builder()
                                 .withAdditionalArgs("--listen-client-urls=" + url, "--initial-cluster-token=" + name)
                                 .start();
-                        Writer writer = new Writer(endpoint(cluster))) {
+                        Writer writer = new Writer(cluster)) {
                     writer.put(name, "1");
                     Await.until(
                             () -> console.get("/api/tree").json(),
@@ -97,8 +91,7 @@ class TroubleTest {
                         assertThat(console.post("/api/undo/apply", plan).text()).contains("another cluster");
                     }
                     writer.delete(name);
-                    JsonNode made =
-                            console.post("/api/undo/plan", Map.of("key", name)).ok();
+                    JsonNode made = console.plan(Map.of("key", name));
                     plan.put("id", made.get("id").asText());
                 }
             }
@@ -110,17 +103,14 @@ class TroubleTest {
         Path backups = directory.resolve("backups");
         try (EtcdCluster other = EtcdCluster.builder().start();
                 EtcdCluster cluster = EtcdCluster.builder().start();
-                Writer writer = new Writer(endpoint(cluster))) {
-            ByteArrayOutputStream log = new ByteArrayOutputStream();
-            Etcdbrctl.run(
-                    List.of("snapshot", "--once", "--endpoints=" + endpoint(other), "--store-folder=" + backups),
-                    RunningConsole.console(log, log));
+                Writer writer = new Writer(cluster)) {
+            Run.backUp(other.clientEndpoints().getFirst().toString(), backups);
             writer.put("a", "1");
             writer.compact();
             Path mistyped = directory.resolve("bakups");
             Map.of(backups, "the backups are of cluster", mistyped, "bakups").forEach((folder, fault) -> {
                 try (RunningConsole console =
-                        RunningConsole.start("--endpoints", endpoint(cluster), "--store-folder", folder)) {
+                        RunningConsole.start("--endpoints", writer.endpoint(), "--store-folder", folder)) {
                     assertThat(console.get("/api/tree", "at", 1).text()).contains("gone", fault);
                 }
             });
@@ -131,9 +121,9 @@ class TroubleTest {
     @Test
     void aSearchThatIsCancelledEndsAndGivesItsPlaceToAnother() throws IOException {
         try (EtcdCluster cluster = EtcdCluster.builder().start();
-                Writer writer = new Writer(endpoint(cluster))) {
+                Writer writer = new Writer(cluster)) {
             writer.fill(4000, at -> "k" + at, "v");
-            try (RunningConsole console = RunningConsole.start("--endpoints", endpoint(cluster))) {
+            try (RunningConsole console = RunningConsole.start("--endpoints", writer.endpoint())) {
                 URI origin = URI.create(console.origin());
                 for (int search = 0; search < 3; search++) {
                     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
@@ -158,9 +148,9 @@ class TroubleTest {
                         .withNodes(3)
                         .withAdditionalArgs("--bcrypt-cost=4")
                         .start();
-                Writer writer = new Writer(endpoint(cluster))) {
+                Writer writer = new Writer(cluster)) {
             writer.requireLogin();
-            Object[] flags = {"--endpoints", endpoint(cluster), "--user=root:pw"};
+            Object[] flags = {"--endpoints", writer.endpoint(), "--user=root:pw"};
             try (RunningConsole console = RunningConsole.start(flags)) {
                 Supplier<JsonNode> status =
                         () -> console.get("/api/cluster").json().path("status");

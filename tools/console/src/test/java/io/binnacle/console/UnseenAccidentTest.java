@@ -3,39 +3,17 @@ package io.binnacle.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.binnacle.embedded.EtcdCluster;
-import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An accident comes after the newest backup. No undo takes an older one for it. */
-final class UnseenAccidentTest {
+final class UnseenAccidentTest extends WithMember {
     private static final String KEY = "/config/db";
     private static final String NAMESPACE = "/registry/namespaces/shop";
     private static final String MARKED = "{\"metadata\":{\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"}}";
-
-    private final EtcdCluster cluster = EtcdCluster.builder().start();
-    private final String live = "--endpoints=" + cluster.clientEndpoints().getFirst();
-    private final Writer writer =
-            new Writer(cluster.clientEndpoints().getFirst().toString());
-
-    @TempDir
-    Path backups;
-
-    @AfterEach
-    void stop() {
-        writer.close();
-        cluster.close();
-    }
-
-    private void backUp() {
-        Run.ofBackups(backups, "snapshot", "--once", live).ok();
-    }
 
     private Run putBack(String flags) {
         return Run.ofBackups(backups, (Object[]) ("put-back -y " + live + " " + flags).split(" ", -1));
@@ -191,13 +169,11 @@ final class UnseenAccidentTest {
         long last = revokeAndSetAnew();
         writer.delete(KEY);
         compact();
-        try (RunningConsole console = RunningConsole.start(
-                "--endpoints", cluster.clientEndpoints().getFirst(), "--store-folder=" + backups, "--allow-writes")) {
-            JsonNode plan = console.post("/api/undo/plan", Map.of("key", KEY)).ok();
+        try (RunningConsole console = console("--store-folder=" + backups, "--allow-writes")) {
+            JsonNode plan = console.plan(Map.of("key", KEY));
             assertThat(plan.at("/shown/revision").asLong()).isEqualTo(last);
             assertThat(plan.get("warnings").toString()).contains("are in no backup");
-            console.post("/api/undo/apply", Map.of("id", plan.get("id").asText()))
-                    .ok();
+            console.apply(plan).ok();
         }
         assertThat(writer.read("/", 0)).isEqualTo(Map.of(KEY, "current"));
     }

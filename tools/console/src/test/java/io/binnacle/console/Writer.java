@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
@@ -19,10 +20,12 @@ import io.binnacle.client.etcd.Rpc;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
+import io.binnacle.embedded.EtcdCluster;
+import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.toolkit.restore.LiveCluster;
-import java.io.ByteArrayOutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -33,20 +36,26 @@ public final class Writer implements AutoCloseable {
     private static final long NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int TXN_KEYS = 128;
 
+    private final String endpoint;
     private final FailoverClient connection;
 
     /** Connects as nobody. */
     public Writer(String endpoint) {
+        this.endpoint = endpoint;
         try {
-            connection = FailoverClient.anonymous(
-                    List.of(endpoint),
-                    "",
-                    RunningConsole.console(new ByteArrayOutputStream(), new ByteArrayOutputStream()),
-                    NANOS,
-                    "test");
+            connection = FailoverClient.anonymous(List.of(endpoint), "", Invocations.console(Map.of()), NANOS, "test");
         } catch (CommandFailure failure) {
             throw new AssertionError(failure);
         }
+    }
+
+    /** Connects to a cluster's first member. */
+    public Writer(EtcdCluster cluster) {
+        this(cluster.clientEndpoints().getFirst().toString());
+    }
+
+    public String endpoint() {
+        return endpoint;
     }
 
     /** Its connection, which stays this object's. */
@@ -77,6 +86,20 @@ public final class Writer implements AutoCloseable {
     /** Returns the revision. */
     public long put(String key, String value) {
         return call(Rpc.put(), request(key, value).build()).getHeader().getRevision();
+    }
+
+    long put(String key, String value, long lease) {
+        return call(Rpc.put(), request(key, value).setLease(lease).build())
+                .getHeader()
+                .getRevision();
+    }
+
+    /** Grants a lease of ten minutes, and returns its id. With 0, the member chooses that. */
+    long grant(long id) {
+        return call(
+                        Rpc.leaseGrant(),
+                        LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build())
+                .getID();
     }
 
     /** Puts many keys with one value. */

@@ -27,10 +27,8 @@ final class DemoTest {
             long whole = history.get(1).get("revision").asLong() - 1;
             assertThat(staging(console, whole)).contains(STAGING, "/registry/secrets/staging/database");
 
-            JsonNode plan = console.post("/api/undo/plan", Map.of("namespace", "staging", "withLeased", true))
-                    .ok();
-            console.post("/api/undo/apply", Map.of("id", plan.get("id").asText()))
-                    .ok();
+            JsonNode plan = console.plan(Map.of("namespace", "staging", "withLeased", true));
+            console.apply(plan).ok();
             assertThat(staging(console, whole)).isEmpty();
             Await.until(
                     () -> get(console, "history", "key", "/registry/leases/kube-system/kube-scheduler"),
@@ -45,7 +43,7 @@ final class DemoTest {
     @Test
     void theStoryGoesOnAndWhatACompactionLeavesOfItIsStillTold() throws IOException {
         try (EtcdCluster cluster = EtcdCluster.builder().start();
-                Writer writer = new Writer(cluster.clientEndpoints().getFirst().toString())) {
+                Writer writer = new Writer(cluster)) {
             DemoCluster story = new DemoCluster(writer.connection());
             story.seed();
             for (int second = 0; second < 160; second++) story.step();
@@ -53,8 +51,7 @@ final class DemoTest {
             assertThat(writer.read("/registry/pods/shop/web-", 0)).hasSizeBetween(3, 6);
             assertThat(writer.read("/registry/replicasets/shop/web-", 0)).hasSize(3);
 
-            try (RunningConsole console = RunningConsole.start(
-                    "--endpoints", cluster.clientEndpoints().getFirst())) {
+            try (RunningConsole console = RunningConsole.start("--endpoints", writer.endpoint())) {
                 assertThat(get(console, "history", "key", WEB).findValuesAsText("manager"))
                         .contains("helm", "argocd-controller", "kubectl", "kube-controller-manager");
                 assertThat(get(console, "life", "key", crashing).findValuesAsText("title"))
@@ -71,8 +68,7 @@ final class DemoTest {
                         .startsWith("deleted");
             }
             writer.compact();
-            try (RunningConsole console = RunningConsole.start(
-                    "--endpoints", cluster.clientEndpoints().getFirst())) {
+            try (RunningConsole console = RunningConsole.start("--endpoints", writer.endpoint())) {
                 JsonNode history = get(console, "history", "key", WEB);
                 assertThat(history.get("revisions")).hasSize(1);
                 assertThat(history.get("compacted").asBoolean()).isTrue();
