@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import jdk.net.ExtendedSocketOptions;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,8 +26,14 @@ final class ChannelTest {
     private static final String PATH = "/etcdserverpb.KV/Range";
     private static final byte[] HELLO = {1, 2, 3};
 
+    private final List<AutoCloseable> opened = new ArrayList<>();
+
     static Channel channel(int messageBytesMax, int keepaliveMillis, List<String> endpoints) {
-        return new Channel(new ChannelSettings(
+        return new Channel(settings(messageBytesMax, keepaliveMillis, endpoints));
+    }
+
+    private static ChannelSettings settings(int messageBytesMax, int keepaliveMillis, List<String> endpoints) {
+        return new ChannelSettings(
                 endpoints.stream().map(Endpoint::of).toList(),
                 null,
                 true,
@@ -36,11 +43,25 @@ final class ChannelTest {
                 keepaliveMillis,
                 keepaliveMillis,
                 false,
-                ClientThreads::of));
+                ClientThreads::of);
     }
 
     private static Channel channel(String... endpoints) {
         return channel(Integer.MAX_VALUE, 10_000, List.of(endpoints));
+    }
+
+    /** A channel to a server that follows a script. */
+    private Channel served(ScriptedServer.Script script, int... settings) throws IOException {
+        ScriptedServer server = new ScriptedServer(script, settings);
+        opened.add(server);
+        Channel channel = channel(server.address());
+        opened.add(channel);
+        return channel;
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened.reversed()) each.close();
     }
 
     private static long in(long millis) {
@@ -64,33 +85,30 @@ final class ChannelTest {
     void aMessageMayComeInAnyPieces() throws Exception {
         byte[] message = new byte[100_000];
         new Random(1).nextBytes(message);
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
-                    int stream = ScriptedServer.request(in);
-                    ScriptedServer.head(out, stream);
-                    byte[] all = ScriptedServer.framed(message);
-                    for (int at = 0, size = 1;
-                            at < all.length;
-                            at += size, size = Math.min(all.length - at, at < 50 ? 1 : 7_919)) {
-                        out.frame(FrameWriter.DATA, 0, stream, all, at, size);
-                    }
-                    ScriptedServer.end(out, stream, "grpc-status", "0");
-                });
-                Channel channel = channel(server.address())) {
-            Call call = ask(channel, HELLO, Call.FOREVER);
+        Channel channel = served((in, out) -> {
+            int stream = ScriptedServer.request(in);
+            ScriptedServer.head(out, stream);
+            byte[] all = ScriptedServer.framed(message);
+            for (int at = 0, size = 1;
+                    at < all.length;
+                    at += size, size = Math.min(all.length - at, at < 50 ? 1 : 7_919)) {
+                out.frame(FrameWriter.DATA, 0, stream, all, at, size);
+            }
+            ScriptedServer.end(out, stream, "grpc-status", "0");
+        });
+        Call call = ask(channel, HELLO, Call.FOREVER);
 
-            assertThat(call.take()).isEqualTo(message);
-            assertThat(call.take()).isNull();
-            assertThat(call.status()).isEqualTo(new Status(Code.OK, ""));
-        }
+        assertThat(call.take()).isEqualTo(message);
+        assertThat(call.take()).isNull();
+        assertThat(call.status()).isEqualTo(new Status(Code.OK, ""));
     }
 
     @Test
     void aRequestKeepsToTheServersWindows() throws Exception {
         int window = 1_000;
         AtomicInteger overrun = new AtomicInteger();
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out, 4, window);
+        Channel channel = served(
+                (in, out) -> {
                     int open = window;
                     boolean last = false;
                     int stream = 0;
@@ -109,11 +127,11 @@ final class ChannelTest {
                     }
                     ScriptedServer.head(out, stream);
                     ScriptedServer.end(out, stream, "grpc-status", "0");
-                });
-                Channel channel = channel(server.address())) {
-            assertThat(end(ask(channel, new byte[300_000], Call.FOREVER)).ok()).isTrue();
-            assertThat(overrun).hasValue(0);
-        }
+                },
+                4,
+                window);
+        assertThat(end(ask(channel, new byte[300_000], Call.FOREVER)).ok()).isTrue();
+        assertThat(overrun).hasValue(0);
     }
 
     @Test
@@ -121,60 +139,52 @@ final class ChannelTest {
         AtomicInteger sent = new AtomicInteger();
         int messages = 200;
         byte[] message = ScriptedServer.framed(new byte[100_000]);
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
-                    int stream = ScriptedServer.request(in);
-                    ScriptedServer.head(out, stream);
-                    long open = Call.WINDOW_BYTES;
-                    for (int i = 0; i < messages; i++) {
-                        for (int at = 0, size; at < message.length; at += size) {
-                            size = Math.min(16_384, message.length - at);
-                            while (open < size) {
-                                in.next();
-                                open += in.type() == FrameWriter.WINDOW_UPDATE && in.stream() == stream
-                                        ? in.numberAt(0)
-                                        : 0;
-                            }
-                            out.frameNow(FrameWriter.DATA, 0, stream, message, at, size);
-                            open -= size;
-                        }
-                        sent.incrementAndGet();
+        Channel channel = served((in, out) -> {
+            int stream = ScriptedServer.request(in);
+            ScriptedServer.head(out, stream);
+            long open = Call.WINDOW_BYTES;
+            for (int i = 0; i < messages; i++) {
+                for (int at = 0, size; at < message.length; at += size) {
+                    size = Math.min(16_384, message.length - at);
+                    while (open < size) {
+                        in.next();
+                        open += in.type() == FrameWriter.WINDOW_UPDATE && in.stream() == stream ? in.numberAt(0) : 0;
                     }
-                    ScriptedServer.end(out, stream, "grpc-status", "0");
-                });
-                Channel channel = channel(server.address())) {
-            Call call = ask(channel, HELLO, Call.FOREVER);
-            assertThat(call.take()).hasSize(100_000);
-            int count = 1;
-            for (byte[] next = call.take(); next != null; next = call.take()) {
-                assertThat((long) sent.get() - count).isLessThan(Call.WINDOW_BYTES / 100_000 + 5);
-                count++;
+                    out.frameNow(FrameWriter.DATA, 0, stream, message, at, size);
+                    open -= size;
+                }
+                sent.incrementAndGet();
             }
-            assertThat(count).isEqualTo(messages);
-            assertThat(call.status()).isEqualTo(new Status(Code.OK, ""));
+            ScriptedServer.end(out, stream, "grpc-status", "0");
+        });
+        Call call = ask(channel, HELLO, Call.FOREVER);
+        assertThat(call.take()).hasSize(100_000);
+        int count = 1;
+        for (byte[] next = call.take(); next != null; next = call.take()) {
+            assertThat((long) sent.get() - count).isLessThan(Call.WINDOW_BYTES / 100_000 + 5);
+            count++;
         }
+        assertThat(count).isEqualTo(messages);
+        assertThat(call.status()).isEqualTo(new Status(Code.OK, ""));
     }
 
     @Test
     void anErrorWithoutAnAnswerHasItsWords() throws Exception {
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
-                    ScriptedServer.end(
-                            out,
-                            ScriptedServer.request(in),
-                            ":status",
-                            "200",
-                            "content-type",
-                            "application/grpc",
-                            "grpc-status",
-                            "3",
-                            "grpc-message",
-                            "etcdserver: %25 %C3%A4 %zz");
-                });
-                Channel channel = channel(server.address())) {
-            assertThat(end(ask(channel, HELLO, Call.FOREVER)))
-                    .isEqualTo(new Status(Code.INVALID_ARGUMENT, "etcdserver: % ä %zz"));
-        }
+        Channel channel = served((in, out) -> {
+            ScriptedServer.end(
+                    out,
+                    ScriptedServer.request(in),
+                    ":status",
+                    "200",
+                    "content-type",
+                    "application/grpc",
+                    "grpc-status",
+                    "3",
+                    "grpc-message",
+                    "etcdserver: %25 %C3%A4 %zz");
+        });
+        assertThat(end(ask(channel, HELLO, Call.FOREVER)))
+                .isEqualTo(new Status(Code.INVALID_ARGUMENT, "etcdserver: % ä %zz"));
     }
 
     @Test
@@ -207,20 +217,16 @@ final class ChannelTest {
         void make(FrameWriter out, int stream) throws IOException;
     }
 
-    private static Status ending(Ending ending) throws Exception {
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
-                    ending.make(out, ScriptedServer.request(in));
-                });
-                Channel channel = channel(server.address())) {
-            return end(ask(channel, HELLO, in(30_000)));
-        }
+    private Status ending(Ending ending) throws Exception {
+        Channel channel = served((in, out) -> {
+            ending.make(out, ScriptedServer.request(in));
+        });
+        return end(ask(channel, HELLO, in(30_000)));
     }
 
     @Test
     void aReplyBeyondTheLimitIsRefusedBeforeItIsTaken() throws Exception {
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
+        try (ScriptedServer server = new ScriptedServer((in, out) -> {
                     int stream = ScriptedServer.request(in);
                     ScriptedServer.head(out, stream);
                     out.frameNow(FrameWriter.DATA, 0, stream, new byte[] {0, 0x7f, 0, 0, 0}, 0, 5);
@@ -236,19 +242,15 @@ final class ChannelTest {
 
     @Test
     void aDeadlineEndsACallThatNobodyAnswers() throws Exception {
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
-                    while (socket.isConnected()) in.next();
-                });
-                Channel channel = channel(server.address())) {
-            assertThat(end(ask(channel, HELLO, in(100)))).isEqualTo(Status.DEADLINE);
-        }
+        Channel channel = served((in, out) -> {
+            while (true) in.next();
+        });
+        assertThat(end(ask(channel, HELLO, in(100)))).isEqualTo(Status.DEADLINE);
     }
 
     @Test
     void aSilentServerIsFoundOut() throws Exception {
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
+        try (ScriptedServer server = new ScriptedServer((in, out) -> {
                     while (true) {
                         in.next(); // never responds, not even to pings
                     }
@@ -265,8 +267,7 @@ final class ChannelTest {
     }
 
     private static ScriptedServer answering() throws IOException {
-        return new ScriptedServer((in, out, socket) -> {
-            ScriptedServer.settings(out);
+        return new ScriptedServer((in, out) -> {
             while (true) answer(out, ScriptedServer.request(in));
         });
     }
@@ -314,18 +315,15 @@ final class ChannelTest {
     @Test
     void aServerThatIsBackIsFoundAgain() throws Exception {
         AtomicInteger lives = new AtomicInteger();
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
-                    int stream = ScriptedServer.request(in);
-                    if (lives.getAndIncrement() > 0) {
-                        ScriptedServer.head(out, stream);
-                        ScriptedServer.end(out, stream, "grpc-status", "0");
-                    }
-                });
-                Channel channel = channel(server.address())) {
-            assertThat(end(ask(channel, HELLO, in(30_000))).code()).isEqualTo(Code.UNAVAILABLE);
-            assertThat(end(ask(channel, HELLO, in(30_000))).ok()).isTrue();
-        }
+        Channel channel = served((in, out) -> {
+            int stream = ScriptedServer.request(in);
+            if (lives.getAndIncrement() > 0) {
+                ScriptedServer.head(out, stream);
+                ScriptedServer.end(out, stream, "grpc-status", "0");
+            }
+        });
+        assertThat(end(ask(channel, HELLO, in(30_000))).code()).isEqualTo(Code.UNAVAILABLE);
+        assertThat(end(ask(channel, HELLO, in(30_000))).ok()).isTrue();
     }
 
     @Test
@@ -342,8 +340,7 @@ final class ChannelTest {
     void newCallsGoToTheNewServersAndOldOnesToTheirEnd() throws Exception {
         CountDownLatch moved = new CountDownLatch(1);
         CountDownLatch left = new CountDownLatch(1);
-        try (ScriptedServer before = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
+        try (ScriptedServer before = new ScriptedServer((in, out) -> {
                     int stream = ScriptedServer.request(in);
                     ScriptedServer.head(out, stream);
                     awaitOn(moved);
@@ -354,8 +351,7 @@ final class ChannelTest {
                         left.countDown();
                     }
                 });
-                ScriptedServer after = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
+                ScriptedServer after = new ScriptedServer((in, out) -> {
                     ScriptedServer.end(out, ScriptedServer.request(in), "grpc-status", "0", "grpc-message", "after");
                 });
                 Channel channel = channel(before.address())) {
@@ -393,8 +389,7 @@ final class ChannelTest {
     @Test
     void beforeStreamNumbersRunOutNewCallsGoToANewConnection() throws Exception {
         CountDownLatch goOn = new CountDownLatch(1);
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-            ScriptedServer.settings(out);
+        try (ScriptedServer server = new ScriptedServer((in, out) -> {
             for (int stream = ScriptedServer.request(in), first = stream; ; stream = ScriptedServer.request(in)) {
                 if (stream != first) answer(out, stream);
                 if (stream != 5) continue;
@@ -402,18 +397,8 @@ final class ChannelTest {
                 answer(out, first);
             }
         })) {
-            ChannelSettings settings = new ChannelSettings(
-                    List.of(Endpoint.of(server.address())),
-                    null,
-                    true,
-                    "",
-                    "test",
-                    100,
-                    0,
-                    1,
-                    false,
-                    ClientThreads::of);
-            try (Channel channel = new Channel(settings, 5)) {
+
+            try (Channel channel = new Channel(settings(100, 0, List.of(server.address())), 5)) {
                 Call lasting = ask(channel, HELLO, in(20_000));
                 for (int call = 0; call < 2; call++) {
                     assertThat(end(ask(channel, HELLO, in(20_000))).code()).isEqualTo(Code.OK);
@@ -435,8 +420,7 @@ final class ChannelTest {
         AtomicInteger connections = new AtomicInteger();
         AtomicLong silentNanos = new AtomicLong();
         CountDownLatch pinged = new CountDownLatch(1);
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out);
+        try (ScriptedServer server = new ScriptedServer((in, out) -> {
                     ScriptedServer.request(in);
                     if (connections.incrementAndGet() == 1) {
                         out.frameNow(FrameWriter.GOAWAY, 0, 0, new byte[] {0, 0, 0, 1, 0, 0, 0, 11}, 0, 8);

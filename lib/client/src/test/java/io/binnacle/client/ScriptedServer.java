@@ -13,20 +13,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ScriptedServer implements AutoCloseable {
     /** The behaviour of one connection. */
     interface Script {
-        void run(FrameReader in, FrameWriter out, Socket socket) throws IOException;
+        void run(FrameReader in, FrameWriter out) throws IOException;
     }
 
     private final ServerSocket listener;
     private final AtomicInteger connections = new AtomicInteger();
 
-    ScriptedServer(Script script) throws IOException {
+    /** Each connection gets these settings, as numbers and values in turn, before the script begins. */
+    ScriptedServer(Script script, int... settings) throws IOException {
         listener = new ServerSocket(0, 64, InetAddress.getLoopbackAddress());
         ClientThreads.start(() -> {
             while (!listener.isClosed()) {
                 try {
                     Socket socket = listener.accept();
                     connections.incrementAndGet();
-                    ClientThreads.start(() -> serve(script, socket));
+                    ClientThreads.start(() -> serve(script, settings, socket));
                 } catch (IOException e) {
                     return; // closed
                 }
@@ -34,14 +35,13 @@ final class ScriptedServer implements AutoCloseable {
         });
     }
 
-    private static void serve(Script script, Socket socket) {
+    private static void serve(Script script, int[] settings, Socket socket) {
         try (socket) {
             socket.setTcpNoDelay(true);
             socket.getInputStream().skipNBytes(FrameWriter.PREFACE_BYTES);
-            script.run(
-                    new FrameReader(socket.getInputStream(), () -> {}),
-                    new FrameWriter(socket.getOutputStream()),
-                    socket);
+            FrameWriter out = new FrameWriter(socket.getOutputStream());
+            settings(out, settings);
+            script.run(new FrameReader(socket.getInputStream(), () -> {}), out);
             socket.shutdownOutput(); // then drain input, or a reset could discard the sent data
             socket.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
@@ -49,8 +49,7 @@ final class ScriptedServer implements AutoCloseable {
         }
     }
 
-    /** Sends the server's settings so that calls can start; the script decides how to respond to them. */
-    static void settings(FrameWriter out, int... settings) throws IOException {
+    private static void settings(FrameWriter out, int... settings) throws IOException {
         ByteArrayOutputStream payload = new ByteArrayOutputStream();
         for (int i = 0; i < settings.length; i += 2) {
             payload.write(0);

@@ -18,15 +18,17 @@ class StuckWriteTest {
 
     private static Status end(int keepaliveMillis, long deadlineMillis) throws Exception {
         CountDownLatch done = new CountDownLatch(1);
-        try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
-                    ScriptedServer.settings(out, 4, WINDOW);
-                    out.numberFrame(FrameWriter.WINDOW_UPDATE, 0, WINDOW);
-                    try {
-                        done.await();
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        try (ScriptedServer server = new ScriptedServer(
+                        (in, out) -> {
+                            out.numberFrame(FrameWriter.WINDOW_UPDATE, 0, WINDOW);
+                            try {
+                                done.await();
+                            } catch (InterruptedException e) {
+                                Thread.currentThread().interrupt();
+                            }
+                        },
+                        4,
+                        WINDOW);
                 Channel channel = ChannelTest.channel(1 << 20, keepaliveMillis, List.of(server.address()))) {
             long deadline = deadlineMillis == 0
                     ? Call.FOREVER

@@ -23,53 +23,32 @@ class JsonValuesTest {
 
     @Test
     void whatIsNoJsonIsToldInGosWords() {
-        List<String> cases = List.of(
-                "{",
-                "unexpected EOF",
-                "tru",
-                "unexpected EOF",
-                "-",
-                "unexpected EOF",
-                "key=Zm9v",
-                "invalid character 'k' looking for beginning of value",
-                "not json",
-                "invalid character 'o' in literal null (expecting 'u')",
-                "{a",
-                "invalid character 'a' looking for beginning of object key string",
-                "{\"a\",",
-                "invalid character ',' after object key",
-                "{\"a\":1 2",
-                "invalid character '2' after object key:value pair",
-                "{\"a\":1,}",
-                "invalid character '}' looking for beginning of object key string",
-                "[1 2",
-                "invalid character '2' after array element",
-                "[1,]",
-                "invalid character ']' looking for beginning of value",
-                "\"a\n",
-                "invalid character '\\n' in string literal",
-                "\"\\x",
-                "invalid character 'x' in string escape code",
-                "\"\\u12g",
-                "invalid character 'g' in \\u hexadecimal character escape",
-                "-a",
-                "invalid character 'a' in numeric literal",
-                "1.a",
-                "invalid character 'a' after decimal point in numeric literal",
-                "1e'",
-                "invalid character '\\'' in exponent of numeric literal",
-                "1e+\"",
-                "invalid character '\"' in exponent of numeric literal",
-                "\u0001",
-                "invalid character '\\x01' looking for beginning of value",
-                "[".repeat(10_001),
-                "invalid character '[' exceeded max depth");
-
-        for (int at = 0; at < cases.size(); at += 2) {
-            assertThat(all(cases.get(at), 3)).as(cases.get(at)).isEqualTo(List.of(cases.get(at + 1)));
-        }
+        refused("{", "unexpected EOF");
+        refused("tru", "unexpected EOF");
+        refused("-", "unexpected EOF");
+        refused("key=Zm9v", "invalid character 'k' looking for beginning of value");
+        refused("not json", "invalid character 'o' in literal null (expecting 'u')");
+        refused("{a", "invalid character 'a' looking for beginning of object key string");
+        refused("{\"a\",", "invalid character ',' after object key");
+        refused("{\"a\":1 2", "invalid character '2' after object key:value pair");
+        refused("{\"a\":1,}", "invalid character '}' looking for beginning of object key string");
+        refused("[1 2", "invalid character '2' after array element");
+        refused("[1,]", "invalid character ']' looking for beginning of value");
+        refused("\"a\n", "invalid character '\\n' in string literal");
+        refused("\"\\x", "invalid character 'x' in string escape code");
+        refused("\"\\u12g", "invalid character 'g' in \\u hexadecimal character escape");
+        refused("-a", "invalid character 'a' in numeric literal");
+        refused("1.a", "invalid character 'a' after decimal point in numeric literal");
+        refused("1e'", "invalid character '\\'' in exponent of numeric literal");
+        refused("1e+\"", "invalid character '\"' in exponent of numeric literal");
+        refused("\u0001", "invalid character '\\x01' looking for beginning of value");
+        refused("[".repeat(10_001), "invalid character '[' exceeded max depth");
         assertThat(all("{} x", 1)).containsExactly("{}", "invalid character 'x' looking for beginning of value");
         assertThat(all("01", 1)).containsExactly("0", "1", "end");
+    }
+
+    private static void refused(String text, String why) {
+        assertThat(all(text, 3)).as(text).containsExactly(why);
     }
 
     @Test
