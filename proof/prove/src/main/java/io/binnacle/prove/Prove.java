@@ -143,11 +143,13 @@ public final class Prove {
                     case "--keep-going" -> keepGoing = true;
                     case "--resume" -> begunOn = value(words);
                     case "--no-record" -> record = false;
-                    default ->
+                    default -> {
+                        if (proofs.size() == 1) throw usage(); // a second name would replace the first
                         proofs = List.of(Arrays.stream(Proof.values())
                                 .filter(p -> p.word().equals(word))
                                 .findFirst()
                                 .orElseThrow(Prove::usage));
+                    }
                 }
             }
             boolean twins = proofs.equals(List.of(Proof.TWINS));
