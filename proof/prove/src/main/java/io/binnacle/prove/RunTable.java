@@ -91,7 +91,10 @@ final class RunTable {
                 .replace('|', '/')
                 .replace('`', '\'');
         String what = "`" + (text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text) + "`";
-        failures.add(new Failure(proof, Long.toString(seed), onCommit, what, OPEN));
+        Failure failure = new Failure(proof, Long.toString(seed), onCommit, what, OPEN);
+        failures.add(failure);
+        // The run may be ended before it gives a verdict, and an earlier one must not stand then.
+        rows.replaceAll((row, cells) -> row.equals(proof) ? "– | – | REFUTED: see the failure below" : cells);
     }
 
     /** Records that so much of the count has held, and returns the verdict. */

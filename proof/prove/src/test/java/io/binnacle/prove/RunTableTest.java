@@ -61,6 +61,14 @@ class RunTableTest {
     }
 
     @Test
+    void aFailureEndsAnEarlierVerdictEvenIfItsRunNeverGivesOne() {
+        RunTable table = new RunTable(pageWithAFailure(), "aaa");
+
+        assertThat(table.verdict("kill", 1, 300)).isEmpty();
+        assertThat(table.page()).contains("| `kill` | – | – | REFUTED").doesNotContain("holds");
+    }
+
+    @Test
     void aFailureWhoseCauseIsNamedStaysOnlyInItsOwnTable() {
         RunTable table = new RunTable(pageWithAFailure().replace("| not shown |", "| a clash of ports |"), "aaa");
 
