@@ -40,6 +40,11 @@ final class RunTable {
             return cause.isEmpty() || cause.startsWith(OPEN);
         }
 
+        /** A failure of our server under further options also counts against the proof's plain row. */
+        boolean refutes(String row) {
+            return proof.equals(row) || (proof.startsWith(row + " --") && !proof.contains("--server etcd"));
+        }
+
         String row() {
             return "| " + String.join(" | ", "`" + proof + "`", seed, commit, what, cause) + " |\n";
         }
@@ -94,13 +99,13 @@ final class RunTable {
         Failure failure = new Failure(proof, Long.toString(seed), onCommit, what, OPEN);
         failures.add(failure);
         // The run may be ended before it gives a verdict, and an earlier one must not stand then.
-        rows.replaceAll((row, cells) -> row.equals(proof) ? "– | – | REFUTED: see the failure below" : cells);
+        rows.replaceAll((row, cells) -> failure.refutes(row) ? "– | – | REFUTED: see the failure below" : cells);
     }
 
     /** Records that so much of the count has held, and returns the verdict. */
     String put(String proof, long seed, int count, int held, String commits) {
         List<Failure> own =
-                failures.stream().filter(failure -> failure.proof.equals(proof)).toList();
+                failures.stream().filter(failure -> failure.refutes(proof)).toList();
         List<Failure> open = own.stream().filter(Failure::isOpen).toList();
         String verdict = own.isEmpty() ? HOLDS : HOLDS + " after a failure whose cause is named below";
         if (!open.isEmpty()) {

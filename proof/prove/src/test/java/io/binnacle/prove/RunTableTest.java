@@ -69,6 +69,18 @@ class RunTableTest {
     }
 
     @Test
+    void aFailureUnderFurtherOptionsRefutesItsProofUnlessItIsEtcds() {
+        RunTable table = new RunTable(pageOfAaa(), "aaa");
+        table.addFailure("kill --server etcd", 11, "aaa", "7 writes lost");
+        assertThat(table.verdict("kill", 1, 300)).contains("holds");
+
+        table.addFailure("kill --processors 4", 11, "aaa", "7 writes lost");
+        assertThat(table.verdict("kill", 1, 300)).isEmpty();
+        table.moveTo("bbb");
+        assertThat(table.put("kill", 1, 300, 300, "bbb")).startsWith("REFUTED");
+    }
+
+    @Test
     void aFailureWhoseCauseIsNamedStaysOnlyInItsOwnTable() {
         RunTable table = new RunTable(pageWithAFailure().replace("| not shown |", "| a clash of ports |"), "aaa");
 
