@@ -24,7 +24,8 @@ final class RunTable {
     private static final Pattern COMMIT = Pattern.compile("(?m)^Commit `(\\w+)`");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\| (.*) \\|$");
 
-    private static final String FAILURES = "| failed proof | seed | commit | what failed | cause |\n";
+    private static final String FAILURES_START = "| failed proof";
+    private static final String FAILURES = FAILURES_START + " | seed | commit | what failed | cause |\n";
     private static final String OPEN = "not shown";
     private static final int TEXT_MAX = 240;
 
@@ -62,7 +63,7 @@ final class RunTable {
         int heading = page.indexOf(HEADING);
         if (heading < 0) throw new IllegalArgumentException("docs/proof.md lacks the line " + HEADING.strip());
         above = page.substring(0, heading);
-        int second = page.indexOf(FAILURES, heading);
+        int second = page.indexOf(FAILURES_START, heading);
         String section = page.substring(heading, second < 0 ? page.length() : second);
         page.substring(heading + section.length())
                 .lines()

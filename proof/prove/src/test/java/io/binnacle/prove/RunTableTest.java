@@ -98,6 +98,15 @@ class RunTableTest {
     }
 
     @Test
+    void aFailureStaysIfAnEditorHasAlignedItsTable() {
+        String aligned = pageWithAFailure()
+                .replace("| failed proof |", "| failed proof  |")
+                .replace("` | 11", "`  | 11");
+
+        assertThat(new RunTable(aligned, "aaa").page()).isEqualTo(pageWithAFailure());
+    }
+
+    @Test
     void noProofOfTheRealPageHoldsBesideAnOpenFailure() throws IOException {
         String page = Files.readString(Repository.root().resolve("docs/proof.md"));
         assertThat(new RunTable(page, "aaa").page()).isEqualTo(page);
