@@ -17,12 +17,16 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 
 /**
- * The values that a request may read and that are not in memory, among its first {@value #KEYS_MAX} keys. Both branches
- * of a transaction count. Finding them does not wait for the disk. The caller must hold the view throughout.
+ * A value is cold if it is not in the page cache, so that reading it waits for the disk. This finds the cold values
+ * that a request may read, among its first {@value #KEYS_MAX} keys, without waiting itself. Both branches of a
+ * transaction count. The caller must hold the view throughout.
  */
 public final class ColdValues {
     /** Looking at this many takes about a millisecond. */
     public static final int KEYS_MAX = 512;
+
+    /** In place of a revision: that of the view. */
+    private static final long LATEST = 0;
 
     private final MvccView view;
     private final List<KeyRevision> found = new ArrayList<>();
@@ -56,17 +60,21 @@ public final class ColdValues {
                 long limit = RequestCheck.stopsAtLimit(range) ? range.limit() : KEYS_MAX;
                 add(range.key(), range.rangeEnd(), range.revision(), limit, true);
             }
-            case Put put -> add(put.key(), Bytes.EMPTY, 0, 1, put.prevKv() || put.ignoreValue() || put.ignoreLease());
-            case DeleteRange delete -> add(delete.key(), delete.rangeEnd(), 0, KEYS_MAX, delete.prevKv());
+            case Put put -> addKey(put.key(), put.prevKv() || put.ignoreValue() || put.ignoreLease());
+            case DeleteRange delete -> add(delete.key(), delete.rangeEnd(), LATEST, KEYS_MAX, delete.prevKv());
             case Txn txn -> {
                 for (Compare each : txn.compares()) {
-                    add(each.key(), each.rangeEnd(), 0, KEYS_MAX, each.target() == CompareCheck.VALUE);
+                    add(each.key(), each.rangeEnd(), LATEST, KEYS_MAX, each.target() == CompareCheck.VALUE);
                 }
                 nested.addAll(txn.success());
                 nested.addAll(txn.failure());
             }
             case Op.None unused -> {}
         }
+    }
+
+    private void addKey(Bytes key, boolean value) {
+        add(key, Bytes.EMPTY, LATEST, /* limit= */ 1, value);
     }
 
     /** Without {@code values}, only keys with a lease count, since the index does not say which lease they have. */

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * An object of a demo or a test, with the metadata that an API server would give it. Its fields are written as JSON
- * with single quotes. Immutable.
+ * A Kubernetes object that a demo or a test makes up, with the metadata that an API server would give it. Its fields
+ * are written as JSON with single quotes. Immutable.
  */
 public record InventedObject(Node.Mapping tree) {
     private static final Decoder DECODER = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY);

@@ -11,9 +11,10 @@ import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
 /**
- * Writes one gzip member (RFC 1952), whose pieces are compressed on other threads, span by span. Each span knows the
- * end of the one before and ends on a whole byte, so together they are one ordinary stream. The last piece is
- * compressed by the caller, so a short stream costs no thread. Not thread-safe.
+ * Writes one gzip member (RFC 1952), and compresses it on other threads. A piece is the input of one task, and a span
+ * is the part of a piece that is deflated in one go. Each span knows the end of the one before and ends on a whole
+ * byte, so together they are one ordinary stream. The last piece is compressed by the caller, so a short stream costs
+ * no thread. Not thread-safe.
  */
 final class GzipOutput extends OutputStream {
     /** How far before its span a match may begin. With half as much, Kubernetes' objects take 4% more room. */

@@ -12,8 +12,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Narrows a burst of deletions under a top folder to its main part: one request, or else one deeper folder. Otherwise
- * its undo would also bring back what others deleted nearby, on purpose.
+ * A burst is a run of changes that is much denser than usual. This narrows a burst of deletions under a top folder to
+ * its main part: one request, or else one deeper folder. Otherwise its undo would also bring back what others deleted
+ * nearby, on purpose.
  */
 final class BurstFocus {
     /** Fewer deletions are no burst. */

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The check of all snapshots in one file on disk, which are unpacked one at a time. One thread runs it, once. */
+/**
+ * Finds the snapshots in one file on disk, which may be an archive of many. It unpacks one at a time, and either
+ * describes it or notes why it cannot be used. One thread runs it, once.
+ */
 final class Inspection {
     private static final int TAIL_REVISIONS = 100;
 

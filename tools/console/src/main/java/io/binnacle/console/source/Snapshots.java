@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots in a tree of files, as the past of a store. Each file is checked once, in the background, and a few
- * stay open. One whose revisions mean something else in the store is left out. Thread-safe.
+ * Serves the past of a store from the snapshots in a tree of files. Each file is checked once, in the background, and a
+ * few stay open. A snapshot of another cluster, or from before a restore, is left out, since its revisions mean
+ * something else in the store. Thread-safe.
  */
 public final class Snapshots implements History {
     private static final int OPEN_MAX = 3;

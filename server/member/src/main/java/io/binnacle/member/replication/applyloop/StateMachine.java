@@ -28,7 +28,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The replica and its position in the log. Applies each entry exactly once, in order. Part of the apply agent. */
+/**
+ * Holds the replica, which is this member's copy of the replicated state, and its position in the log. Applies each
+ * entry exactly once, in order. Part of the apply agent.
+ */
 public final class StateMachine {
 
     /** Other work to run in the middle of a large entry. It must not use the store. */

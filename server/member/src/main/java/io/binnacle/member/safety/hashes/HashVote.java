@@ -12,7 +12,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts hashes. Only a majority of all voters is right, and it does not matter who leads. */
+/**
+ * Decides whose keys are right, by counting each voter's hash of its keys as one vote. Only a majority of all voters is
+ * right, and it does not matter who leads. A database is second-hand if it came in a leader's snapshot and no majority
+ * has confirmed it yet. It may share that leader's damage, so its hash cannot outvote a member.
+ */
 public record HashVote(List<Member> members, List<PeerHash> peers) {
 
     /** In place of a hash, for peers that have applied the same entries and come to a later or an earlier revision. */

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out once a second whether the member has all that was acknowledged. That takes a linearizable read, since a
- * leader tells a member of no commit beyond that member's own log.
+ * A member is current if its disk has every write that the cluster has acknowledged. This duty finds out once a second
+ * whether that is so. It takes a linearizable read, since a leader tells a member of no commit beyond that member's own
+ * log.
  */
 public final class Freshness extends Duty {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);

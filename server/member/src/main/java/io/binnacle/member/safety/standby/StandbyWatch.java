@@ -26,11 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the hashes that compactions take with the leader's, stores when the standby was current, and serves its
- * page.
+ * A standby is a learner that keeps a copy of the data for a take-over. This duty compares the hashes that its
+ * compactions take with the leader's, stores when it was last current, and serves its status page.
  *
- * <p>It asks for the last compaction but one. The leader has that hash in memory or refuses it as compacted, and so
- * reads no key. For the newest one it would scan its store if it has restarted, or is still compacting.
+ * <p>It asks for the hash of the second-newest compaction. The leader has that hash in memory or refuses it as
+ * compacted, and so reads no key. For the newest one it would scan its store if it has restarted, or is still
+ * compacting.
  */
 public final class StandbyWatch extends Duty implements HttpHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyWatch.class);

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Decides when a client's write may be proposed. Runs on the call's event loop, which has its own lane. */
+/**
+ * Decides when it is a write's turn, which is when it may be proposed. Until then it waits in a {@link WriteLane}, of
+ * which each event loop has one. Runs on the call's event loop.
+ */
 public final class WriteTurns {
 
     private final LocalMember member;

@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of one run of a member, on their way to an output. Any thread adds and never waits; one thread drains.
+ * The audit log says who changed what. This class queues its records, for one run of a member, and writes each as a
+ * line of JSON. Any thread adds records and never waits; one thread drains them.
  *
  * <p>A line with an index accounts for the entries above its {@code after}, up to that index. So a line that is lost
  * anywhere leaves a hole that a reader can see.

@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Records what no entry shows: connections, refusals, maintenance, and reads if wanted. Runs on the event loops. */
+/**
+ * Adds to the audit log what no entry of the Raft log shows: connections, refused calls, maintenance, and reads if the
+ * operator wants them. Runs on the event loops.
+ */
 final class CallAudit {
     /** For each loop. A connection that is forgotten is recorded again. */
     private static final int CONNECTIONS_MAX = 4096;

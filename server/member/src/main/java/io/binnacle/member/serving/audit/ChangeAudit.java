@@ -30,7 +30,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Records what each entry has changed. As a duty, it marks how far the log has come, also while nothing changes. */
+/**
+ * Adds to the audit log what each applied entry has changed, and for whom. As a duty it also writes marks. A mark is a
+ * line that says which entry the audit log has reached, so that a reader can tell an idle member from lost lines.
+ */
 public final class ChangeAudit extends Duty implements EntryObserver {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int PERIODS_PER_MARK = 10;

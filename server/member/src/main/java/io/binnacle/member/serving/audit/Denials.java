@@ -10,7 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Records refusals for lack of rights: ten in a period from one source, and then their number. Thread-safe. */
+/**
+ * A denial is a request that was refused for its credentials or for lack of rights. In each period, the first few
+ * denials from one source get a line of the audit log each. The rest are counted, and share one line when the period
+ * ends. Thread-safe.
+ */
 final class Denials {
     private static final int LINES_MAX = 10;
     private static final int SOURCES_MAX = 256;

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of requests that may be recorded, by their numbers in etcd's messages. No other is ever read. */
+/**
+ * Makes audit records from encoded requests. It picks the fields that may be recorded by their numbers in etcd's
+ * messages, so that no value or password can reach the audit log.
+ */
 final class RequestRecords {
     /** Of one transaction. The default of {@code --max-txn-ops} is 128, but transactions nest. */
     static final int STEPS_MAX = 1024;

@@ -23,7 +23,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Watches the members while this one leads, and makes the changes that the rules ask for, one by one. */
+/**
+ * While this member leads, it samples which members answer and keep up. It then proposes the changes of membership that
+ * {@link MembershipRules} and {@link StopRules} ask for, one at a time.
+ */
 public final class MembershipDuty extends Duty {
 
     private static final int SAMPLES_PER_ELECTION = 4;

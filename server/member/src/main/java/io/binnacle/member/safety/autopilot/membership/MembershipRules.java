@@ -26,9 +26,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member observes, and the pure decisions that follow from it. A member is removed only if a successor asks
- * for its place, its StatefulSet has shrunk, or it is a pod's silent learner in another pod's way. No rule adds a
- * voter.
+ * Decides on changes of membership, as a pure function of what one member, the observer, has seen. A member is removed
+ * only if its StatefulSet has shrunk, if it is a pod's silent learner in another pod's way, or if a successor asks for
+ * its place. A successor is a process that takes over a member's name under a new id. No rule adds a voter.
  *
  * @param leads whether the observer leads, and has sampled the members in this term
  * @param activities by id; they count only if it leads

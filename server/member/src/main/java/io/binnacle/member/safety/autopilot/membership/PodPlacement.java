@@ -41,7 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the place of a pod that has no data to start on. It never gives up, since a restart would change nothing.
+ * Finds the place of a pod that has no data to start on: the cluster that it belongs to, and its id there. It never
+ * gives up, since a restart would change nothing.
  *
  * <ol>
  *   <li>It reads the StatefulSet, and asks every other pod what it holds.

@@ -44,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One attempt to get a database from one peer. Each step is offloaded, and begins the next.
+ * One attempt to get a database from one peer, the donor. Each step is offloaded, and begins the next.
  *
  * <ol>
  *   <li>The donor pins its database and describes it in a {@link DatabaseOffer}.
