@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pages {
 
+    /** These 8 KiB cover a file of 256 MiB in pages of 4 KiB, so a small file's bitmap never grows. */
     private static final int WORDS_MIN = 1024;
 
     final int pageSize;

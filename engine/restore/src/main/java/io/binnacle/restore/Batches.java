@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  * needs a {@link #commit}.
  */
 final class Batches implements AutoCloseable {
+    /** A batch is large because each commit syncs the file, and no larger because two are on the heap at once. */
     private static final long BATCH_BYTES = 8 << 20;
     /** The heap that a pending write takes besides its bytes. */
     private static final int WRITE_BYTES = 192;
 
+    /** One array holds many records. A record over an eighth of it gets its own, so little of a chunk is wasted. */
     private static final int CHUNK_BYTES = 256 << 10;
 
     private record Put(Bytes bucket, Bytes key, Bytes value) {}

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PositionalPages implements PageSource {
 
+    /** Each stripe has its own lock, so that readers on different threads seldom wait for each other. */
     private static final int STRIPES = 16;
 
     private final DiskFile file;
@@ -97,7 +98,7 @@ final class PositionalPages implements PageSource {
         if (length <= 0) return;
         long first = offset / blockBytes;
         long last = (offset + length - 1) / blockBytes;
-        if (last - first > 1024) {
+        if (last - first > 1024) { // the range may be far longer than the cache, as that of close() is
             for (Stripe stripe : stripes) stripe.removeBetween(first, last);
         } else {
             for (long block = first; block <= last; block++) stripes[(int) (block % STRIPES)].remove(block);
@@ -132,6 +133,7 @@ final class PositionalPages implements PageSource {
      * takes twice as much each time while the reads go forward, and one block after a jump.
      */
     private final class Window implements Reader {
+        /** One system call reads many pages, and the array still fits the processor's cache. */
         private static final int BYTES_MAX = 128 << 10;
 
         private byte[] bytes = {};

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 final class MemberFactory {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberFactory.class);
-    /** Each batch holds 1,000 keys. */
+    /** Each batch holds 1,000 keys. A few keep the reading thread ahead of the index, and take little heap. */
     private static final int READ_AHEAD_BATCHES = 4;
 
     private final ServerConfig config;

@@ -22,11 +22,13 @@ final class GzipOutput extends OutputStream {
     /** With its window, a span fits zlib's buffer of 64 KB. Sliding that would take a fifth of the time. */
     private static final int SPAN_BYTES = 55 << 10;
 
+    /** Several spans make one task, so that handing it to a thread costs little beside compressing it. */
     static final int PIECE_BYTES = WINDOW_BYTES + 4 * SPAN_BYTES;
 
     /** As fast as a member sends a snapshot. More would take its cores. */
     private static final int THREADS = 2;
 
+    /** Keeps both threads supplied while the caller waits for its input or output, and bounds the memory. */
     private static final int PENDING_MAX = 3 * THREADS;
 
     /** Deflate, without a name or a time, from an unknown system. */

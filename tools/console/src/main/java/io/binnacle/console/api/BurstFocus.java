@@ -20,6 +20,7 @@ final class BurstFocus {
     /** Fewer deletions are no burst. */
     private static final int KEYS_MIN = 4;
 
+    /** Only a bound on the search, far deeper than real folders nest. */
     private static final int DEPTH_MAX = 16;
 
     private BurstFocus() {}

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * describes it or notes why it cannot be used. One thread runs it, once.
  */
 final class Inspection {
+    /** Kubernetes renews leases every few seconds, so the last revisions usually have one that dates the snapshot. */
     private static final int TAIL_REVISIONS = 100;
 
     private final FileTree tree;

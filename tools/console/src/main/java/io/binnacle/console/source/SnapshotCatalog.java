@@ -25,7 +25,9 @@ import java.util.stream.Stream;
 public record SnapshotCatalog(
         List<Saved> saved, List<String> faults, Map<Saved, String> doubts, List<Unread> unread, int others) {
     static final SnapshotCatalog EMPTY = of(List.of());
+    /** Each snapshot is read whole to be checked, so a tree with more is refused rather than worked through. */
     static final int COUNT_MAX = 1_000;
+    /** A message names only this many files, so that it stays readable for a folder of hundreds. */
     static final int NAMED_MAX = 3;
 
     /**

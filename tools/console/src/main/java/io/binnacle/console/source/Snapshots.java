@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * something else in the store. Thread-safe.
  */
 public final class Snapshots implements History {
+    /** An open snapshot may keep an unpacked copy on the disk, so only the last few that were used stay open. */
     private static final int OPEN_MAX = 3;
     /** A file that has changed is left alone until it has rested for this long. */
     private static final Duration REST = Duration.ofSeconds(2);

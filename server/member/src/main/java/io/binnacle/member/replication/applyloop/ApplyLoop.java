@@ -40,6 +40,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     public static final int BATCHES_MAX = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(ApplyLoop.class);
+    /** Only a bound, far above what waits in real use. A further task is refused. */
     private static final int TASKS_MAX = 1 << 16;
 
     /** The member around the loop. Called on the loop's thread. */

@@ -30,6 +30,7 @@ public final class PeerHttp {
     public static final Metadata ANY_LIST = Metadata.of(READS_MARK, "true");
 
     private static final String PROMOTE = "/members/promote/";
+    /** A peer's request carries no deadline. This one is only a bound, far above the time that a promotion takes. */
     private static final long PROMOTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final LocalMember member;

@@ -56,6 +56,7 @@ import java.util.function.Supplier;
 /** Builds a member's state and agents from its open database and log. Each instance is used once. */
 public final class MemberAssembly {
 
+    /** One step of reading the log is held beside what the storage keeps, so it must be small beside any heap. */
     private static final long LOAD_STEP_BYTES = 4 << 20;
 
     private final MemberSetup setup;

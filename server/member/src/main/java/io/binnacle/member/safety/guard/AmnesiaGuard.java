@@ -40,6 +40,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     /** The wait if someone has connected, whose first TLS handshake may be slow. */
     private static final long LISTEN_NANOS_MAX = 3_000_000_000L;
 
+    /** How often applied indexes are exchanged and stored. Each save syncs a file; a rarer one would know less. */
     private static final long SAVE_NANOS = 2_000_000_000L;
 
     /**

@@ -47,10 +47,12 @@ public final class HashHttp {
     public static final String MEMBER = "X-Binnacle-Member";
 
     private static final Logger LOG = LoggerFactory.getLogger(HashHttp.class);
+    /** Only a bound: a real request holds one or two numbers. */
     private static final int BODY_BYTES_MAX = 64 * 1024;
     /** Members that start together query each other concurrently. */
     private static final int AT_ONCE_MAX = 2;
 
+    /** Only a bound, far above the few requests that each peer's checks have open. */
     private static final int WAITING_MAX = 64;
 
     private final LocalMember member;

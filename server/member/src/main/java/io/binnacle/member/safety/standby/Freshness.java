@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * log.
  */
 public final class Freshness extends Duty {
+    /** Each round costs the leader one read index, and the lag is known no more exactly than this. */
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Three periods, so that one slow or failed read does not make the member count as behind. */
     private static final long CURRENT_NANOS_MAX = 3 * PERIOD_NANOS;
 
     /** A read that began at this time and found the member at this index. */

@@ -35,7 +35,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class StandbyWatch extends Duty implements HttpHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyWatch.class);
+    /** Each round writes a file. The time in it may be this much too old, which errs on the safe side. */
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Only a bound: the file holds one number. */
     private static final int FILE_BYTES_MAX = 4096;
 
     private final Freshness freshness;

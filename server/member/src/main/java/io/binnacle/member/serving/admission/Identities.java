@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class Identities {
 
     private static final String BEARER = "Bearer ";
+    /** The pace of polling after a failed read barrier. A look reads only memory, so it can be frequent. */
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** A power of two, since a mask picks the slot. Certificates that share one are only parsed more often. */
     private static final int NAMES_MAX = 256;
 
     private record Named(X509Certificate certificate, String name) {}

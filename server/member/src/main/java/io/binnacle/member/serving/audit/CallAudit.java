@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * operator wants them. Runs on the event loops.
  */
 final class CallAudit {
-    /** For each loop. A connection that is forgotten is recorded again. */
+    /** Bounds each loop's map, which never learns of a close. A connection that is forgotten is recorded again. */
     private static final int CONNECTIONS_MAX = 4096;
 
     /** These bypass the log, or enter it without their user. */

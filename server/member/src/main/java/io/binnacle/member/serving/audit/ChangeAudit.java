@@ -35,8 +35,11 @@ import org.jspecify.annotations.Nullable;
  * line that says which entry the audit log has reached, so that a reader can tell an idle member from lost lines.
  */
 public final class ChangeAudit extends Duty implements EntryObserver {
+    /** Also the period of {@link Denials}, whose limit on lines thus holds for each second. */
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** More marks would fill an idle member's log. With fewer, a crash would leave a longer gap. */
     private static final int PERIODS_PER_MARK = 10;
+    /** A lease may have any number of keys. Its record names this many and the last, so that a line stays bounded. */
     private static final int LEASE_KEYS_MAX = 100;
     private static final Set<Kind> SKIPPABLE =
             EnumSet.of(Kind.PUT, Kind.DELETE_RANGE, Kind.TXN, Kind.COMPACTION, Kind.LEASE_GRANT, Kind.LEASE_REVOKE);

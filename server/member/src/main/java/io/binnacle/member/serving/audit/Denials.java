@@ -16,7 +16,9 @@ import java.util.stream.Stream;
  * ends. Thread-safe.
  */
 final class Denials {
+    /** Enough to show what a source tries, while a client that retries in a loop cannot flood the log. */
     private static final int LINES_MAX = 10;
+    /** Bounds the map and the lines when many hosts are refused. Further ones count as one source, "others". */
     private static final int SOURCES_MAX = 256;
     private static final Set<String> TEXTS = Stream.of(
                     Refusal.PERMISSION_DENIED,

@@ -54,7 +54,9 @@ public final class MaintenanceService {
 
     private static final String NAME = "etcdserverpb.Maintenance";
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceService.class);
+    /** A step is short, since only between two does a hash yield its thread and notice that its client has gone. */
     private static final int HASH_PAIRS_PER_STEP = 4096;
+    /** Only a bound, far above what operators and their tools ask for at once. */
     private static final int HASHES_WAITING_MAX = 64;
     /** Maximum wait for a leadership transfer, even if the client sets no deadline. */
     private static final long TRANSFER_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);

@@ -31,7 +31,7 @@ final class Writes {
     /** The trailer that explains a refusal, percent-encoded like the status message. */
     private static final String EXPLANATION = "binnacle-explanation";
 
-    /** The writes that may wait for old values. Further ones are proposed at once. */
+    /** Bounds the heap of writes that wait for old values from a slow disk. Further ones are proposed at once. */
     private static final long LOADING_BYTES_MAX = 2 << 20;
 
     private final Services services;

@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MembershipDuty extends Duty {
 
+    /** Raft forgets who has answered once per election timeout, so a single sample could miss a live member. */
     private static final int SAMPLES_PER_ELECTION = 4;
+    /** Bounds what peers can queue for the core thread. A further asker is told to wait, and asks again. */
     private static final int REQUESTS_MAX = 16;
 
     private final long electionNanos;

@@ -44,9 +44,9 @@ record MembershipRules(
         @Nullable Pod pod,
         Scale scale) {
 
-    /** A member is taken for gone after this many election timeouts if another process has its address. */
+    /** Election timeouts of silence for a member whose address another process has. Few, as it cannot be there. */
     static final int SILENT_ELECTIONS = 5;
-    /** A learner must have kept up for this many election timeouts. */
+    /** A learner must keep up for this many election timeouts, since a voter that lags can delay commits. */
     private static final int STEADY_ELECTIONS = 3;
     /** A pod's learner gives way to another pod after this many election timeouts of silence: enough for a restart. */
     private static final int GIVE_WAY_ELECTIONS = 30;

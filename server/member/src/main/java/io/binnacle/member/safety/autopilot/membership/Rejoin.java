@@ -48,10 +48,15 @@ final class Rejoin implements Placement {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rejoin.class);
 
+    /** A peer lists the members from memory, so one that takes longer is passed over for the next address. */
     private static final long LOOKUP_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** Only a bound on what the peers' lists can add, far above the addresses of a real cluster. */
     private static final int URLS_MAX = 128;
-    /** It gives up after this many rounds in which no leader answered, and some voter takes no requests. */
+    /**
+     * It gives up after this many rounds in which no leader answered, and some voter takes no requests. One round would
+     * not do, since none answers during an election either.
+     */
     private static final int UNSUPPORTED_ROUNDS_MAX = 10;
 
     private final MemberSetup setup;

@@ -60,6 +60,7 @@ final class DatabaseFetch {
     /** Syncing as it goes keeps one long sync from holding up the log. */
     private static final long SYNC_BYTES = 16 << 20;
 
+    /** The most that progress adds to a request's timeout, so that a dead donor is given up at any size. */
     private static final long PATIENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
     /** How an attempt has ended. */

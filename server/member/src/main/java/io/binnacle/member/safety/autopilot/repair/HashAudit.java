@@ -57,6 +57,7 @@ final class HashAudit extends Duty {
      */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A member must be outvoted in two rounds, and a round may be unclear, so one patience has room for several. */
     private static final int ROUNDS_PER_PATIENCE = 5;
 
     /**
@@ -69,12 +70,13 @@ final class HashAudit extends Duty {
     /** A slice that took longer has met a pause of the machine. */
     private static final long SLICE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** A larger store is compared in slices. */
+    /** A larger store is compared in slices, since hashing it at once would get in the way of requests. */
     private static final long WHOLE_BYTES_MAX = 64 << 20;
 
     /** A store that was found sound and has not changed is scanned at 100 KB a second: 250 MB once in 42 minutes. */
     private static final long UNCHANGED_NANOS_PER_BYTE = 10_000;
 
+    /** Even a large store is scanned again after this long, since a disk can damage what nobody writes. */
     private static final long UNCHANGED_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
     /** One comparison. Any thread fills it; the core thread reads it once it has ended. */
