@@ -1,6 +1,7 @@
 package io.binnacle.member.serving.audit;
 
 import io.binnacle.api.audit.AuditRecord;
+import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonWriter;
 import io.binnacle.io.Clock;
 import java.io.IOException;
@@ -149,6 +150,7 @@ public final class AuditLog {
             format(line);
         }
         if (count == 0) return false;
+        Check.that(bytes.get() >= 0, "more bytes have left the queue than entered it");
         try {
             output.write(text.toString().getBytes(StandardCharsets.US_ASCII));
         } catch (IOException failed) {

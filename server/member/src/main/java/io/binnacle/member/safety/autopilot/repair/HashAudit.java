@@ -217,6 +217,7 @@ final class HashAudit extends Duty {
 
     @Override
     protected void round() {
+        Check.that(round == null, "a round begins before the last one has its verdict");
         boolean disputed = !verdict.isSound() && !verdict.dissenters().isEmpty();
         MvccStore store = member.database().store();
         if (pass == null || !pass.isOf(store))
