@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * needs a {@link #commit}.
  */
 final class Batches implements AutoCloseable {
-    /** A batch is large because each commit syncs the file, and no larger because two are on the heap at once. */
+    /** Large, since each commit rewrites branch pages and may sync. No larger, since two are on the heap at once. */
     private static final long BATCH_BYTES = 8 << 20;
     /** The heap that a pending write takes besides its bytes. */
     private static final int WRITE_BYTES = 192;

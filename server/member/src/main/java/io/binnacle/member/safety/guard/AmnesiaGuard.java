@@ -40,7 +40,10 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     /** The wait if someone has connected, whose first TLS handshake may be slow. */
     private static final long LISTEN_NANOS_MAX = 3_000_000_000L;
 
-    /** How often applied indexes are exchanged and stored. Each save syncs a file; a rarer one would know less. */
+    /**
+     * How often the members exchange and store their applied indexes. Each save syncs a file, but a longer period would
+     * leave more entries whose loss these indexes cannot show.
+     */
     private static final long SAVE_NANOS = 2_000_000_000L;
 
     /**

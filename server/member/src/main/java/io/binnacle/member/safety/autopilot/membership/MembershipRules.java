@@ -44,7 +44,10 @@ record MembershipRules(
         @Nullable Pod pod,
         Scale scale) {
 
-    /** Election timeouts of silence for a member whose address another process has. Few, as it cannot be there. */
+    /**
+     * A member is taken for gone after this many election timeouts if another process has its address. A few are
+     * enough, since that process is itself evidence that the member is gone.
+     */
     static final int SILENT_ELECTIONS = 5;
     /** A learner must keep up for this many election timeouts, since a voter that lags can delay commits. */
     private static final int STEADY_ELECTIONS = 3;
