@@ -38,6 +38,7 @@ import java.util.UUID;
 final class DemoApiServer {
     /** As in a real API server by default, events last an hour, and those of one minute share a lease. */
     private static final long EVENT_TTL_SECONDS = 3600;
+
     private static final long EVENT_LEASE_REUSE_SECONDS = 60;
     /** Only a bound, so that a demo whose members elect no leader fails instead of hanging. */
     private static final int ATTEMPTS_MAX = 5;

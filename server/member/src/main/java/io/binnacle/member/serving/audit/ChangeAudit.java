@@ -42,6 +42,7 @@ public final class ChangeAudit extends Duty implements EntryObserver {
     private static final int PERIODS_PER_MARK = 10;
     /** A lease may have any number of keys. Its record names this many and the last, so that a line stays bounded. */
     private static final int LEASE_KEYS_MAX = 100;
+
     private static final Set<Kind> SKIPPABLE =
             EnumSet.of(Kind.PUT, Kind.DELETE_RANGE, Kind.TXN, Kind.COMPACTION, Kind.LEASE_GRANT, Kind.LEASE_REVOKE);
 

@@ -20,6 +20,7 @@ final class Denials {
     private static final int LINES_MAX = 10;
     /** Bounds the map and the lines when many hosts are refused. Further ones count as one source, "others". */
     private static final int SOURCES_MAX = 256;
+
     private static final Set<String> TEXTS = Stream.of(
                     Refusal.PERMISSION_DENIED,
                     Refusal.USER_EMPTY,
