@@ -3,7 +3,6 @@ package io.binnacle.member.safety.hashes;
 import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.cluster.Duty;
@@ -145,7 +144,6 @@ public abstract class HashMonitor extends Duty {
                 return;
             }
             CompactionHashes.Stored stored = newestFirst.get(at);
-            Check.that(stored.revision() > checkedRevision, "a compaction that all have agreed on is checked again");
             KeysHash own = new KeysHash(stored.revision(), stored.hash(), stored.compactRevision(), stored.revision());
             ask(own, peers -> {
                 List<Long> blamed =

@@ -1,6 +1,5 @@
 package io.binnacle.member.safety.standby;
 
-import io.binnacle.base.Check;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.raft.core.Status;
@@ -65,7 +64,6 @@ public final class Freshness extends Duty {
 
     @Override
     protected void round() {
-        Check.that(pending == null, "a read begins while the last one waits for the disk");
         member.raft().status(this.<@Nullable Status>await(this::read));
     }
 

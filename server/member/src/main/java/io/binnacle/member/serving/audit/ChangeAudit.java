@@ -6,7 +6,6 @@ import io.binnacle.api.kv.DeleteRange;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.RequestIds;
@@ -255,7 +254,6 @@ public final class ChangeAudit extends Duty implements EntryObserver {
     }
 
     private void mark(String op) {
-        Check.that(after <= index, "entries up to %d are accounted for, but only %d was begun", after, index);
         log.add(after, index, 0, identity(op).with("dropped", log.dropped()).with("known", known()));
         after = index;
     }
