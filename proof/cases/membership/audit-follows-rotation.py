@@ -66,7 +66,7 @@ record("before the truncation")
 rotate(": >logs/audit.log")
 tool("binnacle", "audit", "first", "old", "logs").expect(2, "Gap: entries")
 rotate("rm -r logs")
-tool("binnacle", "audit", "first", "logs").expect(0, "No change of this key", "Changes before")
+tool("binnacle", "audit", "first", "logs").expect(0, "No change of this key", "only begin with it", "Changes before")
 
 expect(member.metric(DROPPED) == 0, "a rotation has cost records")
 shell("mv logs kept && touch logs")

@@ -26,7 +26,7 @@ m1.insist("cluster/member/promote", 30, ID=m1.listing(far)["ID"])
 serving(far)
 expect(until(lambda: m1.listing(far).get("clientURLs") == [far.url], 30), "the new voter is hidden from clients")
 expect("far2 was a standby, and votes now" in m1.binnacle("doctor").text, "the doctor does not mention the promotion")
-m1.binnacle("member", "remove-standby", "far2").expect(1, "no single standby")
+m1.binnacle("member", "remove-standby", "far2").expect(1, "no single standby", "give its id")
 kill(far, learner)
 serving(far.start())
 name = m1.listing(far)["name"]

@@ -79,7 +79,7 @@ public final class RestoreFlags {
                         FlagType.INT,
                         QUOTA,
                         "8589934592",
-                        "the restored cluster's quota; history that comes near it is compacted"),
+                        "the restored cluster's quota; if given, history that comes near it is compacted"),
                 Flag.of(FlagType.STRING, "auto-compaction-mode", "periodic", UNUSED),
                 Flag.of(FlagType.STRING, "auto-compaction-retention", "30m", UNUSED),
                 Flag.of(FlagType.INT, "max-call-send-message-size", "10485760", UNUSED),

@@ -51,7 +51,7 @@ final class MomentsTest {
         assertThat(site.run("restore --dry-run --to-time " + time).number("revision"))
                 .isEqualTo(65);
         assertThat(site.run("log --etcd-key /leased --since 1 --output table").out())
-                .containsPattern("(?m)^-- no times from revision 2 on: they come from v2/Full")
+                .containsPattern("(?m)^-- times with < are upper bounds, from revision 2 on: they come from v2/Full")
                 .containsPattern("(?m)^<\\S+Z +22  created +/leased$")
                 .containsPattern("(?m)^\\S+\\.\\d{3}Z +65  updated +/leased$")
                 .doesNotContain("two");
