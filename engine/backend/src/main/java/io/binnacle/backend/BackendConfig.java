@@ -80,29 +80,13 @@ public record BackendConfig(
                 fatal);
     }
 
-    /** Returns a copy that hands a buffer over after this many nanoseconds. */
-    public BackendConfig withSealNanos(long nanos) {
-        return new BackendConfig(
-                uncommittedBytesMax,
-                sealBytes,
-                sealWrites,
-                nanos,
-                commitBytesMax,
-                initialMapBytes,
-                freelistSync,
-                defragmentPages,
-                committerWaker,
-                committed,
-                fatal);
-    }
-
-    /** Returns a copy that hands a buffer over after this many writes. */
-    public BackendConfig withSealWrites(long writes) {
+    /** Returns a copy that hands a buffer over after this many writes or nanoseconds. */
+    public BackendConfig withSeal(long writes, long nanos) {
         return new BackendConfig(
                 uncommittedBytesMax,
                 sealBytes,
                 writes,
-                sealNanos,
+                nanos,
                 commitBytesMax,
                 initialMapBytes,
                 freelistSync,

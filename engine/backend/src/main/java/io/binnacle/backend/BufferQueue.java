@@ -146,12 +146,12 @@ final class BufferQueue {
         return openCheckpoints.get();
     }
 
-    BoltCheckpoint checkpoint() {
+    Checkpoint checkpoint() {
         boolean tooMany = openCheckpoints.incrementAndGet() > Checkpoint.OPEN_MAX;
-        BoltCheckpoint checkpoint;
+        Checkpoint checkpoint;
         synchronized (this) {
             Check.that(!entryOpen, "checkpoint requested in the middle of an entry");
-            checkpoint = new BoltCheckpoint(active.lastIndex(), active.lastTerm(), openCheckpoints);
+            checkpoint = new Checkpoint(active.lastIndex(), openCheckpoints);
             if (ended || tooMany) {
                 checkpoint.fail();
             } else if (active.isEmpty() && sealed.isEmpty() && pin.index() == active.lastIndex()) {
@@ -314,11 +314,11 @@ final class BufferQueue {
     }
 
     private void failCheckpoints() {
-        List<BoltCheckpoint> waiting = new ArrayList<>();
+        List<Checkpoint> waiting = new ArrayList<>();
         synchronized (this) {
             for (WriteBuffer buffer : sealed) waiting.addAll(buffer.checkpoints());
         }
-        waiting.forEach(BoltCheckpoint::fail); // outside the monitor: their actions may call back
+        waiting.forEach(Checkpoint::fail); // outside the monitor: their actions may call back
     }
 
     long uncommittedBytes() {

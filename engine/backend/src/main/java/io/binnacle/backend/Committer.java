@@ -20,7 +20,7 @@ final class Committer implements Agent {
     private final BackendConfig config;
     private final Clock clock;
     private final BufferQueue queue;
-    private final AtomicReference<@Nullable Defragmentation> defragmentation = new AtomicReference<>();
+    private final AtomicReference<@Nullable DefragmentJob> defragmentation = new AtomicReference<>();
     private volatile Generation generation;
     private final BackendCounts counts = BackendCounts.none();
     private boolean failed;
@@ -48,7 +48,7 @@ final class Committer implements Agent {
 
     @Override
     public long nextDeadlineNanos() {
-        Defragmentation job = defragmentation.get();
+        DefragmentJob job = defragmentation.get();
         long forJob = job == null ? Long.MAX_VALUE : job.nextStepNanos();
         return Math.min(forJob, queue.nextDeadlineNanos());
     }
@@ -76,10 +76,10 @@ final class Committer implements Agent {
     }
 
     /** Returns the running job, or starts a new one. */
-    Defragmentation defragment() {
-        Defragmentation fresh = new Defragmentation(config, clock, counts);
+    DefragmentJob defragment() {
+        DefragmentJob fresh = new DefragmentJob(config, clock, counts);
         while (true) { // terminates: losing the race means there is a job to return
-            Defragmentation now = defragmentation.get();
+            DefragmentJob now = defragmentation.get();
             if (now != null && now.state() == DefragmentJob.State.RUNNING) return now;
             if (defragmentation.compareAndSet(now, fresh)) {
                 fresh.begin(generation.file().sizeBytes());
@@ -90,12 +90,12 @@ final class Committer implements Agent {
     }
 
     boolean defragmenting() {
-        Defragmentation job = defragmentation.get();
+        DefragmentJob job = defragmentation.get();
         return job != null && job.state() == DefragmentJob.State.RUNNING;
     }
 
     void endDefragmentation(DefragmentJob.State how) {
-        Defragmentation job = defragmentation.getAndSet(null);
+        DefragmentJob job = defragmentation.getAndSet(null);
         if (job != null) job.end(how);
     }
 
@@ -106,7 +106,7 @@ final class Committer implements Agent {
             write(batch);
             FilePin newest = generation.pin();
             queue.committed(batch, newest);
-            for (BoltCheckpoint checkpoint : batch.getLast().checkpoints()) checkpoint.ready(newest);
+            for (Checkpoint checkpoint : batch.getLast().checkpoints()) checkpoint.ready(newest);
         } catch (RuntimeException | Error e) {
             fail(e);
             throw e;
@@ -177,7 +177,7 @@ final class Committer implements Agent {
     }
 
     private int stepDefragmentation() {
-        Defragmentation job = defragmentation.get();
+        DefragmentJob job = defragmentation.get();
         if (job == null || clock.nanoTime() < job.nextStepNanos() || !queue.claim()) return 0;
         try {
             long began = clock.nanoTime();

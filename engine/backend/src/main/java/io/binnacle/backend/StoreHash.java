@@ -6,33 +6,22 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The CRC-32C of an entire store. For each bucket in name order, hashes the name and then each key and value in order.
- * Runs in bounded steps on a ready checkpoint. Not thread-safe.
+ * The CRC-32C of an entire store, as the Maintenance service reports it. For each bucket in name order, hashes the name
+ * and then each key and value in order, except for data that may differ between consistent members. Runs in bounded
+ * steps on a ready checkpoint. Not thread-safe.
  */
 public final class StoreHash {
 
     private final Checkpoint source;
-    private final boolean ownIgnored;
     private final List<Bytes> names;
     private final CRC32C sum = new CRC32C();
     private int bucket;
     private boolean bucketBegun;
     private Bytes next = Bytes.EMPTY;
 
-    private StoreHash(Checkpoint source, boolean ownIgnored) {
+    public StoreHash(Checkpoint source) {
         this.source = source;
-        this.ownIgnored = ownIgnored;
         this.names = source.bucketNames();
-    }
-
-    /** The hash used by the Maintenance service. Excludes data that may differ between consistent members. */
-    public static StoreHash ofMember(Checkpoint source) {
-        return new StoreHash(source, true);
-    }
-
-    /** Covers everything, as the hash of {@code snapshot status} does. */
-    public static StoreHash ofSnapshot(Checkpoint source) {
-        return new StoreHash(source, false);
     }
 
     /**
@@ -50,7 +39,7 @@ public final class StoreHash {
             boolean isMeta = name.equals(Bucket.META.bucketName());
             source.scan(name, next, null, (key, value) -> {
                 next = key.append((byte) 0); // the smallest key above this one
-                if (!(ownIgnored && isMeta && isOwn(key))) {
+                if (!(isMeta && isOwn(key))) {
                     take(key);
                     take(value);
                 }

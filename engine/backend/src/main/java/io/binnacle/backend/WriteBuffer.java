@@ -23,7 +23,7 @@ final class WriteBuffer {
 
     private final RevisionRun run = new RevisionRun();
     private final @Nullable OverlayMap[] overlays = new @Nullable OverlayMap[BUCKETS];
-    private final List<BoltCheckpoint> checkpoints = new ArrayList<>();
+    private final List<Checkpoint> checkpoints = new ArrayList<>();
     private @Nullable Layer captured;
     private long bytes;
     private int writes;
@@ -129,7 +129,7 @@ final class WriteBuffer {
     }
 
     /** The checkpoints to settle once this buffer is committed, before any later buffer is. */
-    List<BoltCheckpoint> checkpoints() {
+    List<Checkpoint> checkpoints() {
         return checkpoints;
     }
 

@@ -3,7 +3,6 @@ package io.binnacle.backend;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
@@ -78,7 +77,7 @@ class BoltBackendCrashTest {
                 real.committer().doWork();
             }
             assertThat(Stores.contents(checkpoint, Bucket.KEY))
-                    .isEqualTo(Stores.contents(states.getLast(), Bucket.KEY, Bytes.EMPTY, null));
+                    .isEqualTo(Stores.contents(states.getLast(), Bucket.KEY));
             checkpoint.close();
         }
 

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Crc32c;
 import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
@@ -14,7 +15,10 @@ import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,10 +30,10 @@ class BoltBackendModelTest {
     private final SimTime time = new SimTime();
     private final SimClock clock = new SimClock(time, 0);
 
-    private final Path directory;
+    private final Path database;
 
     BoltBackendModelTest(@TempDir Path directory) {
-        this.directory = directory;
+        database = directory.resolve("db");
     }
 
     private record Pair(BackendView real, BackendView model, long main) {}
@@ -43,8 +47,8 @@ class BoltBackendModelTest {
                 .withBytes(1 << 20, 4 << 10, 16 << 10)
                 .withFile(0, random.nextBoolean())
                 .withDefragmentPages(1 + random.nextInt(20));
-        ModelBackend model = new ModelBackend(1 << 20);
-        BoltBackend real = BoltBackend.open(disk, Stores.database(directory), config, clock, () -> {});
+        ModelBackend model = new ModelBackend();
+        BoltBackend real = BoltBackend.open(disk, database, config, clock, () -> {});
         Deque<Pair> views = new ArrayDeque<>();
         for (int entry = 0; entry < ENTRIES; entry++) {
             history.entry(real, model);
@@ -60,13 +64,12 @@ class BoltBackendModelTest {
             if (random.nextInt(200) == 0) compareCheckpoint(real, model);
             if (random.nextInt(300) == 0) {
                 real.committer().onClose();
-                model.commit(Integer.MAX_VALUE);
                 assertThat(real.uncommittedBytes()).isZero();
                 views.forEach(view -> view.real().release());
                 views.clear();
                 real.close();
                 checkFile();
-                real = BoltBackend.open(disk, Stores.database(directory), config, clock, () -> {});
+                real = BoltBackend.open(disk, database, config, clock, () -> {});
                 assertThat(real.appliedIndex()).isLessThanOrEqualTo(history.index());
                 real.entryApplied(history.index(), 1 + history.index() / 50);
                 compareAll(real, model);
@@ -83,33 +86,48 @@ class BoltBackendModelTest {
     }
 
     private static void compareCheckpoint(BoltBackend real, ModelBackend model) throws Exception {
-        try (Checkpoint expected = model.checkpoint();
-                Checkpoint actual = real.checkpoint()) {
+        try (Checkpoint actual = real.checkpoint()) {
             while (actual.state() == Checkpoint.State.WAITING) {
                 assertThat(real.committer().doWork()).isPositive();
             }
-            model.commit(Integer.MAX_VALUE);
             assertThat(actual.state()).isEqualTo(Checkpoint.State.READY);
-            assertThat(actual.index()).isEqualTo(expected.index()).isEqualTo(real.consistentIndex());
+            assertThat(actual.index()).isEqualTo(model.consistentIndex()).isEqualTo(real.consistentIndex());
+            BackendView expected = model.view();
             for (Bucket bucket : Bucket.values()) {
-                assertThat(Stores.contents(actual, bucket))
-                        .as("%s", bucket)
-                        .isEqualTo(Stores.contents(expected, bucket));
+                List<Map.Entry<Bytes, Bytes>> pairs = new ArrayList<>(Stores.contents(expected, bucket));
+                if (bucket == Bucket.META) {
+                    pairs.add(Map.entry(MetaKeys.CONSISTENT_INDEX, MetaKeys.number(model.consistentIndex())));
+                    pairs.add(Map.entry(MetaKeys.TERM, MetaKeys.number(model.consistentTerm())));
+                    pairs.sort(Map.Entry.comparingByKey());
+                }
+                assertThat(Stores.contents(actual, bucket)).as("%s", bucket).isEqualTo(pairs);
             }
-            assertThat(hash(actual)).isEqualTo(hash(expected));
+            for (int step : new int[] {1, 97, 1000})
+                assertThat(hash(actual, step)).isEqualTo(hash(expected));
         }
     }
 
-    private static int hash(Checkpoint checkpoint) {
-        StoreHash hash = StoreHash.ofMember(checkpoint);
+    /** The file has no bucket for tests until something is written to it. */
+    private static int hash(BackendView model) {
+        int crc = 0;
+        for (Bucket bucket : Bucket.byName()) {
+            List<Map.Entry<Bytes, Bytes>> pairs = Stores.contents(model, bucket);
+            if (bucket != Bucket.TEST || !pairs.isEmpty()) crc = Crc32c.update(crc, bucket.bucketName());
+            for (var pair : pairs) crc = Crc32c.update(Crc32c.update(crc, pair.getKey()), pair.getValue());
+        }
+        return crc;
+    }
+
+    private static int hash(Checkpoint checkpoint, int step) {
+        StoreHash hash = new StoreHash(checkpoint);
         boolean more = true;
-        while (more) more = hash.step(97);
+        while (more) more = hash.step(step);
         return hash.value();
     }
 
     private void checkFile() {
-        try (BoltFile file = BoltFile.open(
-                        disk, Stores.database(directory), BoltOptions.defaults().withReadOnly(true));
+        try (BoltFile file =
+                        BoltFile.open(disk, database, BoltOptions.defaults().withReadOnly(true));
                 BoltSnapshot snapshot = file.snapshot()) {
             assertThat(file.check(snapshot)).isEmpty();
             assertThat(snapshot.bucket(Bytes.utf8("key"))).isNotNull();

@@ -174,7 +174,7 @@ class BoltBackendTest {
 
         assertThat(before.get(Bucket.LEASE, Bytes.utf8("l"))).isEqualTo(Bytes.utf8("old"));
         assertThat(before.get(Bucket.KEY, RevisionKey.put(2, 0))).isEqualTo(Bytes.utf8("a"));
-        assertThat(Stores.contents(before, Bucket.KEY, Bytes.EMPTY, null)).hasSize(1);
+        assertThat(Stores.contents(before, Bucket.KEY)).hasSize(1);
         before.release();
         assertThat(before.acquire()).isFalse();
         assertThat(backend.view().get(Bucket.KEY, RevisionKey.put(2, 0))).isNull();

@@ -40,7 +40,7 @@ class BoltBackendThreadsTest {
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, cause -> {})
                 .withBytes(uncommittedMax, 16 << 10, 64 << 10)
                 .withFile(0, false);
-        return BoltBackend.open(disk, Stores.database(directory), config, new SystemClock(), () -> {});
+        return BoltBackend.open(disk, directory.resolve("db"), config, new SystemClock(), () -> {});
     }
 
     /** Starts a thread that runs until stopped. */

@@ -58,8 +58,7 @@ final class DefragmentationTest {
         assertThat(job.bytesBefore()).isEqualTo(before);
         assertThat(job.bytesAfter()).isEqualTo(backend.sizeBytes()).isLessThan(before / 8);
         assertThat(Files.size(directory.resolve("db"))).isLessThan(before / 4);
-        assertThat(Stores.contents(backend.view(), Bucket.KEY, Bytes.EMPTY, null))
-                .hasSize(100);
+        assertThat(Stores.contents(backend.view(), Bucket.KEY)).hasSize(100);
     }
 
     @Test
@@ -75,14 +74,14 @@ final class DefragmentationTest {
         backend.entryApplied(4000, 3);
         backend.committer().onClose();
         BackendView before = backend.view();
-        List<Map.Entry<Bytes, Bytes>> pairs = Stores.contents(before, Bucket.KEY, Bytes.EMPTY, null);
+        List<Map.Entry<Bytes, Bytes>> pairs = Stores.contents(before, Bucket.KEY);
         before.release();
 
         defragment(() -> {});
 
         assertThat(waited).isZero();
         BackendView after = backend.view();
-        assertThat(Stores.contents(after, Bucket.KEY, Bytes.EMPTY, null)).isEqualTo(pairs);
+        assertThat(Stores.contents(after, Bucket.KEY)).isEqualTo(pairs);
         try (BoltBackend copy = open("full-copy")) {
             for (Bucket bucket : Bucket.byName()) {
                 after.scan(bucket, Bytes.EMPTY, null, (key, value) -> {

@@ -2,6 +2,8 @@ package io.binnacle.backend;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * has not acquired it.
  */
 final class ModelView implements BackendView {
-    private final ModelContents contents;
+    private final Map<Bucket, NavigableMap<Bytes, Bytes>> buckets;
     private final LongAdder scanned;
     private final AtomicInteger holds = new AtomicInteger(1);
 
-    ModelView(ModelContents contents, LongAdder scanned) {
+    ModelView(Map<Bucket, NavigableMap<Bytes, Bytes>> buckets, LongAdder scanned) {
         this.scanned = scanned;
-        this.contents = contents;
+        this.buckets = buckets;
     }
 
     @Override
@@ -32,17 +34,16 @@ final class ModelView implements BackendView {
 
     @Override
     public @Nullable Bytes get(Bucket bucket, Bytes key) {
-        checkHeld();
-        return contents.pairs(bucket).get(key);
+        return pairs(bucket).get(key);
     }
 
     @Override
     public void scan(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor) {
-        checkHeld();
-        contents.scan(bucket, from, to, (key, value) -> {
+        for (Map.Entry<Bytes, Bytes> pair : pairs(bucket).tailMap(from).entrySet()) {
+            if (to != null && pair.getKey().compareTo(to) >= 0) return;
             scanned.increment();
-            return visitor.accept(key, value);
-        });
+            if (!visitor.accept(pair.getKey(), pair.getValue())) return;
+        }
     }
 
     @Override
@@ -55,7 +56,8 @@ final class ModelView implements BackendView {
         return (main, sub) -> get(Bucket.KEY, RevisionKey.put(main, sub));
     }
 
-    private void checkHeld() {
+    private NavigableMap<Bytes, Bytes> pairs(Bucket bucket) {
         Check.that(holds.get() > 0, "read from a released view");
+        return Check.present(buckets.get(bucket));
     }
 }

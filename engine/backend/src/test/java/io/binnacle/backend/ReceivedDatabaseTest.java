@@ -131,10 +131,7 @@ class ReceivedDatabaseTest {
             backend.entryApplied(400, 3);
             backend.committer().onClose();
             DefragmentJob job = backend.defragment();
-            for (int step = 0; step < steps; step++) {
-                backend.committer().doWork();
-                time.advance(MILLISECONDS.toNanos(20));
-            }
+            for (int step = 0; step < steps; step++) step(backend);
             state = job.state();
 
             backend.replace(RECEIVED);
@@ -142,22 +139,16 @@ class ReceivedDatabaseTest {
             assertThat(job.state())
                     .isEqualTo(state == DefragmentJob.State.RUNNING ? DefragmentJob.State.FAILED : state);
             assertThat(backend.defragmenting()).isFalse();
-            for (int step = 0; step < 5; step++) {
-                backend.committer().doWork();
-                time.advance(MILLISECONDS.toNanos(20));
-            }
+            for (int step = 0; step < 5; step++) step(backend);
             DefragmentJob next = backend.defragment();
-            while (next.state() == DefragmentJob.State.RUNNING) {
-                backend.committer().doWork();
-                time.advance(MILLISECONDS.toNanos(20));
-            }
+            while (next.state() == DefragmentJob.State.RUNNING) step(backend);
             assertHolds(backend, "received");
             assertThat(backend.consistentIndex()).isEqualTo(70);
             backend.close();
             try (BoltBackend again = open(DATABASE)) {
                 assertHolds(again, "received");
                 BackendView view = again.view();
-                assertThat(Stores.contents(view, Bucket.KEY, Bytes.EMPTY, null)).isEmpty();
+                assertThat(Stores.contents(view, Bucket.KEY)).isEmpty();
                 view.release();
             }
             disk.delete(DATABASE);
@@ -165,5 +156,10 @@ class ReceivedDatabaseTest {
         assertThat(state).isEqualTo(DefragmentJob.State.DONE);
         assertThat(steps).isGreaterThan(5);
         assertThat(fatal).isEmpty();
+    }
+
+    private void step(Backend backend) throws Exception {
+        backend.committer().doWork();
+        time.advance(MILLISECONDS.toNanos(20));
     }
 }

@@ -3,7 +3,6 @@ package io.binnacle.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class Stores {
 
     private Stores() {}
+
+    static List<Map.Entry<Bytes, Bytes>> contents(BackendView view, Bucket bucket) {
+        return contents(view, bucket, Bytes.EMPTY, null);
+    }
 
     /** The contents of a view, excluding the backend's two internal counters. */
     static List<Map.Entry<Bytes, Bytes>> contents(BackendView view, Bucket bucket, Bytes from, @Nullable Bytes to) {
@@ -37,9 +40,7 @@ final class Stores {
 
     static void assertSame(BackendView actual, BackendView expected) {
         for (Bucket bucket : Bucket.values()) {
-            assertThat(contents(actual, bucket, Bytes.EMPTY, null))
-                    .as("bucket %s", bucket)
-                    .isEqualTo(contents(expected, bucket, Bytes.EMPTY, null));
+            assertThat(contents(actual, bucket)).as("bucket %s", bucket).isEqualTo(contents(expected, bucket));
         }
     }
 
@@ -68,9 +69,5 @@ final class Stores {
         List<Map.Entry<Bytes, Bytes>> pairs = new ArrayList<>();
         checkpoint.scan(bucket.bucketName(), Bytes.EMPTY, null, (key, value) -> pairs.add(Map.entry(key, value)));
         return pairs;
-    }
-
-    static Path database(Path directory) {
-        return directory.resolve("db");
     }
 }

@@ -57,7 +57,7 @@ class StoreHistoryTest {
         private final NaiveStore naive = new NaiveStore(LEASES);
         private final int steps;
         private final StoreLimits limits;
-        private ModelBackend backend = new ModelBackend();
+        private final ModelBackend backend = new ModelBackend();
         private final Map<Bytes, Long> attached = new HashMap<>();
         private MvccStore store;
         private KvExecutor executor;
@@ -344,9 +344,7 @@ class StoreHistoryTest {
         }
 
         private void restart() throws Exception {
-            Agent committer = backend.committer();
-            for (int turn = 0; committer.doWork() > 0; turn++) assertThat(turn).isLessThan(1_000_000);
-            backend = backend.crash();
+            backend.crash();
             oldViews.clear();
             slow.clear();
             naive.restart();

@@ -186,15 +186,12 @@ final class MemberFactory {
     }
 
     private BackendConfig backendConfig() {
+        long writes = config.storage().backendBatchLimit();
         return BackendConfig.defaults(
                         threads.waker(MemberThread.COMMITTER),
                         threads.waker(MemberThread.CORE),
                         why -> threads.failed(why, "the database"))
-                .withSealNanos(config.storage().backendBatchIntervalNanos())
-                .withSealWrites(
-                        config.storage().backendBatchLimit() > 0
-                                ? config.storage().backendBatchLimit()
-                                : Long.MAX_VALUE);
+                .withSeal(writes > 0 ? writes : Long.MAX_VALUE, config.storage().backendBatchIntervalNanos());
     }
 
     private MemberSetup setup(Founders founders) {

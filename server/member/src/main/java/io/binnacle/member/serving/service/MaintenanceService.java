@@ -198,7 +198,7 @@ public final class MaintenanceService {
             switch (job.state()) {
                 case DONE ->
                     call.reply(Bytes.of(DefragmentResponse.getDefaultInstance().toByteArray()));
-                case CANCELLED, FAILED, RUNNING -> call.finish(RefusalStatus.defragmentationEnded(job.state()));
+                case FAILED, RUNNING -> call.finish(RefusalStatus.defragmentationEnded(job.state()));
             }
         }));
     }
@@ -241,7 +241,7 @@ public final class MaintenanceService {
                 return;
             }
             long began = call.loop().nanoTime();
-            StoreHash walk = StoreHash.ofMember(checkpoint);
+            StoreHash walk = new StoreHash(checkpoint);
             while (walk.step(HASH_PAIRS_PER_STEP)) {
                 Offload.pause();
                 if (!call.wanted()) return;
