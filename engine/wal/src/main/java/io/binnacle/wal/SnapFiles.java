@@ -2,7 +2,6 @@ package io.binnacle.wal;
 
 import io.binnacle.api.raftpb.SnapFile;
 import io.binnacle.api.raftpb.Snapshot;
-import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Crc32c;
@@ -15,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Manages a directory's {@code .snap} files. Each is named {@code %016x-%016x.snap} by term and index and holds a
@@ -115,28 +113,6 @@ public final class SnapFiles {
             if (name.endsWith(SUFFIX)) names.add(name);
         }
         return names.reversed();
-    }
-
-    /**
-     * The newest intact snapshot that is recorded in the log, or null. Corrupt files are renamed to {@code .broken}.
-     */
-    public @Nullable Snapshot newest(List<WalSnapshot> valid) throws IOException {
-        for (String name : names()) {
-            Snapshot snapshot;
-            try {
-                snapshot = read(name);
-            } catch (Damaged failed) {
-                disk.rename(directory.resolve(name), directory.resolve(name + ".broken"));
-                continue; // as in 3.6, try an older one; the log covers it or reports an error
-            }
-            for (WalSnapshot record : valid) {
-                if (record.index() == snapshot.metadata().index()
-                        && record.term() == snapshot.metadata().term()) {
-                    return snapshot;
-                }
-            }
-        }
-        return null;
     }
 
     /**

@@ -1,9 +1,11 @@
 package io.binnacle.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.binnacle.api.raftpb.ConfState;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.Snapshot;
@@ -14,21 +16,22 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.SystemDisk;
-import io.binnacle.io.sim.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.TreeMap;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Round-trips real etcd's logs and snapshot files, record by record. */
 class GoldenWalTest {
@@ -36,29 +39,30 @@ class GoldenWalTest {
     private static final Map<String, Long> TYPES =
             Map.of("metadata", 1L, "entry", 2L, "state", 3L, "crc", 4L, "snapshot", 5L);
 
+    private static final JsonMapper JSON = new JsonMapper();
+
     @TempDir
     private Path directory = Path.of("/");
 
     private final Disk disk = new SystemDisk();
 
-    @TestFactory
-    List<DynamicTest> everyLogIsReadAsItIsAndWrittenAgainByteForByte() throws IOException {
-        List<DynamicTest> tests = new ArrayList<>();
-        for (String name : GoldenDirectory.names()) tests.add(DynamicTest.dynamicTest(name, () -> checkLog(name)));
-        assertThat(tests).hasSizeGreaterThanOrEqualTo(50);
-        return tests;
+    static List<Path> directories() throws IOException {
+        List<Path> all = SharedFolder.dataDirectories();
+        assertThat(all).hasSizeGreaterThanOrEqualTo(50);
+        return all;
     }
 
-    private void checkLog(String name) throws Exception {
-        Path target = directory.resolve(name);
-        GoldenDirectory.restore(name, disk, target, "member/wal");
-        Path wal = target.resolve("member/wal");
-        for (JsonNode segment : GoldenDirectory.json(name, "wal.json")) {
+    @ParameterizedTest
+    @MethodSource("directories")
+    void everyLogIsReadAsItIsAndWrittenAgainByteForByte(Path recorded) throws Exception {
+        SharedFolder.restore(recorded, "member/wal", directory);
+        Path wal = directory.resolve("member/wal");
+        for (JsonNode segment : SharedFolder.json(recorded.resolve("wal.json"))) {
             checkSegment(wal.resolve(segment.get("name").asText()), segment);
         }
         List<WalSnapshot> valid = WalReading.validSnapshots(disk, wal);
         WalSnapshot start = valid.getLast();
-        JsonNode manifest = GoldenDirectory.json(name, "manifest.json");
+        JsonNode manifest = SharedFolder.json(recorded.resolve("manifest.json"));
         try (Wal opened = Wal.open(disk, wal, start, WalConfig.DEFAULT)) {
             WalContents contents = opened.contents();
             assertThat(contents.repaired()).isFalse();
@@ -75,7 +79,6 @@ class GoldenWalTest {
                 assertThat(opened.read(first, Long.MAX_VALUE, Long.MAX_VALUE)).isEqualTo(contents.entries());
             }
         }
-        disk.deleteTree(target);
     }
 
     private void checkSegment(Path path, JsonNode segment) throws Exception {
@@ -136,61 +139,52 @@ class GoldenWalTest {
         return data == null ? Bytes.EMPTY : data;
     }
 
-    @TestFactory
-    List<DynamicTest> everySnapFileIsReadAndWrittenAgainByteForByte() throws IOException {
-        List<DynamicTest> tests = new ArrayList<>();
-        for (String name : GoldenDirectory.names()) {
-            if (GoldenDirectory.has(name, "snap.json")) {
-                tests.add(DynamicTest.dynamicTest(name, () -> checkSnaps(name)));
-            }
-        }
-        return tests;
+    static List<Path> directoriesWithSnapFiles() throws IOException {
+        return directories().stream()
+                .filter(each -> Files.exists(each.resolve("snap.json")) || Files.exists(each.resolve("snap.json.gz")))
+                .toList();
     }
 
-    private void checkSnaps(String name) throws IOException {
-        SimDisk memory = new SimDisk(new Random(1));
-        GoldenDirectory.restore(name, memory, Path.of("/g"), "member/snap/0");
-        memory.createDirectories(Path.of("/g/member/snap"));
-        SnapFiles files = new SnapFiles(memory, Path.of("/g/member/snap"));
-        memory.createDirectories(Path.of("/again"));
-        for (JsonNode wanted : GoldenDirectory.json(name, "snap.json")) {
+    @ParameterizedTest
+    @MethodSource("directoriesWithSnapFiles")
+    void everySnapFileIsReadAndWrittenAgainByteForByte(Path recorded, @TempDir Path other) throws IOException {
+        SharedFolder.restore(recorded, "member/snap/0", directory);
+        Path snap = directory.resolve("member/snap");
+        for (JsonNode wanted : SharedFolder.json(recorded.resolve("snap.json"))) {
             String file = wanted.get("name").asText();
-            Snapshot snapshot = files.read(file);
+            Snapshot snapshot = new SnapFiles(disk, snap).read(file);
             assertThat(snapshot.metadata().index())
                     .isEqualTo(wanted.get("metadata").get("index").asLong());
             assertThat(snapshot.metadata().term())
                     .isEqualTo(wanted.get("metadata").get("term").asLong());
-            ConfState conf = snapshot.metadata().confState();
-            assertThat(conf).isNotNull();
-            Path again = new SnapFiles(memory, Path.of("/again")).write(snapshot);
-            assertThat(again.getFileName().toString()).isEqualTo(file);
-            assertThat(memory.read(again, Integer.MAX_VALUE))
-                    .isEqualTo(memory.read(Path.of("/g/member/snap", file), Integer.MAX_VALUE));
+            assertThat(snapshot.metadata().confState()).isNotNull();
+            assertThat(new SnapFiles(disk, other).write(snapshot))
+                    .hasFileName(file)
+                    .hasSameBinaryContentAs(snap.resolve(file));
         }
     }
 
-    @TestFactory
-    List<DynamicTest> everyDamageGetsTheVerdictOfEtcd() throws IOException {
-        List<DynamicTest> tests = new ArrayList<>();
-        for (JsonNode damage : GoldenDirectory.damages()) {
-            String name = damage.get("name").asText();
-            if (name.startsWith("wal-") || name.startsWith("segments-") || name.startsWith("snap-")) {
-                tests.add(DynamicTest.dynamicTest(name, () -> checkDamage(damage)));
-            }
-        }
-        assertThat(tests).hasSizeGreaterThan(20);
-        return tests;
+    static List<Named<JsonNode>> damages() throws IOException {
+        List<Named<JsonNode>> damages = SharedFolder.json(SharedFolder.etcd("damage/server.json"))
+                .valueStream()
+                .map(damage -> Named.of(damage.get("name").asText(), damage))
+                .filter(damage -> damage.getName().matches("(wal|segments|snap)-.*"))
+                .toList();
+        assertThat(damages).hasSizeGreaterThan(20);
+        return damages;
     }
 
-    private void checkDamage(JsonNode damage) throws IOException {
+    @ParameterizedTest
+    @MethodSource("damages")
+    void everyDamageGetsTheVerdictOfEtcd(JsonNode damage) throws IOException {
         String name = damage.get("name").asText();
-        Path target = directory.resolve(name);
-        GoldenDirectory.restore(damage.get("base").asText(), disk, target, "member/");
-        GoldenDirectory.damage(damage.get("edits"), disk, target);
+        SharedFolder.restore(
+                SharedFolder.etcd("data").resolve(damage.get("base").asText()), "member/", directory);
+        Damage.apply(damage.get("edits"), directory);
         JsonNode verdict = damage.get("etcd " + SharedFolder.etcdRelease("3.7"));
         boolean started = !verdict.get("result").asText().equals("exited");
         String log = verdict.get("log").toString();
-        Path wal = target.resolve("member/wal");
+        Path wal = directory.resolve("member/wal");
         if (!WalReading.exists(disk, wal)) {
             assertThat(name).isEqualTo("wal-removed"); // no log at all; handling that is up to the server
             return;
@@ -212,55 +206,49 @@ class GoldenWalTest {
             }
         }
         JsonNode older = damage.get("etcd " + SharedFolder.etcdRelease("3.6"));
-        if (name.startsWith("snap-") && older != null) checkSnapChoice(older, target);
+        if (name.startsWith("snap-") && older != null) checkSnapChoice(older);
         boolean opened = outcome.equals("opened") || outcome.equals("repaired");
         assertThat(opened)
                 .as("%s: etcd %s, here %s", name, verdict.get("result"), outcome)
                 .isEqualTo(started);
         if (opened) assertThat(outcome.equals("repaired")).as("%s", name).isEqualTo(log.contains("repaired WAL"));
-        disk.deleteTree(target);
     }
 
-    /** Checks that we set aside the same {@code .snap} files as 3.6, which reads them back. */
-    private void checkSnapChoice(JsonNode verdict, Path target) throws IOException {
-        Path snap = target.resolve("member/snap");
-        new SnapFiles(disk, snap).newest(WalReading.validSnapshots(disk, target.resolve("member/wal")));
-        List<String> broken = new ArrayList<>();
-        verdict.path("filesAfter").fieldNames().forEachRemaining(file -> {
-            if (file.endsWith(".broken")) broken.add(file.substring("member/snap/".length()));
-        });
-        assertThat(disk.list(snap).stream()
-                        .filter(file -> file.endsWith(".broken"))
-                        .toList())
-                .containsExactlyInAnyOrderElementsOf(broken);
-    }
-
-    @TestFactory
-    List<DynamicTest> theMembershipDocumentHasTheTreeThatEtcdWrites() throws IOException {
-        List<DynamicTest> tests = new ArrayList<>();
-        for (String name : GoldenDirectory.names()) {
-            if (!GoldenDirectory.has(name, "snap.json")) continue;
-            for (JsonNode file : GoldenDirectory.json(name, "snap.json")) {
-                JsonNode root = file.path("v2").path("Root");
-                if (root.isObject()) tests.add(DynamicTest.dynamicTest(name, () -> checkDocument(root)));
+    /** Checks that we take the same {@code .snap} files for damaged as 3.6, which sets them aside. */
+    private void checkSnapChoice(JsonNode verdict) throws IOException {
+        Path snap = directory.resolve("member/snap");
+        for (String file : disk.list(snap)) {
+            if (!file.endsWith(".snap")) continue;
+            ThrowingCallable read = () -> new SnapFiles(disk, snap).read(file);
+            if (verdict.path("filesAfter").has("member/snap/" + file + ".broken")) {
+                assertThatThrownBy(read, file).isInstanceOf(SnapFiles.Damaged.class);
+            } else {
+                assertThatCode(read).as(file).doesNotThrowAnyException();
             }
         }
-        assertThat(tests).isNotEmpty();
-        return tests;
     }
 
-    private static void checkDocument(JsonNode root) throws IOException {
+    static List<Named<JsonNode>> documents() throws IOException {
+        List<Named<JsonNode>> roots = new ArrayList<>();
+        for (Path recorded : directoriesWithSnapFiles()) {
+            for (JsonNode file : SharedFolder.json(recorded.resolve("snap.json"))) {
+                JsonNode root = file.path("v2").path("Root");
+                if (root.isObject()) roots.add(Named.of(recorded.toString(), root));
+            }
+        }
+        return roots;
+    }
+
+    @ParameterizedTest
+    @MethodSource("documents")
+    void theMembershipDocumentHasTheTreeThatEtcdWrites(JsonNode root) throws IOException {
         JsonNode zero = root.get("Children").get("0").get("Children");
         List<MembershipDocument.Member> members = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member :
                 zero.path("members").path("Children").properties()) {
             JsonNode children = member.getValue().get("Children");
-            JsonNode raft = GoldenDirectory.parse(
-                    children.get("raftAttributes").get("Value").asText());
-            JsonNode attributes = children.has("attributes")
-                    ? GoldenDirectory.parse(
-                            children.get("attributes").get("Value").asText())
-                    : GoldenDirectory.parse("{}");
+            JsonNode raft = JSON.readTree(children.at("/raftAttributes/Value").asText());
+            JsonNode attributes = JSON.readTree(children.at("/attributes/Value").asText("{}"));
             members.add(new MembershipDocument.Member(
                     Long.parseUnsignedLong(member.getKey(), 16),
                     attributes.path("name").asText(),
@@ -275,13 +263,12 @@ class GoldenWalTest {
                 .forEachRemaining(id -> removed.add(Long.parseUnsignedLong(id, 16)));
         JsonNode version = zero.path("version").path("Value");
 
-        JsonNode ours = GoldenDirectory.parse(
-                MembershipDocument.of(members, removed, version.isTextual() ? version.asText() : null)
+        JsonNode ours =
+                JSON.readTree(MembershipDocument.of(members, removed, version.isTextual() ? version.asText() : null)
                         .toUtf8());
 
         assertThat(shape(ours.get("Root"))).isEqualTo(shape(root));
-        assertThat(ours.get("WatcherHub").get("EventHistory").get("Queue").get("Events"))
-                .hasSize(1000);
+        assertThat(ours.at("/WatcherHub/EventHistory/Queue/Events")).hasSize(1000);
     }
 
     private static List<String> texts(JsonNode array) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Injects a crash or fault at every write and sync in a sequence of appends. Acknowledged data must never be lost. */
@@ -149,12 +150,8 @@ class WalCrashTest {
         SimDisk disk = disk(random);
         History history = new History();
         List<SimDisk> forks = new ArrayList<>();
-        boolean[] busy = {false};
         disk.faults(operation -> {
-            if (!operation.kind().mutates() || busy[0]) return null;
-            busy[0] = true;
-            forks.add(disk.fork(new Random(random.nextLong())));
-            busy[0] = false;
+            if (operation.kind().mutates()) forks.add(disk.fork(new Random(random.nextLong())));
             return null;
         });
         int crashes = 0;
@@ -276,9 +273,7 @@ class WalCrashTest {
                 wal.flush();
             }
             assertThat(said).isNotEmpty().allMatch(line -> line.contains(".tmp"));
-            assertThat(disk.list(DIRECTORY))
-                    .filteredOn(name -> name.endsWith(".wal"))
-                    .hasSize(1);
+            assertThat(segments(disk)).hasSize(1);
 
             disk.faults(operation -> null);
             for (int turn = 0; turn < 2; turn++) { // the first asks for a segment, the second gets it
@@ -286,9 +281,7 @@ class WalCrashTest {
                 wal.flush();
                 wal.pipeline().doWork();
             }
-            assertThat(disk.list(DIRECTORY))
-                    .filteredOn(name -> name.endsWith(".wal"))
-                    .hasSize(2);
+            assertThat(segments(disk)).hasSize(2);
             assertThat(wal.read(1, index + 1, Long.MAX_VALUE)).hasSize((int) index);
         }
     }
@@ -347,5 +340,9 @@ class WalCrashTest {
             wal.flush();
             assertThat(disk.operations() - before).isEqualTo(3);
         }
+    }
+
+    private static Stream<String> segments(SimDisk disk) throws IOException {
+        return disk.list(DIRECTORY).stream().filter(name -> name.endsWith(".wal"));
     }
 }
