@@ -8,23 +8,16 @@ import org.jspecify.annotations.Nullable;
 public final class IndexView {
 
     private final Node root;
-    private final int keys;
     private final long heapBytes;
 
-    IndexView(Node root, int keys, long heapBytes) {
+    IndexView(Node root, long heapBytes) {
         this.root = root;
-        this.keys = keys;
         this.heapBytes = heapBytes;
     }
 
     /** About the heap that the keys take, with their histories and their attachments to leases. */
     public long heapBytes() {
         return heapBytes;
-    }
-
-    /** The number of keys in the index, including deleted keys not yet compacted. */
-    public int keys() {
-        return keys;
     }
 
     /** The number of keys whose newest revision is a put. */
@@ -56,14 +49,6 @@ public final class IndexView {
     public long countLive(KeyRange range) {
         if (range.isEmpty()) return 0;
         return liveBelow(range.to()) - liveBelow(range.from());
-    }
-
-    /** Counts the live keys in a range at a past revision, by visiting every key in the range. */
-    public long countLive(KeyRange range, long at) {
-        IndexCursor cursor = cursor(range, at);
-        long count = 0;
-        while (cursor.next()) count++;
-        return count;
     }
 
     private long liveBelow(@Nullable Bytes key) {

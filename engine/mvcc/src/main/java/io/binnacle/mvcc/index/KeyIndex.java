@@ -48,24 +48,19 @@ public final class KeyIndex {
     /** Takes a snapshot of the index in constant time. The next write to a node copies it. */
     public IndexView view() {
         batch++;
-        return new IndexView(root, keys, heapBytes);
+        return new IndexView(root, heapBytes);
     }
 
     /**
      * A view for the writer's own use, valid only until the next write. It causes no copying and must not be retained.
      */
     public IndexView peek() {
-        return new IndexView(root, keys, heapBytes);
+        return new IndexView(root, heapBytes);
     }
 
     /** The number of keys in the index, including deleted keys not yet compacted. */
     public int keys() {
         return keys;
-    }
-
-    /** The number of keys whose newest revision is a put. */
-    public int liveKeys() {
-        return root.live;
     }
 
     /** Reads the key's newest revision, which may be a tombstone; returns false if the key is unknown. */

@@ -397,7 +397,6 @@ public final class RaftNode {
                         member.next(),
                         member.state(),
                         member.recentActive(),
-                        member.isLearner(),
                         member.toString()));
             }
         }
@@ -408,7 +407,6 @@ public final class RaftNode {
                 new SoftState(core.leader(), core.role()),
                 core.log.applied(),
                 core.transferee(),
-                core.tracker.configuration(),
                 List.copyOf(members),
                 hearsLeader());
     }

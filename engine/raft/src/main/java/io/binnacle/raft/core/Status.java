@@ -2,7 +2,6 @@ package io.binnacle.raft.core;
 
 import io.binnacle.raft.HardState;
 import io.binnacle.raft.SoftState;
-import io.binnacle.raft.tracker.Configuration;
 import io.binnacle.raft.tracker.ProgressState;
 import java.util.List;
 
@@ -13,7 +12,6 @@ import java.util.List;
  * @param softState its leader and role
  * @param applied the last index applied to its state machine
  * @param transferee the target of a leadership transfer, or 0 for none
- * @param configuration the active configuration
  * @param members the progress of each member if this is the leader, otherwise empty
  * @param hearsLeader whether it leads, or has heard from its leader within an election timeout
  */
@@ -23,7 +21,6 @@ public record Status(
         SoftState softState,
         long applied,
         long transferee,
-        Configuration configuration,
         List<Member> members,
         boolean hearsLeader) {
 
@@ -35,6 +32,5 @@ public record Status(
      * @param recentActive whether it has responded since the last quorum check
      * @param text the full progress, formatted as in etcd's logs
      */
-    public record Member(
-            long id, long match, long next, ProgressState state, boolean recentActive, boolean learner, String text) {}
+    public record Member(long id, long match, long next, ProgressState state, boolean recentActive, String text) {}
 }

@@ -16,12 +16,6 @@ public final class IdSet {
         this.ids = ids;
     }
 
-    public static IdSet of(long... ids) {
-        IdSet set = EMPTY;
-        for (long id : ids) set = set.plus(id);
-        return set;
-    }
-
     public static IdSet of(Collection<Long> ids) {
         IdSet set = EMPTY;
         for (long id : ids) set = set.plus(id);

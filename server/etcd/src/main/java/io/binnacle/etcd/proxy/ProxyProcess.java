@@ -39,7 +39,6 @@ import io.binnacle.rpc.netty.RpcServer;
 import io.binnacle.rpc.netty.TlsDialling;
 import io.binnacle.tls.HostNames;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -340,12 +339,6 @@ final class ProxyProcess implements AutoCloseable {
         return Files.exists(kernel)
                 ? Files.readString(kernel).strip()
                 : java.net.InetAddress.getLocalHost().getHostName();
-    }
-
-    /** The client listener's address, with the OS-assigned port if port 0 was requested. */
-    InetSocketAddress address() {
-        return (InetSocketAddress)
-                io.binnacle.base.Check.present(server).addresses().getFirst();
     }
 
     /** Gives in-flight calls a short grace period to finish. */

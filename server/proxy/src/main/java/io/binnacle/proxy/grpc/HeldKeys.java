@@ -124,8 +124,4 @@ final class HeldKeys {
         bytes -= eldest.getValue().bytes();
         return Map.entry(eldest.getKey(), eldest.getValue());
     }
-
-    synchronized int size() {
-        return entries.size();
-    }
 }

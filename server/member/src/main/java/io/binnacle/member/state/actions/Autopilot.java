@@ -36,10 +36,6 @@ public final class Autopilot {
         return settings;
     }
 
-    Clock clock() {
-        return clock;
-    }
-
     public boolean allows(Action action) {
         return settings.allows(action);
     }
