@@ -1,13 +1,9 @@
 package io.binnacle.raft.confchange;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.binnacle.raft.script.Changes;
 import io.binnacle.raft.script.Script;
-import io.binnacle.raft.script.SharedFiles;
 import io.binnacle.raft.tracker.Tracker;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,19 +12,10 @@ final class ConfChangeScriptTest {
 
     @Test
     void everyRecordedMembershipChangeIsReproduced() throws IOException {
-        List<Path> scripts = SharedFiles.scripts("confchange");
-        int passed = 0;
-        for (Path file : scripts) {
+        for (Script script : Script.recorded("confchange", 9)) {
             Tracker tracker = new Tracker(10, Long.MAX_VALUE);
-            long lastIndex = 0;
-            for (Script.Step step : Script.read(file).steps()) {
-                String printed = run(step, tracker, lastIndex++);
-                assertThat(printed).as("%s:%d", file.getFileName(), step.line()).isEqualTo(step.expected());
-            }
-            passed++;
+            script.replay(step -> run(step, tracker, script.steps().indexOf(step)));
         }
-        System.out.println("confchange scripts reproduced: " + passed + " of " + scripts.size());
-        assertThat(passed).isGreaterThanOrEqualTo(9);
     }
 
     private static String run(Script.Step step, Tracker tracker, long lastIndex) {

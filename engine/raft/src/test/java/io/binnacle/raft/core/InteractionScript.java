@@ -26,6 +26,7 @@ import io.binnacle.raft.script.Script.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an interaction script's commands on a group of members, without a network. */
@@ -41,7 +42,7 @@ final class InteractionScript {
     /** Runs one command and returns its output. */
     String run(Step step) {
         switch (step.command()) {
-            case "log-level" -> output.level(ScriptOutput.levelOf(step.words().get(0)));
+            case "log-level" -> output.level(step.words().get(0));
             case "add-nodes" -> addNodes(step);
             case "campaign" -> member(step.number(0)).node.campaign();
             case "compact" -> {
@@ -88,12 +89,8 @@ final class InteractionScript {
     }
 
     private void addNodes(Step step) {
-        List<Long> voters = step.values().getOrDefault("voters", List.of()).stream()
-                .map(Long::valueOf)
-                .toList();
-        List<Long> learners = step.values().getOrDefault("learners", List.of()).stream()
-                .map(Long::valueOf)
-                .toList();
+        List<Long> voters = step.numbers("voters");
+        List<Long> learners = step.numbers("learners");
         long index = Long.parseLong(step.value("index", "0"));
         Snapshot start = index == 0
                 ? Snapshot.EMPTY
@@ -227,22 +224,7 @@ final class InteractionScript {
     }
 
     private void respond(Message work) {
-        Message bare = new Message(
-                work.type(),
-                work.to(),
-                work.from(),
-                work.term(),
-                work.logTerm(),
-                work.index(),
-                work.entries(),
-                work.commit(),
-                work.snapshot(),
-                work.reject(),
-                work.rejectHint(),
-                work.context(),
-                work.vote(),
-                List.of());
-        output.print("Processing:\n" + Describe.message(bare) + "\nResponses:\n");
+        output.print("Processing:\n" + Describe.withoutResponses(work) + "\nResponses:\n");
         for (Message response : work.responses()) output.print(Describe.message(response) + "\n");
         inFlight.addAll(work.responses());
     }
@@ -253,9 +235,7 @@ final class InteractionScript {
         String type = step.values().containsKey("type") ? step.value("type", "") : null;
         boolean any = false;
         for (String word : step.words()) any |= deliver(Long.parseLong(word), type, false);
-        for (String dropped : step.values().getOrDefault("drop", List.of())) {
-            any |= deliver(Long.parseLong(dropped), type, true);
-        }
+        for (long dropped : step.numbers("drop")) any |= deliver(dropped, type, true);
         if (!any) output.print("no messages\n");
     }
 
@@ -290,8 +270,8 @@ final class InteractionScript {
     }
 
     private void stabilize(Step step) {
-        int before = output.level();
-        if (step.values().containsKey("log-level")) output.level(ScriptOutput.levelOf(step.value("log-level", "")));
+        String before = output.level();
+        output.level(step.value("log-level", before));
         List<Long> ids = new ArrayList<>();
         for (String word : step.words()) ids.add(Long.valueOf(word));
         if (ids.isEmpty()) members.forEach(member -> ids.add(member.config.id()));
@@ -304,30 +284,27 @@ final class InteractionScript {
     }
 
     private boolean stabilizeRound(List<Long> ids) {
+        boolean busy = phase(ids, "handling Ready", id -> member(id).node.hasReady(), this::processReady);
+        busy |= phase(ids, "receiving messages", this::hasMessages, id -> deliver(id, null, false));
+        busy |= phase(
+                ids, "processing append thread", id -> !member(id).appendWork.isEmpty(), id -> {
+                    while (!member(id).appendWork.isEmpty()) processAppend(id);
+                });
+        busy |= phase(
+                ids, "processing apply thread", id -> !member(id).applyWork.isEmpty(), id -> {
+                    while (!member(id).applyWork.isEmpty()) processApply(id);
+                });
+        return busy;
+    }
+
+    /** Lets each member that has such work do it, and returns whether any had. */
+    private boolean phase(List<Long> ids, String doing, LongPredicate hasWork, LongConsumer work) {
         boolean busy = false;
         for (long id : ids) {
-            if (!member(id).node.hasReady()) continue;
+            if (!hasWork.test(id)) continue;
             busy = true;
-            output.print("> " + id + " handling Ready\n");
-            output.indented(() -> processReady(id));
-        }
-        for (long id : ids) {
-            if (!hasMessages(id)) continue;
-            busy = true;
-            output.print("> " + id + " receiving messages\n");
-            output.indented(() -> deliver(id, null, false));
-        }
-        for (long id : ids) {
-            if (member(id).appendWork.isEmpty()) continue;
-            busy = true;
-            output.print("> " + id + " processing append thread\n");
-            while (!member(id).appendWork.isEmpty()) output.indented(() -> processAppend(id));
-        }
-        for (long id : ids) {
-            if (member(id).applyWork.isEmpty()) continue;
-            busy = true;
-            output.print("> " + id + " processing apply thread\n");
-            while (!member(id).applyWork.isEmpty()) output.indented(() -> processApply(id));
+            output.print("> " + id + " " + doing + "\n");
+            output.indented(() -> work.accept(id));
         }
         return busy;
     }

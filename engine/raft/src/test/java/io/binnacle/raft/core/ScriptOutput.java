@@ -1,6 +1,8 @@
 package io.binnacle.raft.core;
 
 import io.binnacle.raft.RaftLogger;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * Collects a script command's output, optionally indented. Text is included unless silenced; log lines are filtered by
@@ -9,33 +11,23 @@ import io.binnacle.raft.RaftLogger;
 final class ScriptOutput implements RaftLogger {
 
     private final StringBuilder text = new StringBuilder();
-    private int level; // ordinal of the lowest level shown; past the last level, all output is off
+    private String level = "debug"; // the lowest level shown; at "none", all output is off
     private int indent;
 
-    static final int NOTHING = 4;
+    private static final List<String> LEVELS = List.of("debug", "info", "warn", "error", "none");
 
-    int level() {
+    String level() {
         return level;
     }
 
-    void level(int lowest) {
+    void level(String lowest) {
+        if (!LEVELS.contains(lowest)) throw new IllegalArgumentException("log level " + lowest);
         level = lowest;
-    }
-
-    static int levelOf(String name) {
-        return switch (name) {
-            case "debug" -> 0;
-            case "info" -> 1;
-            case "warn" -> 2;
-            case "error" -> 3;
-            case "none" -> NOTHING;
-            default -> throw new IllegalArgumentException("log level " + name);
-        };
     }
 
     @Override
     public boolean takes(Level lineLevel) {
-        return levelOf(name(lineLevel)) >= level;
+        return LEVELS.indexOf(lineLevel.name().toLowerCase(Locale.ROOT)) >= LEVELS.indexOf(level);
     }
 
     @Override
@@ -43,17 +35,8 @@ final class ScriptOutput implements RaftLogger {
         if (takes(lineLevel)) print(lineLevel.name() + " " + line + "\n");
     }
 
-    private static String name(Level lineLevel) {
-        return switch (lineLevel) {
-            case DEBUG -> "debug";
-            case INFO -> "info";
-            case WARN -> "warn";
-            case ERROR -> "error";
-        };
-    }
-
     void print(String lines) {
-        if (level == NOTHING) return;
+        if (level.equals("none")) return;
         String margin = "  ".repeat(indent);
         for (String line : lines.split("\n", -1)) {
             if (!line.isEmpty()) text.append(margin).append(line).append('\n');

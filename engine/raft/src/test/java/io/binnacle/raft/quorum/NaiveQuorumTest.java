@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares quorums with a naive implementation of the definition. */
@@ -27,7 +29,8 @@ final class NaiveQuorumTest {
 
             long expected = 0;
             for (long index = 0; index <= 8; index++) {
-                if (reached(in, acked, index) && reached(out, acked, index)) expected = index;
+                long wanted = index;
+                if (bothHalves(in, out, id -> acked.getOrDefault(id, 0L) >= wanted)) expected = index;
             }
 
             JointQuorum quorum = JointQuorum.of(IdSet.of(in), IdSet.of(out));
@@ -57,7 +60,7 @@ final class NaiveQuorumTest {
                 for (int bit = 0; bit < missing.size(); bit++) {
                     all.put(missing.get(bit), ((choice >> bit) & 1) == 1 ? Ballot.Vote.YES : Ballot.Vote.NO);
                 }
-                boolean won = agreed(in, all) && agreed(out, all);
+                boolean won = bothHalves(in, out, id -> all.get(id) == Ballot.Vote.YES);
                 canWin |= won;
                 canLose |= !won;
             }
@@ -85,21 +88,9 @@ final class NaiveQuorumTest {
         return ids;
     }
 
-    private static boolean reached(List<Long> voters, Map<Long, Long> acked, long index) {
-        return voters.isEmpty()
-                || 2
-                                * voters.stream()
-                                        .filter(id -> acked.getOrDefault(id, 0L) >= index)
-                                        .count()
-                        > voters.size();
-    }
-
-    private static boolean agreed(List<Long> voters, Map<Long, Ballot.Vote> votes) {
-        return voters.isEmpty()
-                || 2
-                                * voters.stream()
-                                        .filter(id -> votes.get(id) == Ballot.Vote.YES)
-                                        .count()
-                        > voters.size();
+    private static boolean bothHalves(List<Long> in, List<Long> out, Predicate<Long> agrees) {
+        return Stream.of(in, out)
+                .allMatch(voters ->
+                        voters.isEmpty() || 2 * voters.stream().filter(agrees).count() > voters.size());
     }
 }

@@ -3,9 +3,7 @@ package io.binnacle.raft.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.raft.script.Script;
-import io.binnacle.raft.script.SharedFiles;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,18 +16,7 @@ final class QuorumScriptTest {
 
     @Test
     void everyRecordedQuorumDecisionIsReproduced() throws IOException {
-        List<Path> scripts = SharedFiles.scripts("quorum");
-        int passed = 0;
-        for (Path file : scripts) {
-            for (Script.Step step : Script.read(file).steps()) {
-                assertThat(run(step))
-                        .as("%s:%d", file.getFileName(), step.line())
-                        .isEqualTo(step.expected());
-            }
-            passed++;
-        }
-        System.out.println("quorum scripts reproduced: " + passed + " of " + scripts.size());
-        assertThat(passed).isGreaterThanOrEqualTo(4);
+        for (Script script : Script.recorded("quorum", 4)) script.replay(QuorumScriptTest::run);
     }
 
     private static String run(Script.Step step) {

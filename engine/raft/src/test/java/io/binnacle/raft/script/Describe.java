@@ -25,13 +25,9 @@ public final class Describe {
     public static String ready(Ready ready) {
         StringBuilder text = new StringBuilder();
         SoftState soft = ready.softState();
-        if (soft != null) {
-            text.append("Lead:")
-                    .append(soft.leader())
-                    .append(" State:")
-                    .append(soft.role().label())
-                    .append('\n');
-        }
+        if (soft != null)
+            text.append(
+                    "Lead:%d State:%s\n".formatted(soft.leader(), soft.role().label()));
         HardState hard = ready.hardState();
         if (hard != null) {
             text.append("HardState Term:").append(hard.term());
@@ -65,18 +61,15 @@ public final class Describe {
     }
 
     public static String message(Message m) {
-        StringBuilder text = new StringBuilder();
-        text.append(node(m.from()))
-                .append("->")
-                .append(node(m.to()))
-                .append(' ')
-                .append(m.type().label());
-        text.append(" Term:")
-                .append(m.term())
-                .append(" Log:")
-                .append(m.logTerm())
-                .append('/')
-                .append(m.index());
+        StringJoiner responses = new StringJoiner("\n  ", " Responses:[\n  ", "\n]").setEmptyValue("");
+        for (Message response : m.responses()) responses.add(message(response));
+        return withoutResponses(m) + responses;
+    }
+
+    public static String withoutResponses(Message m) {
+        StringBuilder text = new StringBuilder(
+                node(m.from()) + "->" + node(m.to()) + " " + m.type().label());
+        text.append(" Term:%d Log:%d/%d".formatted(m.term(), m.logTerm(), m.index()));
         if (m.reject()) text.append(" Rejected (Hint: ").append(m.rejectHint()).append(')');
         if (m.commit() != 0) text.append(" Commit:").append(m.commit());
         if (m.vote() != 0) text.append(" Vote:").append(m.vote());
@@ -88,11 +81,6 @@ public final class Describe {
             text.append("\n]");
         }
         if (m.snapshot() != null) text.append("\n  Snapshot: ").append(snapshot(m.snapshot()));
-        if (!m.responses().isEmpty()) {
-            text.append(" Responses:[");
-            for (Message response : m.responses()) text.append("\n  ").append(message(response));
-            text.append("\n]");
-        }
         return text.toString();
     }
 

@@ -1,5 +1,9 @@
 package io.binnacle.raft.script;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import io.binnacle.base.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +12,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A script with golden output: comments, a command line, input lines, {@code ----}, then the expected output up to a
@@ -43,13 +49,41 @@ public record Script(Path file, List<Step> steps) {
             return all == null ? otherwise : all.get(0);
         }
 
+        public List<Long> numbers(String name) {
+            return values.getOrDefault(name, List.of()).stream()
+                    .map(Long::valueOf)
+                    .toList();
+        }
+
         /** Whether an argument is present and true. */
         public boolean flag(String name) {
             return value(name, "false").equals("true");
         }
     }
 
-    public static Script read(Path file) throws IOException {
+    /** The recorded scripts of a kind, sorted by name. Skips the test if the recordings are missing. */
+    public static List<Script> recorded(String kind, int countMin) throws IOException {
+        List<Script> scripts = new ArrayList<>();
+        try (Stream<Path> files = Files.list(SharedFolder.file("golden/raft/" + kind))) {
+            for (Path file : files.sorted().toList()) {
+                if (file.toString().endsWith(".txt")) scripts.add(read(file));
+            }
+        }
+        assertThat(scripts).hasSizeGreaterThanOrEqualTo(countMin);
+        return scripts;
+    }
+
+    /** Runs the commands in order. Each must print its golden output. */
+    public void replay(Function<Step, String> run) {
+        for (Step step : steps) {
+            String where = file.getFileName() + ":" + step.line() + " " + step.command();
+            assertThat(assertDoesNotThrow(() -> run.apply(step), where))
+                    .as(where)
+                    .isEqualTo(step.expected());
+        }
+    }
+
+    private static Script read(Path file) throws IOException {
         List<String> lines = Files.readAllLines(file);
         List<Step> steps = new ArrayList<>();
         int at = 0;
