@@ -7,9 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -38,7 +36,7 @@ class AppendTest {
                 writer.commit();
                 for (int at = 0; at < pairs.count(); at++) model.put(pairs.key(at), pairs.value(at));
                 next = pairs.first + pairs.count();
-                assertHolds(file, model);
+                BoltFiles.assertHolds(file, BUCKET, model);
             }
         }
     }
@@ -58,17 +56,6 @@ class AppendTest {
 
     private static BoltFile open() {
         return BoltFile.open(new MemoryDisk(), Path.of("/model/db"), BoltOptions.defaults());
-    }
-
-    private static void assertHolds(BoltFile file, NavigableMap<Bytes, Bytes> model) {
-        assertThat(file.checkFreelist()).isEmpty();
-        try (BoltSnapshot snapshot = file.snapshot()) {
-            assertThat(file.check(snapshot)).isEmpty();
-            TreeMap<Bytes, Bytes> stored = new TreeMap<>();
-            BoltCursor cursor = Check.present(snapshot.bucket(BUCKET)).cursor();
-            for (boolean more = cursor.first(); more; more = cursor.next()) stored.put(cursor.key(), cursor.value());
-            assertThat(List.copyOf(stored.entrySet())).isEqualTo(List.copyOf(model.entrySet()));
-        }
     }
 
     private static Bytes key(int number) {

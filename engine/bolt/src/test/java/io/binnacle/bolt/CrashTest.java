@@ -141,12 +141,7 @@ final class CrashTest {
         }
         for (int at = 0; at < bytes.length(); at += SECTOR_BYTES) {
             if (random.nextBoolean()) continue;
-            System.arraycopy(
-                    bytes.array(),
-                    bytes.offset() + at,
-                    next,
-                    (int) position + at,
-                    Math.min(SECTOR_BYTES, bytes.length() - at));
+            bytes.slice(at, Math.min(at + SECTOR_BYTES, bytes.length())).copyTo(next, (int) position + at);
         }
         return next;
     }
@@ -158,14 +153,8 @@ final class CrashTest {
             assertThat(snapshot.txid()).as(where).isBetween(certain, certain + 1);
             assertThat(file.check(snapshot)).as(where).isEmpty();
             TreeMap<Bytes, TreeMap<Bytes, Bytes>> expected = Objects.requireNonNull(states.get(snapshot.txid()));
-            TreeMap<Bytes, TreeMap<Bytes, Bytes>> found = new TreeMap<>();
-            for (Bytes name : snapshot.bucketNames()) {
-                TreeMap<Bytes, Bytes> pairs = new TreeMap<>();
-                BoltCursor cursor =
-                        Objects.requireNonNull(snapshot.bucket(name)).cursor();
-                for (boolean more = cursor.first(); more; more = cursor.next()) pairs.put(cursor.key(), cursor.value());
-                found.put(name, pairs);
-            }
+            Map<Bytes, Map<Bytes, Bytes>> found = new TreeMap<>();
+            for (Bytes name : snapshot.bucketNames()) found.put(name, BoltFiles.pairs(snapshot, name));
             assertThat(found.equals(expected))
                     .as(where + " content of " + snapshot.txid())
                     .isTrue();
@@ -180,10 +169,7 @@ final class CrashTest {
             writer.createBucket(Bytes.utf8("after"));
             writer.put(Bytes.utf8("after"), Bytes.utf8("k"), Bytes.utf8("v"));
             writer.commit();
-            try (BoltSnapshot snapshot = file.snapshot()) {
-                assertThat(file.check(snapshot)).isEmpty();
-                assertThat(file.checkFreelist()).isEmpty();
-            }
+            BoltFiles.assertSound(file);
         }
     }
 }

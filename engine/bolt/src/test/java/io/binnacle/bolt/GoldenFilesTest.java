@@ -51,9 +51,7 @@ final class GoldenFilesTest {
             BoltWriter writer = file.begin();
             writer.createBucket(Bytes.utf8("more"));
             writer.commit();
-            try (BoltSnapshot snapshot = file.snapshot()) {
-                assertThat(file.check(snapshot)).isEmpty();
-            }
+            BoltFiles.assertSound(file);
         }
         try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults())) {
             assertThat(file.checkFreelist()).isEmpty();
@@ -75,12 +73,10 @@ final class GoldenFilesTest {
 
     static byte[] image(BoltSnapshot snapshot, int piece) {
         byte[] image = new byte[(int) snapshot.lengthBytes()];
-        for (int at = 0; at < image.length; ) {
-            ByteBuffer target = ByteBuffer.allocate(Math.min(piece, image.length - at));
+        for (int at = 0; at < image.length; at += piece) {
+            ByteBuffer target = ByteBuffer.wrap(image).slice(at, Math.min(piece, image.length - at));
             snapshot.copyTo(at, target);
             assertThat(target.hasRemaining()).isFalse();
-            System.arraycopy(target.array(), 0, image, at, target.position());
-            at += target.position();
         }
         return image;
     }
@@ -143,20 +139,15 @@ final class GoldenFilesTest {
                 .isEqualTo(bucket.keyCount());
         assertThat(stats.inline()).as(as).isEqualTo(expected.get("inline").asBoolean());
         assertThat(stats.depth()).as(as).isEqualTo(expected.get("depth").asInt());
-        assertThat(stats.leafPages())
+        assertThat(List.of(stats.leafPages(), stats.leafOverflow(), stats.leafInuseBytes()))
                 .as(as)
-                .isEqualTo(expected.path("leafPages").asLong());
-        assertThat(stats.leafOverflow())
+                .isEqualTo(numbers(expected, "leafPages", "leafOverflow", "leafInuse"));
+        assertThat(List.of(stats.branchPages(), stats.branchInuseBytes()))
                 .as(as)
-                .isEqualTo(expected.path("leafOverflow").asLong());
-        assertThat(stats.leafInuseBytes())
-                .as(as)
-                .isEqualTo(expected.path("leafInuse").asLong());
-        assertThat(stats.branchPages())
-                .as(as)
-                .isEqualTo(expected.path("branchPages").asLong());
-        assertThat(stats.branchInuseBytes())
-                .as(as)
-                .isEqualTo(expected.path("branchInuse").asLong());
+                .isEqualTo(numbers(expected, "branchPages", "branchInuse"));
+    }
+
+    private static List<Long> numbers(JsonNode bucket, String... names) {
+        return Stream.of(names).map(name -> bucket.path(name).asLong()).toList();
     }
 }

@@ -106,11 +106,8 @@ final class MemoryDisk extends ForwardingDisk {
     public void syncDirectory(Path directory) {}
 
     private void mayFail(String what) throws IOException {
-        if (operationsUntilFailure < 0) return;
-        if (operationsUntilFailure-- == 0) {
-            operationsUntilFailure = 0;
-            throw new IOException("no space left on device: " + what);
-        }
+        if (operationsUntilFailure == 0) throw new IOException("no space left on device: " + what);
+        if (operationsUntilFailure > 0) operationsUntilFailure--;
     }
 
     private void record(Act act) {

@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -24,13 +23,14 @@ final class RelocationTest {
     private static final Path DB = Path.of("/relocation/db");
     private static final Bytes KEYS = Bytes.utf8("key");
 
+    private final MemoryDisk disk = new MemoryDisk();
+    private final BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
+
     @ParameterizedTest
     @ValueSource(ints = {1, 16, 1000})
     void aFileThatLostMostOfItsKeysShrinksToWhatIsLeft(int pagesPerStep) throws IOException {
         long seed = Seed.value();
         SplittableRandom random = new SplittableRandom(seed);
-        MemoryDisk disk = new MemoryDisk();
-        BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
         TreeMap<Bytes, Bytes> model = sparse(file, random);
         long before = file.fileBytes();
         long live = file.sizeInUseBytes();
@@ -43,25 +43,23 @@ final class RelocationTest {
             writer.commit();
             file.shrink(Long.MAX_VALUE);
             assertThat(disk.bytes(DB)).hasSize((int) file.fileBytes());
-            if (steps % 50 == 0) sound(file, model);
+            if (steps % 50 == 0) BoltFiles.assertHolds(file, KEYS, model);
             assertThat(steps++).as("seed " + seed).isLessThan(5000);
         } while (!result.finished());
         file.begin().commit();
         file.shrink(Long.MAX_VALUE);
 
-        sound(file, model);
+        BoltFiles.assertHolds(file, KEYS, model);
         System.out.println("relocation by " + pagesPerStep + ": " + before + " to " + file.fileBytes() + " bytes, live "
                 + live + ", " + steps + " steps");
         assertThat(file.fileBytes()).isLessThan(live + live / 5 + 16 * 4096);
         try (BoltFile again = BoltFile.open(disk, DB, BoltOptions.defaults())) {
-            sound(again, model);
+            BoltFiles.assertHolds(again, KEYS, model);
         }
     }
 
     @Test
     void theFileIsNotCutWhileASnapshotReachesPastTheNewEnd() {
-        MemoryDisk disk = new MemoryDisk();
-        BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
         SplittableRandom random = new SplittableRandom(5);
         TreeMap<Bytes, Bytes> model = sparse(file, random);
         BoltSnapshot pinned = file.snapshot();
@@ -74,7 +72,7 @@ final class RelocationTest {
         pinned.close();
         relocate(file);
         assertThat(file.fileBytes()).isLessThan(end / 2);
-        sound(file, model);
+        BoltFiles.assertHolds(file, KEYS, model);
     }
 
     @Test
@@ -100,8 +98,6 @@ final class RelocationTest {
 
     @Test
     void aValueThatImitatesPageHeadersIsMovedAsAValue() throws IOException {
-        MemoryDisk disk = new MemoryDisk();
-        BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
         SplittableRandom random = new SplittableRandom(Seed.value());
         Bytes other = Bytes.utf8("other");
         BoltWriter writer = file.begin();
@@ -132,7 +128,7 @@ final class RelocationTest {
         relocate(file);
 
         assertThat(file.fileBytes()).isLessThan(60 * 4096);
-        sound(file, model);
+        BoltFiles.assertHolds(file, KEYS, model);
     }
 
     private static void relocate(BoltFile file) {
@@ -173,16 +169,5 @@ final class RelocationTest {
         }
         file.begin().commit();
         return model;
-    }
-
-    private static void sound(BoltFile file, TreeMap<Bytes, Bytes> model) {
-        assertThat(file.checkFreelist()).isEmpty();
-        try (BoltSnapshot snapshot = file.snapshot()) {
-            assertThat(file.check(snapshot)).isEmpty();
-            TreeMap<Bytes, Bytes> found = new TreeMap<>();
-            BoltCursor cursor = Objects.requireNonNull(snapshot.bucket(KEYS)).cursor();
-            for (boolean more = cursor.first(); more; more = cursor.next()) found.put(cursor.key(), cursor.value());
-            assertThat(found.equals(model)).isTrue();
-        }
     }
 }

@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,10 +51,8 @@ class GoldenDirectoriesTest {
         JsonNode manifest = SharedFolder.json(directory.resolve("manifest.json"));
         SharedFolder.restore(directory, "member/snap/db", folder);
         Path database = folder.resolve("member/snap/db");
-        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, failure -> {
-                    throw new AssertionError(failure);
-                })
-                .withFile(1 << 24, false);
+        BackendConfig config =
+                BackendConfig.defaults(() -> {}, () -> {}, Assertions::fail).withFile(1 << 24, false);
         try (Backend backend = BoltBackend.open(new SystemDisk(), database, config, CLOCK, () -> {})) {
             check(backend, manifest, directory.getFileName().toString());
         }

@@ -198,13 +198,7 @@ class LongAnswerTest {
         assertThat(turns[0]).as("turns while %d keys are visited", 50 * KEYS).isPositive();
 
         turns[0] = 0;
-        Range sorted = sorted(1);
-        executor.txn(
-                new Txn(
-                        List.of(),
-                        List.of(sorted, sorted, sorted, sorted, sorted, sorted, sorted, sorted, sorted),
-                        List.of()),
-                true);
+        executor.txn(new Txn(List.of(), Collections.nCopies(9, sorted(1)), List.of()), true);
         assertThat(turns[0])
                 .as("turns while %d bytes are read", 9 * KEYS * VALUE_BYTES)
                 .isPositive();

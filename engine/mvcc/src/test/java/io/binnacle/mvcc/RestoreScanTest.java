@@ -24,7 +24,7 @@ class RestoreScanTest {
     private final ModelBackend backend = new ModelBackend();
     private final MvccStore store = MvccStore.restore(backend, new MvccConfig(1000, 0), (key, lease) -> {});
 
-    private void fill() {
+    RestoreScanTest() {
         KvExecutor executor = new KvExecutor(store, new NoLeases());
         for (int key = 0; key < KEYS; key++) {
             executor.put(new Put(Bytes.utf8("k" + key), Bytes.utf8("v" + key), 0, false, false, false));
@@ -42,7 +42,6 @@ class RestoreScanTest {
 
     @Test
     void readingAheadGivesTheSameRecordsInTheSameOrder() {
-        fill();
         List<String> direct = new ArrayList<>();
         List<String> ahead = new ArrayList<>();
 
@@ -55,7 +54,6 @@ class RestoreScanTest {
 
     @Test
     void whatReadingFindsWrongIsThrownWhereBatchesAreTaken() {
-        fill();
         backend.put(Bucket.KEY, Bytes.utf8("zzz"), Bytes.EMPTY);
 
         assertThatThrownBy(() -> AHEAD.run(new RestoreScan(backend), batch -> {}))
@@ -64,7 +62,6 @@ class RestoreScanTest {
 
     @Test
     void aFailureOfTheTakerEndsTheReader() {
-        fill();
         backend.put(Bucket.KEY, RevisionKey.put(KEYS + 10, 0), Bytes.EMPTY);
 
         assertThatThrownBy(() -> AHEAD.run(new RestoreScan(backend), batch -> {

@@ -1,6 +1,7 @@
 package io.binnacle.mvcc.model;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
@@ -85,18 +86,18 @@ public final class NaiveStore {
     }
 
     public Answer put(Put request) {
-        return write(List.of(request), true, new IdentityHashMap<>());
+        return write(request, new IdentityHashMap<>());
     }
 
     public Answer deleteRange(DeleteRange request) {
-        return write(List.of(request), true, new IdentityHashMap<>());
+        return write(request, new IdentityHashMap<>());
     }
 
     /** Executes a read-write or read-only transaction. */
     public Answer txn(Txn request) {
         IdentityHashMap<Txn, Boolean> path = new IdentityHashMap<>();
         fix(request, at(revision), path);
-        return write(List.of(request), false, path);
+        return write(request, path);
     }
 
     private void fix(Txn txn, SortedMap<Bytes, KeyValue> state, IdentityHashMap<Txn, Boolean> path) {
@@ -107,28 +108,24 @@ public final class NaiveStore {
         }
     }
 
-    private Answer write(List<Op> ops, boolean single, IdentityHashMap<Txn, Boolean> path) {
+    private Answer write(Op op, IdentityHashMap<Txn, Boolean> path) {
         SortedMap<Bytes, KeyValue> before = at(revision);
-        KvRefusal refusal = dryCheck(ops, before, path);
+        KvRefusal refusal = dryCheck(List.of(op), before, path);
         if (refusal != null) return new Answer(null, refusal);
         Execution execution = new Execution(before, path);
-        ResponseOp response = execution.run(ops.getFirst());
+        ResponseOp response = execution.run(op);
         if (!execution.changes.isEmpty()) {
             revision++;
             log.addAll(execution.changes);
             stored.addAll(execution.changes);
         }
-        if (!single) {
-            return new Answer(
-                    response.getResponseTxn().toBuilder().clearHeader().build(), null);
-        }
-        return new Answer(
-                response.hasResponsePut()
-                        ? response.getResponsePut().toBuilder().clearHeader().build()
-                        : response.getResponseDeleteRange().toBuilder()
-                                .clearHeader()
-                                .build(),
-                null);
+        Message.Builder headless = switch (op) {
+            case Put unused -> response.getResponsePut().toBuilder().clearHeader();
+            case DeleteRange unused ->
+                response.getResponseDeleteRange().toBuilder().clearHeader();
+            default -> response.getResponseTxn().toBuilder().clearHeader();
+        };
+        return new Answer(headless.build(), null);
     }
 
     private @Nullable KvRefusal dryCheck(

@@ -276,8 +276,4 @@ final class ListeningClient implements WatchSink {
         assertThat(cancelled).isEmpty();
         return reportable;
     }
-
-    static @Nullable String allowAll(Bytes key, Bytes rangeEnd) {
-        return null;
-    }
 }

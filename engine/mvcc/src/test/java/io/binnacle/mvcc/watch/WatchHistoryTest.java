@@ -305,7 +305,7 @@ class WatchHistoryTest {
             int loop = random.nextInt(loops.size());
             ListeningClient client = new ListeningClient(naive, store::compactRevision, limits.fragmentBytes());
             clients.add(client);
-            streams.add(hub.shard(loop).open(client, ListeningClient::allowAll));
+            streams.add(hub.shard(loop).open(client, (key, end) -> null));
         }
 
         private Bytes key() {

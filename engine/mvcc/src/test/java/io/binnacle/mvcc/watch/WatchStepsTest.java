@@ -75,6 +75,9 @@ class WatchStepsTest {
         }
     }
 
+    private final Client client = new Client();
+    private WatchBed bed = new WatchBed();
+
     private static WatchRequest.Create all(long start, boolean previous, boolean fragment) {
         return new WatchRequest.Create(
                 Bytes.utf8("k"), Bytes.utf8("l"), start, false, false, false, previous, 0, fragment);
@@ -82,7 +85,13 @@ class WatchStepsTest {
 
     private static final int KEYS = 30_000;
 
-    private static void putMany(WatchBed bed) {
+    private WatchStream watch(WatchRequest.Create request) {
+        WatchStream stream = bed.open(client);
+        stream.request(request);
+        return stream;
+    }
+
+    private void putMany() {
         bed.write(txn -> {
             for (int key = 0; key < KEYS; key++) {
                 txn.put(Bytes.utf8("k%05d".formatted(key)), Bytes.utf8("value " + key), 0);
@@ -91,7 +100,7 @@ class WatchStepsTest {
     }
 
     /** Runs all pending work. Returns the largest number of events sent to the client by a single loop task. */
-    private static int mostAtOnce(WatchBed bed, Client client, WatchStream stream) throws Exception {
+    private int mostAtOnce(Client client, WatchStream stream) throws Exception {
         int most = 0;
         for (int idle = 0; idle < 2; idle++) {
             bed.time.advance(100_000_000L);
@@ -123,16 +132,14 @@ class WatchStepsTest {
     })
     void manyDeletionsOfOneRevisionAreNotMadeInOneStepOfTheLoop(boolean later, boolean previous, boolean fragment)
             throws Exception {
-        WatchBed bed = new WatchBed();
-        putMany(bed);
-        Client client = new Client();
+        putMany();
         WatchStream stream = bed.open(client);
         if (!later) stream.request(all(0, previous, fragment));
         bed.write(txn -> txn.deleteRange(KeyRange.of(Bytes.utf8("k"), Bytes.utf8("l"))));
         bed.put("k", "v");
         if (later) stream.request(all(bed.source.revision() - 1, previous, fragment));
 
-        int most = mostAtOnce(bed, client, stream);
+        int most = mostAtOnce(client, stream);
 
         assertThat(most).isLessThan(5_000);
         List<Event> events = client.heard.stream()
@@ -151,11 +158,8 @@ class WatchStepsTest {
     @ParameterizedTest
     @CsvSource({"false", "true"})
     void compactionsRightAfterALargeDeletionCancelOnlyWatchersThatCameLater(boolean fragment) throws Exception {
-        WatchBed bed = new WatchBed();
-        putMany(bed);
-        Client client = new Client();
-        WatchStream stream = bed.open(client);
-        stream.request(all(0, true, fragment));
+        putMany();
+        WatchStream stream = watch(all(0, true, fragment));
         bed.write(txn -> txn.deleteRange(KeyRange.of(Bytes.utf8("k"), Bytes.utf8("l"))));
         long deletion = bed.source.revision();
         for (int round = 0; round < 3; round++) {
@@ -165,7 +169,7 @@ class WatchStepsTest {
         Client later = new Client();
         bed.open(later).request(all(deletion, true, fragment));
 
-        mostAtOnce(bed, client, stream);
+        mostAtOnce(client, stream);
 
         assertThat(client.heard).noneMatch(WatchResponse::getCanceled);
         assertThat(client.events).isEqualTo(KEYS + 3);
@@ -177,10 +181,7 @@ class WatchStepsTest {
 
     @Test
     void noWatcherGetsARevisionThatIsAppliedButNotPublished() throws Exception {
-        WatchBed bed = new WatchBed();
-        Client client = new Client();
-        WatchStream stream = bed.open(client);
-        stream.request(all(0, false, false));
+        WatchStream stream = watch(all(0, false, false));
         bed.write(txn -> IntStream.range(0, 1000).forEach(key -> txn.put(Bytes.utf8("k" + key), Bytes.EMPTY, 0)));
         bed.store.compact(bed.store.revision());
         bed.source.publish(bed.store.view());
@@ -189,7 +190,7 @@ class WatchStepsTest {
         bed.backend.entryApplied(txn.end().revision(), 1);
         bed.hub.compacting(bed.store);
 
-        mostAtOnce(bed, client, stream);
+        mostAtOnce(client, stream);
 
         assertThat(client.events).isEqualTo(1000);
     }
@@ -197,16 +198,13 @@ class WatchStepsTest {
     /** A defragmentation would wait for the view. */
     @Test
     void theViewFromBeforeACompactionIsReleasedOnceAllWatchersHaveTheirEvents() throws Exception {
-        WatchBed bed = new WatchBed();
-        Client client = new Client();
-        WatchStream stream = bed.open(client);
-        stream.request(all(0, false, false));
-        putMany(bed);
+        WatchStream stream = watch(all(0, false, false));
+        putMany();
         bed.compact();
         bed.hub.catchUp().doWork();
         assertThat(bed.hub.catchUp().nextDeadlineNanos()).isLessThan(Long.MAX_VALUE);
 
-        mostAtOnce(bed, client, stream);
+        mostAtOnce(client, stream);
 
         assertThat(client.events).isEqualTo(KEYS);
         assertThat(bed.hub.catchUp().nextDeadlineNanos()).isEqualTo(Long.MAX_VALUE);
@@ -214,32 +212,28 @@ class WatchStepsTest {
 
     @Test
     void aClientThatDoesNotReadKeepsNoCompactedRevisionsForLong() throws Exception {
-        WatchBed bed = new WatchBed();
-        Client client = new Client();
-        WatchStream stream = bed.open(client);
-        stream.request(all(0, false, false));
+        WatchStream stream = watch(all(0, false, false));
         client.reads = false;
         for (int put = 0; put < 2 * LIMITS.recentBatches(); put++) bed.put("k", "v");
         bed.compact();
         bed.time.advance(3_000_000_000L);
-        mostAtOnce(bed, client, stream);
+        mostAtOnce(client, stream);
 
         client.reads = true;
         stream.writable();
-        mostAtOnce(bed, client, stream);
+        mostAtOnce(client, stream);
 
         assertThat(client.heard.getLast().getCompactRevision()).isEqualTo(bed.source.revision());
     }
 
     @Test
     void onlyASingleRevisionMakesAResponseLargerThanTwoMebibytes() throws Exception {
-        WatchBed bed = new WatchBed(WatchLimits.defaults(16 << 20));
+        bed = new WatchBed(WatchLimits.defaults(16 << 20));
         for (int put = 0; put < 30; put++) bed.put("k", "v".repeat(put == 20 ? 3 << 20 : 300_000));
-        Client client = new Client();
         WatchStream stream = bed.open(client);
 
         stream.request(all(1, true, false));
-        mostAtOnce(bed, client, stream);
+        mostAtOnce(client, stream);
 
         assertThat(client.events).isEqualTo(30);
         assertThat(client.heard)
@@ -250,17 +244,15 @@ class WatchStepsTest {
     @Test
     void historyIsNotReadOverAndOverForAClientThatTakesLessThanARound() throws Exception {
         int revisions = 1_000;
-        WatchBed bed = new WatchBed(
+        bed = new WatchBed(
                 new WatchLimits(8, 1 << 20, 1, 1, 1, 1, 8, 200, 1 << 20, 10, 1 << 20, 512, 0, 1 << 20, Long.MAX_VALUE));
         for (int put = 0; put < revisions; put++) bed.put("k", "v");
-        Client client = new Client();
-        WatchStream stream = bed.open(client);
-        stream.request(all(1, true, false));
+        WatchStream stream = watch(all(1, true, false));
         long before = bed.backend.scanned();
 
         for (int pause = 0; pause < revisions && client.events < revisions; pause++) {
             client.reads = false;
-            mostAtOnce(bed, client, stream);
+            mostAtOnce(client, stream);
             client.reads = true;
             stream.writable();
         }
@@ -273,13 +265,11 @@ class WatchStepsTest {
     @CsvSource({"100000, false, true", "100000, true, false", "10000000, false, false"})
     void aRevisionOverTheSizeLimitCancelsOnlyWatchersWithoutFragments(int limit, boolean fragment, boolean cancelled)
             throws Exception {
-        WatchBed bed = new WatchBed(WatchLimits.defaults(50_000).withResponseBytes(limit));
-        Client client = new Client();
-        WatchStream stream = bed.open(client);
-        stream.request(all(0, false, fragment));
+        bed = new WatchBed(WatchLimits.defaults(50_000).withResponseBytes(limit));
+        WatchStream stream = watch(all(0, false, fragment));
 
-        putMany(bed);
-        mostAtOnce(bed, client, stream);
+        putMany();
+        mostAtOnce(client, stream);
 
         assertThat(client.heard.getLast().getCanceled()).isEqualTo(cancelled);
         if (cancelled) assertThat(client.heard.getLast().getCancelReason()).contains("too long");
@@ -290,11 +280,9 @@ class WatchStepsTest {
 
     @Test
     void watchersBeyondTheirMemoryAreRefusedUntilOthersEnd() {
-        WatchBed bed = new WatchBed();
         Allowance memory = bed.hub.watcherBytes();
         long others = memory.max() - 1000;
         memory.take(others);
-        Client client = new Client();
         WatchStream stream = bed.open(client);
         for (int count = 0; count < 3; count++) stream.request(all(0, false, false));
         assertThat(client.heard).extracting(WatchResponse::getCanceled).containsExactly(false, false, true);
@@ -310,12 +298,10 @@ class WatchStepsTest {
     /** One client requests progress while 200 revisions are pending for 500 clients. */
     @Test
     void aReportThatIsAskedForWaitsItsTurnBehindTheEventsThatItCovers() {
-        WatchBed bed = new WatchBed();
         List<Client> clients = new ArrayList<>();
         for (int at = 0; at < 500; at++) {
-            Client client = new Client();
-            clients.add(client);
-            bed.open(client).request(all(0, false, false));
+            clients.add(new Client());
+            bed.open(clients.getLast()).request(all(0, false, false));
         }
         Client asking = new Client();
         WatchStream stream = bed.open(asking);
@@ -325,10 +311,10 @@ class WatchStepsTest {
 
         stream.request(new WatchRequest.Progress());
 
-        assertThat(clients.stream().mapToInt(client -> client.events).sum()).isZero();
+        assertThat(clients.stream().mapToInt(each -> each.events).sum()).isZero();
         int most = 0;
         for (int before = 0; bed.turn(); ) {
-            int now = clients.stream().mapToInt(client -> client.events).sum();
+            int now = clients.stream().mapToInt(each -> each.events).sum();
             most = Math.max(most, now - before);
             before = now;
         }
@@ -340,8 +326,6 @@ class WatchStepsTest {
 
     @Test
     void watchersOfAClientThatReadsNothingCostAPutNothing() {
-        WatchBed bed = new WatchBed();
-        Client client = new Client();
         WatchStream stream = bed.open(client);
         for (int at = 0; at < 100 * LIMITS.turnSteps(); at++) stream.request(all(0, false, false));
         client.reads = false;
@@ -357,8 +341,6 @@ class WatchStepsTest {
 
     @Test
     void aLaggingWatcherLeavesAtNoMoreCostThanItCame() {
-        WatchBed bed = new WatchBed();
-        Client client = new Client();
         WatchStream stream = bed.open(client);
         int watchers = 60_000;
         long begun = cpuNanos();
@@ -383,11 +365,10 @@ class WatchStepsTest {
 
     @Test
     void whatFailsForOneClientEndsItsStreamAlone() {
-        WatchBed bed = new WatchBed();
         Client good = new Client();
         Client bad = new Client();
         Client another = new Client();
-        for (Client client : List.of(good, bad, another)) bed.open(client).request(all(0, false, false));
+        for (Client each : List.of(good, bad, another)) bed.open(each).request(all(0, false, false));
         bad.fails = true;
 
         bed.put("k", "v");
@@ -397,18 +378,17 @@ class WatchStepsTest {
         assertThat(bed.thrown)
                 .singleElement()
                 .satisfies(reason -> assertThat(reason).hasMessage("no connection"));
-        assertThat(List.of(good, another)).allMatch(client -> client.events == 1 && !client.brokenOff);
+        assertThat(List.of(good, another)).allMatch(each -> each.events == 1 && !each.brokenOff);
         assertThat(bed.hub.watchers()).isEqualTo(2);
     }
 
     @Test
     void aStepThatFailsHalfWayEndsAllStreamsOfTheLoopAndTheNextOnesAreServed() throws Exception {
-        WatchBed bed = new WatchBed();
         List<Client> clients = List.of(new Client(), new Client());
-        for (Client client : clients) bed.open(client).request(all(0, false, false));
+        for (Client each : clients) bed.open(each).request(all(0, false, false));
         bed.source.headersFail = true;
         bed.put("k", "v");
-        while (bed.turn()) assertThat(clients).allMatch(client -> client.brokenOff);
+        while (bed.turn()) assertThat(clients).allMatch(each -> each.brokenOff);
         assertThat(bed.thrown)
                 .singleElement()
                 .satisfies(reason -> assertThat(reason).hasMessage("no header"));
@@ -419,7 +399,7 @@ class WatchStepsTest {
         Client again = new Client();
         bed.open(again).request(all(bed.source.revision(), false, false));
         bed.put("k", "v");
-        assertThat(mostAtOnce(bed, again, bed.open(again))).isPositive();
+        assertThat(mostAtOnce(again, bed.open(again))).isPositive();
 
         assertThat(again.events).isEqualTo(2);
     }
