@@ -42,7 +42,7 @@ public final class TestServer implements AutoCloseable {
     private final List<AutoCloseable> opened = new ArrayList<>();
     private @Nullable RpcServer newest;
 
-    TestServer serve(RpcMethod... methods) {
+    public TestServer serve(RpcMethod... methods) {
         return serve(RpcConfig.defaults(), methods);
     }
 
@@ -50,7 +50,7 @@ public final class TestServer implements AutoCloseable {
         return serve(builder().config(config).http(HttpExchange::abort).methods(List.of(methods)));
     }
 
-    TestServer serve(HttpHandler http) {
+    public TestServer serve(HttpHandler http) {
         return serve(builder().http(http));
     }
 
@@ -75,7 +75,7 @@ public final class TestServer implements AutoCloseable {
                 new TlsEncryption(tls, NO_NAMES, (remote, name, chain, why) -> refusals.accept(why))));
     }
 
-    RpcServer running() {
+    public RpcServer running() {
         return Check.present(newest);
     }
 
@@ -112,7 +112,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     /** A handler that responds to each message independently. */
-    static CallHandler onMessage(BiConsumer<Call, Bytes> answer) {
+    public static CallHandler onMessage(BiConsumer<Call, Bytes> answer) {
         return call -> new CallReceiver() {
             @Override
             public void message(Bytes message) {

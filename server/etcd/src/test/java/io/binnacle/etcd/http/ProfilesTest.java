@@ -2,10 +2,7 @@ package io.binnacle.etcd.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.rpc.netty.RpcLoops;
-import io.binnacle.rpc.netty.RpcServer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.binnacle.rpc.netty.TestServer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,19 +32,14 @@ class ProfilesTest {
                 .filter(word -> word.endsWith(".jar"))
                 .findFirst()
                 .orElseThrow();
-        RpcLoops loops = RpcLoops.start(1, "client", thrown -> {
-            throw new AssertionError(thrown);
-        });
         Profiles profiles =
                 new Profiles(List.of("etcd"), task -> Thread.ofVirtual().start(task));
         try (Recording other = new Recording(Configuration.getConfiguration("default"));
-                RpcServer server = RpcServer.builder(loops)
-                        .http(exchange ->
-                                profiles.handle(exchange, exchange.path().substring(1)))
-                        .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+                TestServer server = new TestServer()
+                        .serve(exchange ->
+                                profiles.handle(exchange, exchange.path().substring(1)));
                 HttpClient client = HttpClient.newHttpClient()) {
             other.start();
-            server.serve();
             Path file = directory.resolve("trace.jfr");
             HttpRequest request = HttpRequest.newBuilder(
                             URI.create("http://127.0.0.1:" + server.port() + "/trace?seconds=1"))
@@ -66,8 +58,6 @@ class ProfilesTest {
             assertThat(events)
                     .contains("jdk.CPULoad")
                     .doesNotContain("jdk.InitialEnvironmentVariable", "jdk.SystemProcess", "jdk.JVMInformation");
-        } finally {
-            loops.close();
         }
     }
 

@@ -5,21 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
-import io.binnacle.rpc.netty.RpcLoops;
-import io.binnacle.rpc.netty.RpcServer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.binnacle.rpc.netty.TestServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,80 +25,58 @@ class CollectorTest {
 
     private static final Status BUSY = new Status(Code.UNAVAILABLE, "no time");
 
-    private final RpcLoops loops = RpcLoops.start(1, "collector", Throwable::printStackTrace);
     private final List<String> keys = new CopyOnWriteArrayList<>();
     private final CountDownLatch asked = new CountDownLatch(1);
     private volatile int refused;
     private volatile Status refusal = BUSY;
 
-    private CallReceiver export(Call call) {
-        call.request(1);
-        return new CallReceiver() {
-            @Override
-            public void message(Bytes message) {
-                keys.add(String.valueOf(call.headers().get("api-key")));
-                asked.countDown();
-                if (keys.size() > refused) call.send(Bytes.EMPTY);
-                call.finish(keys.size() > refused ? Status.OK : refusal);
-            }
+    @AutoClose
+    private final TestServer server = new TestServer()
+            .serve(new RpcMethod(
+                    "opentelemetry.proto.collector.trace.v1.TraceService",
+                    "Export",
+                    CallKind.UNARY,
+                    TestServer.onMessage(this::export)));
 
-            @Override
-            public void cancelled(Status why) {}
-        };
-    }
-
-    private RpcServer server() throws Exception {
-        RpcServer server = RpcServer.builder(loops)
-                .methods(List.of(new RpcMethod(
-                        "opentelemetry.proto.collector.trace.v1.TraceService", "Export", CallKind.UNARY, this::export)))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server.serve();
-        return server;
-    }
-
-    @AfterEach
-    void end() {
-        loops.close();
+    private void export(Call call, Bytes message) {
+        keys.add(String.valueOf(call.headers().get("api-key")));
+        asked.countDown();
+        if (keys.size() > refused) call.send(Bytes.EMPTY);
+        call.finish(keys.size() > refused ? Status.OK : refusal);
     }
 
     @Test
     void whatACollectorHasNoTimeForIsSentAgainWithTheSameHeaders() throws Exception {
         refused = 1;
-        try (RpcServer server = server()) {
-            Collector collector = new Collector("127.0.0.1:" + server.port(), Map.of("api-key", "k1"));
+        Collector collector = new Collector("127.0.0.1:" + server.port(), Map.of("api-key", "k1"));
 
-            assertThat(collector.export(List.of()).isSuccess()).isTrue();
-            assertThat(keys).containsExactly("k1", "k1");
-            assertThat(collector.isMissing()).isFalse();
-            collector.shutdown();
-        }
+        assertThat(collector.export(List.of()).isSuccess()).isTrue();
+        assertThat(keys).containsExactly("k1", "k1");
+        assertThat(collector.isMissing()).isFalse();
+        collector.shutdown();
     }
 
     @Test
     void whatACollectorDoesNotWantIsNotSentAgain() throws Exception {
         refused = 9;
         refusal = new Status(Code.INVALID_ARGUMENT, "no spans");
-        try (RpcServer server = server()) {
-            Collector collector = new Collector("127.0.0.1:" + server.port(), Map.of());
+        Collector collector = new Collector("127.0.0.1:" + server.port(), Map.of());
 
-            assertThat(collector.export(List.of()).isSuccess()).isFalse();
-            assertThat(keys).hasSize(1);
-            collector.shutdown();
-        }
+        assertThat(collector.export(List.of()).isSuccess()).isFalse();
+        assertThat(keys).hasSize(1);
+        collector.shutdown();
     }
 
     @Test
     void aMemberThatEndsWaitsForNoCollector() throws Exception {
         refused = 9;
-        try (RpcServer server = server()) {
-            Collector collector = new Collector("127.0.0.1:" + server.port(), Map.of());
-            Thread batches = Thread.ofPlatform().start(() -> collector.export(List.of()));
-            assertThat(asked.await(30, TimeUnit.SECONDS)).isTrue();
+        Collector collector = new Collector("127.0.0.1:" + server.port(), Map.of());
+        Thread batches = Thread.ofPlatform().start(() -> collector.export(List.of()));
+        assertThat(asked.await(30, TimeUnit.SECONDS)).isTrue();
 
-            collector.shutdown();
+        collector.shutdown();
 
-            assertThat(batches.join(Duration.ofSeconds(10))).isTrue();
-        }
+        assertThat(batches.join(Duration.ofSeconds(10))).isTrue();
     }
 
     @Test

@@ -32,8 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,18 +48,13 @@ class LeasingKvTest {
     private static final long WRITING_NANOS_MIN = TimeUnit.SECONDS.toNanos(6);
     private static final long WRITING_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
-    private EmbeddedMember member;
-    private int port;
+    private final int port = Ports.reserve();
 
-    @BeforeEach
-    void start(@TempDir Path directory) throws Exception {
-        port = Ports.reserve();
+    @AutoClose
+    private final EmbeddedMember member;
+
+    LeasingKvTest(@TempDir Path directory) throws Exception {
         member = MemberUnderTest.start(directory, Ports.reserve(), port);
-    }
-
-    @AfterEach
-    void stop() {
-        member.close();
     }
 
     private ProxyUnderTest proxy() throws Exception {
@@ -73,10 +67,11 @@ class LeasingKvTest {
         return proxy;
     }
 
-    private static byte[] ask(ProxyUnderTest proxy, String method, MessageLite request) throws InterruptedException {
+    private static byte[] ask(ProxyUnderTest proxy, String method, MessageLite.Builder request)
+            throws InterruptedException {
         Call call = proxy.client()
                 .start("/etcdserverpb." + method, Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
-        call.send(request.toByteArray(), true);
+        call.send(request.build().toByteArray(), true);
         byte[] reply = call.take();
         if (reply == null) throw new AssertionError(method + ": " + call.status());
         return reply;
@@ -84,8 +79,8 @@ class LeasingKvTest {
 
     /** The key's value; empty if the key does not exist. */
     private static String read(ProxyUnderTest proxy, String key) throws Exception {
-        RangeResponse found = RangeResponse.parseFrom(ask(
-                proxy, "KV/Range", RangeRequest.newBuilder().setKey(utf8(key)).build()));
+        RangeResponse found = RangeResponse.parseFrom(
+                ask(proxy, "KV/Range", RangeRequest.newBuilder().setKey(utf8(key))));
         if (found.getKvsCount() == 0) return "";
         assertThat(found.getKvs(0).getKey()).isEqualTo(utf8(key));
         return found.getKvs(0).getValue().toStringUtf8();
@@ -95,8 +90,13 @@ class LeasingKvTest {
         return ByteString.copyFromUtf8(text);
     }
 
-    private static PutRequest put(String key, String value) {
-        return PutRequest.newBuilder().setKey(utf8(key)).setValue(utf8(value)).build();
+    private static PutRequest.Builder put(String key, String value) {
+        return PutRequest.newBuilder().setKey(utf8(key)).setValue(utf8(value));
+    }
+
+    private static long revisionOfPut(ProxyUnderTest proxy, String value) throws Exception {
+        byte[] reply = ask(proxy, "KV/Put", put("k", value));
+        return PutResponse.parseFrom(reply).getHeader().getRevision();
     }
 
     private static void readUntilHeld(ProxyUnderTest proxy, String key) throws Exception {
@@ -108,15 +108,9 @@ class LeasingKvTest {
     void whatIsHeldIsReadWithoutTheCluster() throws Exception {
         try (TcpRelay network = new TcpRelay(port);
                 ProxyUnderTest proxy = proxy(network.port())) {
-            assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "1")))
-                            .getHeader()
-                            .getRevision())
-                    .isEqualTo(2);
+            assertThat(revisionOfPut(proxy, "1")).isEqualTo(2);
             readUntilHeld(proxy, "k");
-            assertThat(PutResponse.parseFrom(ask(proxy, "KV/Put", put("k", "2")))
-                            .getHeader()
-                            .getRevision())
-                    .isGreaterThan(2);
+            assertThat(revisionOfPut(proxy, "2")).isGreaterThan(2);
             readUntilHeld(proxy, "k");
             readUntilHeld(proxy, "missing");
 
@@ -137,9 +131,9 @@ class LeasingKvTest {
             long lease = LeaseGrantResponse.parseFrom(ask(
                             other,
                             "Lease/LeaseGrant",
-                            LeaseGrantRequest.newBuilder().setTTL(1).build()))
+                            LeaseGrantRequest.newBuilder().setTTL(1)))
                     .getID();
-            ask(proxy, "KV/Put", put("k", "leased").toBuilder().setLease(lease).build());
+            ask(proxy, "KV/Put", put("k", "leased").setLease(lease));
 
             // until it expires, which the member does not announce
             while (!read(proxy, "k").isEmpty()) Thread.onSpinWait();
@@ -226,22 +220,13 @@ class LeasingKvTest {
                 case 0 -> { // a range delete takes both keys from their holders
                     begin(0, "");
                     begin(1, "");
-                    var unused = DeleteRangeResponse.parseFrom(ask(
-                            proxy,
-                            "KV/DeleteRange",
-                            DeleteRangeRequest.newBuilder()
-                                    .setKey(utf8(name))
-                                    .setRangeEnd(utf8(name + "2"))
-                                    .build()));
+                    var both =
+                            DeleteRangeRequest.newBuilder().setKey(utf8(name)).setRangeEnd(utf8(name + "2"));
+                    var unused = DeleteRangeResponse.parseFrom(ask(proxy, "KV/DeleteRange", both));
                 }
                 case 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 -> {
                     begin(at, "");
-                    ask(
-                            proxy,
-                            "KV/DeleteRange",
-                            DeleteRangeRequest.newBuilder()
-                                    .setKey(utf8(key(at)))
-                                    .build());
+                    ask(proxy, "KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(utf8(key(at))));
                 }
                 case 11, 12, 13, 14, 15, 16, 17, 18, 19, 20 -> {
                     begin(0, value);
@@ -251,8 +236,7 @@ class LeasingKvTest {
                             "KV/Txn",
                             TxnRequest.newBuilder()
                                     .addSuccess(RequestOp.newBuilder().setRequestPut(put(key(0), value)))
-                                    .addSuccess(RequestOp.newBuilder().setRequestPut(put(key(1), value)))
-                                    .build()));
+                                    .addSuccess(RequestOp.newBuilder().setRequestPut(put(key(1), value)))));
                     assertThat(reply.getSucceeded()).isTrue();
                     assertThat(reply.getResponsesCount()).isEqualTo(2);
                 }

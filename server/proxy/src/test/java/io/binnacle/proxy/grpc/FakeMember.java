@@ -1,6 +1,7 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
@@ -14,11 +15,7 @@ import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
-import io.binnacle.rpc.netty.RpcLoops;
-import io.binnacle.rpc.netty.RpcServer;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.binnacle.rpc.netty.TestServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -34,18 +31,16 @@ import org.jspecify.annotations.Nullable;
 final class FakeMember implements AutoCloseable {
 
     private final History history;
-    private final RpcLoops loops;
-    private final RpcServer server;
+    private final TestServer listener;
     private final List<Stream> streams = new CopyOnWriteArrayList<>();
     private final AtomicInteger reads = new AtomicInteger();
 
-    FakeMember(History history, long seed) throws IOException {
+    FakeMember(History history, long seed) {
         this.history = history;
-        this.loops = RpcLoops.start(1, "member", Throwable::printStackTrace);
         SplittableRandom random = new SplittableRandom(seed);
         Status denied = new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü");
-        this.server = RpcServer.builder(loops)
-                .methods(List.of(
+        this.listener = new TestServer()
+                .serve(
                         kv("Range", this::range),
                         kv("Put", call -> call.reply(Bytes.EMPTY)),
                         kv("DeleteRange", call -> call.finish(denied)),
@@ -53,14 +48,12 @@ final class FakeMember implements AutoCloseable {
                                 "etcdserverpb.Watch",
                                 "Watch",
                                 CallKind.BIDI,
-                                call -> new Stream(call, random.split()))))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server.serve();
+                                call -> new Stream(call, random.split())));
         history.listen(() -> streams.forEach(stream -> stream.call.loop().execute(stream::pump)));
     }
 
     String endpoint() {
-        return "127.0.0.1:" + server.port();
+        return "127.0.0.1:" + listener.port();
     }
 
     /** The number of open watch streams. */
@@ -86,15 +79,8 @@ final class FakeMember implements AutoCloseable {
     }
 
     private static RpcMethod kv(String name, Consumer<Call> answer) {
-        return new RpcMethod("etcdserverpb.KV", name, CallKind.UNARY, call -> new CallReceiver() {
-            @Override
-            public void message(Bytes message) {
-                answer.accept(call);
-            }
-
-            @Override
-            public void cancelled(Status why) {}
-        });
+        return new RpcMethod(
+                "etcdserverpb.KV", name, CallKind.UNARY, TestServer.onMessage((call, message) -> answer.accept(call)));
     }
 
     private ResponseHeader.Builder header() {
@@ -139,12 +125,8 @@ final class FakeMember implements AutoCloseable {
 
         /** Returns null for a progress request. */
         private static @Nullable WatchCreateRequest request(Bytes message) {
-            try {
-                WatchRequest request = WatchRequest.parseFrom(message.toByteArray());
-                return request.hasCreateRequest() ? request.getCreateRequest() : null;
-            } catch (InvalidProtocolBufferException malformed) {
-                throw new AssertionError(malformed);
-            }
+            WatchRequest request = assertDoesNotThrow(() -> WatchRequest.parseFrom(message.toByteArray()));
+            return request.hasCreateRequest() ? request.getCreateRequest() : null;
         }
 
         private void send(WatchResponse.Builder response) {
@@ -181,12 +163,11 @@ final class FakeMember implements AutoCloseable {
 
     /** Stops without notifying connected clients. */
     void stop() {
-        server.close();
+        listener.running().close();
     }
 
     @Override
     public void close() {
-        server.close();
-        loops.close();
+        listener.close();
     }
 }

@@ -1,9 +1,9 @@
 package io.binnacle.proxy.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -13,15 +13,12 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
+import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
-import io.binnacle.rpc.netty.RpcLoops;
-import io.binnacle.rpc.netty.RpcServer;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.binnacle.rpc.netty.TestServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,9 +57,10 @@ class FragmentsTest {
                 Upstream.encoded(response.setHeader(ResponseHeader.newBuilder().setRevision(LAST))));
     }
 
-    private void watch(io.binnacle.rpc.Call call, long start) {
+    private void watch(io.binnacle.rpc.Call call, Bytes message) {
+        WatchRequest request = assertDoesNotThrow(() -> WatchRequest.parseFrom(message.toByteArray()));
         send(call, WatchResponse.newBuilder().setCreated(true));
-        for (long revision = start; revision <= LAST; ) {
+        for (long revision = request.getCreateRequest().getStartRevision(); revision <= LAST; ) {
             long from = revision;
             long to = Math.min(LAST, revision + random.nextInt(4));
             List<Event> events = history.stream()
@@ -87,62 +85,40 @@ class FragmentsTest {
         }
     }
 
-    private CallReceiver member(io.binnacle.rpc.Call call) {
-        call.request(1);
-        return new CallReceiver() {
-            @Override
-            public void message(Bytes message) {
-                try {
-                    watch(
-                            call,
-                            WatchRequest.parseFrom(message.toByteArray())
-                                    .getCreateRequest()
-                                    .getStartRevision());
-                } catch (InvalidProtocolBufferException malformed) {
-                    throw new AssertionError(malformed);
-                }
-            }
-
-            @Override
-            public void cancelled(Status why) {}
-        };
-    }
-
     @Test
     void eachEventComesOnceAndNoRevisionInTwoResponsesWhereverTheMemberIsLost() throws Exception {
-        RpcLoops loops = RpcLoops.start(1, "member", Throwable::printStackTrace);
+        CallHandler member = call -> {
+            call.request(1);
+            return TestServer.onMessage(this::watch).start(call);
+        };
         List<Event> seen = new ArrayList<>();
-        try (RpcServer server = RpcServer.builder(loops)
-                .methods(List.of(new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, this::member)))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
-            server.serve();
-            try (ProxyUnderTest proxy = new ProxyUnderTest(
-                    new ProxySettings("", "host", "", "", 0, 0, false, ""), List.of("127.0.0.1:" + server.port()))) {
-                Call call = proxy.client().start("/etcdserverpb.Watch/Watch", Map.of(), Call.FOREVER);
-                call.send(
-                        WatchRequest.newBuilder()
-                                .setCreateRequest(WatchCreateRequest.newBuilder()
-                                        .setKey(ByteString.copyFromUtf8("k"))
-                                        .setStartRevision(1)
-                                        .setFragment(true))
-                                .build()
-                                .toByteArray(),
-                        false);
-                boolean midway = false;
-                while (midway || seen.size() < history.size()) {
-                    WatchResponse response = WatchResponse.parseFrom(call.take());
-                    if (response.getEventsCount() == 0) continue;
-                    if (!midway && !seen.isEmpty()) {
-                        assertThat(response.getEvents(0).getKv().getModRevision())
-                                .as("seed %d", seed)
-                                .isGreaterThan(seen.getLast().getKv().getModRevision());
-                    }
-                    seen.addAll(response.getEventsList());
-                    midway = response.getFragment();
+        try (TestServer server =
+                        new TestServer().serve(new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, member));
+                ProxyUnderTest proxy = new ProxyUnderTest(
+                        new ProxySettings("", "host", "", "", 0, 0, false, ""),
+                        List.of("127.0.0.1:" + server.port()))) {
+            Call call = proxy.client().start("/etcdserverpb.Watch/Watch", Map.of(), Call.FOREVER);
+            call.send(
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.newBuilder()
+                                    .setKey(ByteString.copyFromUtf8("k"))
+                                    .setStartRevision(1)
+                                    .setFragment(true))
+                            .build()
+                            .toByteArray(),
+                    false);
+            boolean midway = false;
+            while (midway || seen.size() < history.size()) {
+                WatchResponse response = WatchResponse.parseFrom(call.take());
+                if (response.getEventsCount() == 0) continue;
+                if (!midway && !seen.isEmpty()) {
+                    assertThat(response.getEvents(0).getKv().getModRevision())
+                            .as("seed %d", seed)
+                            .isGreaterThan(seen.getLast().getKv().getModRevision());
                 }
+                seen.addAll(response.getEventsList());
+                midway = response.getFragment();
             }
-        } finally {
-            loops.close();
         }
 
         assertThat(seen).as("seed %d", seed).isEqualTo(history);

@@ -13,8 +13,10 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.client.Call;
 import io.binnacle.client.Code;
 import io.binnacle.client.Status;
+import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +27,16 @@ class GrpcProxyTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
     private final History history = new History();
+    private final FakeMember member = new FakeMember(history, 1);
+    private final ProxyUnderTest proxy = new ProxyUnderTest(member);
+
+    GrpcProxyTest() throws IOException {}
+
+    @AfterEach
+    void close() {
+        proxy.close();
+        member.close();
+    }
 
     private static Call call(
             ProxyUnderTest proxy, String method, MessageLite.Builder request, Map<String, String> metadata)
@@ -45,78 +57,63 @@ class GrpcProxyTest {
 
     @Test
     void refusalsKeepTheirCodeAndText() throws Exception {
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Call refused = call(
-                    proxy, "KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(KEY), Map.of());
+        Call refused =
+                call(proxy, "KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(KEY), Map.of());
 
-            assertThat(refused.take()).isNull();
-            assertThat(refused.status())
-                    .isEqualTo(new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü"));
-        }
+        assertThat(refused.take()).isNull();
+        assertThat(refused.status()).isEqualTo(new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü"));
     }
 
     @Test
     void aSerializableReadIsAnsweredFromWhatIsKeptUntilSomethingIsWrittenThroughTheProxy() throws Exception {
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            long first = read(proxy, false, Map.of());
-            history.put("k", KEY);
+        long first = read(proxy, false, Map.of());
+        history.put("k", KEY);
 
-            assertThat(read(proxy, true, Map.of())).isEqualTo(first);
-            assertThat(read(proxy, true, Map.of("token", "t")))
-                    .as("a user's own read")
-                    .isEqualTo(history.revision());
-            assertThat(read(proxy, true, Map.of()))
-                    .as("which nobody else is given")
-                    .isEqualTo(first);
-            assertThat(member.reads()).isEqualTo(2);
+        assertThat(read(proxy, true, Map.of())).isEqualTo(first);
+        assertThat(read(proxy, true, Map.of("token", "t")))
+                .as("a user's own read")
+                .isEqualTo(history.revision());
+        assertThat(read(proxy, true, Map.of())).as("which nobody else is given").isEqualTo(first);
+        assertThat(member.reads()).isEqualTo(2);
 
-            assertThat(call(proxy, "KV/Put", PutRequest.newBuilder().setKey(KEY), Map.of())
-                            .take())
-                    .isNotNull();
-            assertThat(read(proxy, true, Map.of())).isEqualTo(history.revision());
-            assertThat(proxy.proxy().cacheHits()).isEqualTo(2);
-        }
+        assertThat(call(proxy, "KV/Put", PutRequest.newBuilder().setKey(KEY), Map.of())
+                        .take())
+                .isNotNull();
+        assertThat(read(proxy, true, Map.of())).isEqualTo(history.revision());
+        assertThat(proxy.proxy().cacheHits()).isEqualTo(2);
     }
 
     @Test
     void anotherMemberAnswersForOneThatIsGone() throws Exception {
-        try (FakeMember gone = new FakeMember(history, 1);
-                FakeMember left = new FakeMember(history, 2);
-                ProxyUnderTest proxy = new ProxyUnderTest(gone, left)) {
-            while (gone.reads() == 0 || left.reads() == 0) read(proxy, false, Map.of());
+        try (FakeMember gone = new FakeMember(history, 2);
+                ProxyUnderTest ofTwo = new ProxyUnderTest(gone, member)) {
+            while (gone.reads() == 0 || member.reads() == 0) read(ofTwo, false, Map.of());
             gone.stop();
-
             for (int at = 0; at < 10; at++) {
-                assertThat(read(proxy, false, Map.of())).isEqualTo(history.revision());
+                assertThat(read(ofTwo, false, Map.of())).isEqualTo(history.revision());
             }
         }
     }
 
     @Test
     void aMessageThatMembersWouldNotBeSentIsRefused() throws Exception {
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Call refused = call(
-                    proxy,
-                    "KV/Put",
-                    PutRequest.newBuilder().setKey(KEY).setValue(ByteString.copyFrom(new byte[1 << 20])),
-                    Map.of());
+        Call refused = call(
+                proxy,
+                "KV/Put",
+                PutRequest.newBuilder().setKey(KEY).setValue(ByteString.copyFrom(new byte[1 << 20])),
+                Map.of());
 
-            assertThat(refused.take()).isNull();
-            assertThat(refused.status())
-                    .isEqualTo(new Status(
-                            Code.RESOURCE_EXHAUSTED, "trying to send message larger than max (1048583 vs. 1048576)"));
-        }
+        assertThat(refused.take()).isNull();
+        assertThat(refused.status())
+                .isEqualTo(new Status(
+                        Code.RESOURCE_EXHAUSTED, "trying to send message larger than max (1048583 vs. 1048576)"));
     }
 
     @Test
     void theProxyIsTheOnlyMemberWhereItIsAdvertised() throws Exception {
         ProxySettings settings = new ProxySettings("", "host", "10.0.0.1:23790", "", 0, 0, false, "");
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(settings, member)) {
-            byte[] reply = call(proxy, "Cluster/MemberList", MemberListRequest.newBuilder(), Map.of())
+        try (ProxyUnderTest advertised = new ProxyUnderTest(settings, member)) {
+            byte[] reply = call(advertised, "Cluster/MemberList", MemberListRequest.newBuilder(), Map.of())
                     .take();
 
             assertThat(reply).isNotNull();

@@ -27,23 +27,22 @@ class RangeCacheTest {
     void aWriteMakesThoseReadsVoidThatItMeets() {
         Range[] met = {read("b", ""), read("a", "c"), read("a", "\0"), read("b", "b\0")};
         Range[] others = {read("a", ""), read("a", "b"), read("b\0", "c"), read("c", "\0")};
-        for (Range read : met) keep(read);
-        for (Range read : others) keep(read);
 
-        cache.written(Bytes.utf8("b"), Bytes.EMPTY);
-
-        for (Range read : met) assertThat(cache.get(read)).as("%s", read).isNull();
-        for (Range read : others) assertThat(cache.get(read)).as("%s", read).isEqualTo(REPLY);
+        assertWriteVoids("b", "", met, others);
     }
 
     @Test
     void aDeletedRangeMakesThoseReadsVoidThatItMeets() {
         Range[] met = {read("b", ""), read("c", ""), read("a", "c"), read("c", "z"), read("a", "\0")};
         Range[] others = {read("a", ""), read("d", ""), read("a", "b"), read("d", "\0")};
+
+        assertWriteVoids("b", "d", met, others);
+    }
+
+    private void assertWriteVoids(String key, String end, Range[] met, Range[] others) {
         for (Range read : met) keep(read);
         for (Range read : others) keep(read);
-
-        cache.written(Bytes.utf8("b"), Bytes.utf8("d"));
+        cache.written(Bytes.utf8(key), Bytes.utf8(end));
 
         for (Range read : met) assertThat(cache.get(read)).as("%s", read).isNull();
         for (Range read : others) assertThat(cache.get(read)).as("%s", read).isEqualTo(REPLY);

@@ -13,6 +13,7 @@ import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +32,16 @@ class WatchSharingTest {
     private static final String WATCH = "/etcdserverpb.Watch/Watch";
 
     private final History history = new History();
+    private final FakeMember member = new FakeMember(history, 1);
+    private final ProxyUnderTest proxy = new ProxyUnderTest(member);
+
+    WatchSharingTest() throws IOException {}
+
+    @AfterEach
+    void close() {
+        proxy.close();
+        member.close();
+    }
 
     /** A client with one watcher. */
     private record Client(Call call) {
@@ -41,23 +53,16 @@ class WatchSharingTest {
         }
 
         static void create(Call call, String key, long from) throws InterruptedException {
-            call.send(
-                    WatchRequest.newBuilder()
-                            .setCreateRequest(WatchCreateRequest.newBuilder()
-                                    .setKey(ByteString.copyFromUtf8(key))
-                                    .setStartRevision(from))
-                            .build()
-                            .toByteArray(),
-                    false);
+            var create = WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8(key));
+            send(call, WatchRequest.newBuilder().setCreateRequest(create.setStartRevision(from)));
         }
 
         void askProgress() throws InterruptedException {
-            call.send(
-                    WatchRequest.newBuilder()
-                            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                            .build()
-                            .toByteArray(),
-                    false);
+            send(call, WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()));
+        }
+
+        private static void send(Call call, WatchRequest.Builder request) throws InterruptedException {
+            call.send(request.build().toByteArray(), false);
         }
 
         WatchResponse next() throws Exception {
@@ -97,7 +102,7 @@ class WatchSharingTest {
         for (int at = 0; at < 50; at++) history.put("k", ByteString.EMPTY);
         try (FakeMember one = new FakeMember(history, seed);
                 FakeMember two = new FakeMember(history, seed + 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(one, two)) {
+                ProxyUnderTest ofTwo = new ProxyUnderTest(one, two)) {
             List<Client> clients = new ArrayList<>();
             List<Long> from = new ArrayList<>();
             for (int at = 0; at < 400; at++) {
@@ -105,7 +110,7 @@ class WatchSharingTest {
                 if (random.nextInt(8) == 0) (random.nextBoolean() ? one : two).breakOne(random.nextInt(100));
                 if (random.nextInt(4) > 0) continue;
                 long start = random.nextInt(3) == 0 ? 0 : History.FIRST + random.nextLong(history.revision() + 5);
-                Client client = Client.watch(proxy.client(), start, Map.of());
+                Client client = Client.watch(ofTwo.client(), start, Map.of());
                 WatchResponse created = client.next();
                 assertThat(created.getCreated()).isTrue();
                 clients.add(client);
@@ -120,102 +125,84 @@ class WatchSharingTest {
                         .isEqualTo(revisions(from.get(at), last));
             }
             await(() -> one.streams() + two.streams() == 1);
-            assertThat(proxy.proxy().sharedWatchers()).isEqualTo(clients.size() - 1);
+            assertThat(ofTwo.proxy().sharedWatchers()).isEqualTo(clients.size() - 1);
         }
     }
 
     @Test
     void aClientThatReadsNothingHoldsUpNobodyAndMissesNothing() throws Exception {
         ByteString value = ByteString.copyFrom(new byte[64 << 10]);
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Client slow = Client.watch(proxy.client(), History.FIRST, Map.of());
-            Client quick = Client.watch(proxy.client(), History.FIRST, Map.of());
-            long last = 0;
-            for (int at = 0; at < 400; at++) last = history.put("k", value); // 25 MiB
+        Client slow = Client.watch(proxy.client(), History.FIRST, Map.of());
+        Client quick = Client.watch(proxy.client(), History.FIRST, Map.of());
+        long last = 0;
+        for (int at = 0; at < 400; at++) last = history.put("k", value); // 25 MiB
 
-            assertThat(quick.upTo(last)).isEqualTo(revisions(History.FIRST, last));
-            assertThat(slow.upTo(last)).isEqualTo(revisions(History.FIRST, last));
-            await(() -> member.streams() == 1);
-        }
+        assertThat(quick.upTo(last)).isEqualTo(revisions(History.FIRST, last));
+        assertThat(slow.upTo(last)).isEqualTo(revisions(History.FIRST, last));
+        await(() -> member.streams() == 1);
     }
 
     @Test
     void aClientThatWantsALeaderHearsWhenThereIsNoneAndOthersGoOn() throws Exception {
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Client strict = Client.watch(proxy.client(), 0, Map.of("hasleader", "true"));
-            Client patient = Client.watch(proxy.client(), 0, Map.of());
-            assertThat(strict.next().getCreated() && patient.next().getCreated())
-                    .isTrue();
+        Client strict = Client.watch(proxy.client(), 0, Map.of("hasleader", "true"));
+        Client patient = Client.watch(proxy.client(), 0, Map.of());
+        assertThat(strict.next().getCreated() && patient.next().getCreated()).isTrue();
 
-            member.refuseAll(new Status(Code.UNAVAILABLE, "etcdserver: no leader"));
+        member.refuseAll(new Status(Code.UNAVAILABLE, "etcdserver: no leader"));
 
-            assertThat(strict.call.take()).isNull();
-            io.binnacle.client.Status end = strict.call.status();
-            assertThat(end)
-                    .isEqualTo(new io.binnacle.client.Status(
-                            io.binnacle.client.Code.UNAVAILABLE, "etcdserver: no leader"));
-            long written = history.put("k", ByteString.EMPTY);
-            assertThat(patient.upTo(written)).containsExactly(written);
-        }
+        assertThat(strict.call.take()).isNull();
+        io.binnacle.client.Status end = strict.call.status();
+        assertThat(end)
+                .isEqualTo(new io.binnacle.client.Status(io.binnacle.client.Code.UNAVAILABLE, "etcdserver: no leader"));
+        long written = history.put("k", ByteString.EMPTY);
+        assertThat(patient.upTo(written)).containsExactly(written);
     }
 
     @Test
     void aStreamThatAsksHowFarItIsHearsThatWhenAllItsWatchersHaveSeenEverything() throws Exception {
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Client client = Client.watch(proxy.client(), 0, Map.of());
-            Client.create(client.call, "other", 0);
-            assertThat(client.next().getCreated()).isTrue();
-            assertThat(client.next().getCreated()).isTrue();
-            long written = history.put("k", ByteString.EMPTY);
-            assertThat(client.upTo(written)).contains(written);
+        Client client = Client.watch(proxy.client(), 0, Map.of());
+        Client.create(client.call, "other", 0);
+        assertThat(client.next().getCreated()).isTrue();
+        assertThat(client.next().getCreated()).isTrue();
+        long written = history.put("k", ByteString.EMPTY);
+        assertThat(client.upTo(written)).contains(written);
 
-            WatchResponse answer = WatchResponse.getDefaultInstance();
-            while (answer.getHeader().getRevision() < written || answer.getEventsCount() > 0) {
-                client.askProgress();
-                if (client.call.await(TimeUnit.MILLISECONDS.toNanos(100))) answer = client.next();
-            }
-            assertThat(answer.getWatchId()).isEqualTo(-1);
+        WatchResponse answer = WatchResponse.getDefaultInstance();
+        while (answer.getHeader().getRevision() < written || answer.getEventsCount() > 0) {
+            client.askProgress();
+            if (client.call.await(TimeUnit.MILLISECONDS.toNanos(100))) answer = client.next();
         }
+        assertThat(answer.getWatchId()).isEqualTo(-1);
     }
 
     @Test
     void aProgressRequestRightBehindTheCreationIsAnswered() throws Exception {
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Client client = Client.watch(proxy.client(), 0, Map.of());
-            client.askProgress();
+        Client client = Client.watch(proxy.client(), 0, Map.of());
+        client.askProgress();
 
-            assertThat(client.next().getCreated()).isTrue();
-            assertThat(client.next().getWatchId()).isEqualTo(-1);
-        }
+        assertThat(client.next().getCreated()).isTrue();
+        assertThat(client.next().getWatchId()).isEqualTo(-1);
     }
 
     @Test
     void watchersOfDifferentUsersShareNothing() throws Exception {
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
-            Client one = Client.watch(proxy.client(), 0, Map.of("token", "a"));
-            Client two = Client.watch(proxy.client(), 0, Map.of("token", "b"));
-            assertThat(one.next().getCreated() && two.next().getCreated()).isTrue();
-            assertThat(member.streams()).isEqualTo(2);
+        Client one = Client.watch(proxy.client(), 0, Map.of("token", "a"));
+        Client two = Client.watch(proxy.client(), 0, Map.of("token", "b"));
+        assertThat(one.next().getCreated() && two.next().getCreated()).isTrue();
+        assertThat(member.streams()).isEqualTo(2);
 
-            one.call.cancel();
-            two.call.cancel();
+        one.call.cancel();
+        two.call.cancel();
 
-            await(() -> member.streams() == 0);
-        }
+        await(() -> member.streams() == 0);
     }
 
     /** The member reports a key outside the proxy's namespace, which should be impossible. */
     @Test
     void aStreamEndsSoThatItsClientBeginsAnewWhenItsFeedFailsUnexpectedly() throws Exception {
         ProxySettings settings = new ProxySettings("namespace/", "host", "", "", 0, 0, false, "");
-        try (FakeMember member = new FakeMember(history, 1);
-                ProxyUnderTest proxy = new ProxyUnderTest(settings, member)) {
-            Client client = Client.watch(proxy.client(), 0, Map.of());
+        try (ProxyUnderTest confined = new ProxyUnderTest(settings, member)) {
+            Client client = Client.watch(confined.client(), 0, Map.of());
             assertThat(client.next().getCreated()).isTrue();
 
             history.put("k", ByteString.EMPTY);

@@ -3,21 +3,20 @@ package io.binnacle.member.replication.transport.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.netty.NettyHttpClient;
 import io.binnacle.rpc.netty.RpcLoops;
-import io.binnacle.rpc.netty.RpcServer;
+import io.binnacle.rpc.netty.TestServer;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Small requests to other members. */
@@ -26,38 +25,27 @@ class PeerRequestsTest {
     private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final RpcLoops loops = RpcLoops.start(2, "requests", failures::add);
     private final PeerRequests requests = new PeerRequests(new NettyHttpClient(loops, null), loops.loops());
-    private RpcServer server;
+    private final TestServer server = new TestServer()
+            .serve(HttpRoutes.builder(
+                            exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.utf8("404 page not found\n")))
+                    .exact("/echo", PeerRequestsTest::echo)
+                    .exact("/long", PeerRequestsTest::endless)
+                    .build());
 
-    @BeforeEach
-    void listen() throws IOException {
-        server = RpcServer.builder(loops)
-                .http(HttpRoutes.builder(
-                                exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.utf8("404 page not found\n")))
-                        .exact(
-                                "/echo",
-                                exchange -> exchange.readAll(
-                                        1 << 20,
-                                        body -> exchange.respond(
-                                                200,
-                                                Metadata.of(
-                                                        "X-Asked",
-                                                        exchange.method() + " " + exchange.query() + " "
-                                                                + exchange.headers()
-                                                                        .get("x-more")),
-                                                body),
-                                        exchange::abort))
-                        .exact("/long", exchange -> {
-                            exchange.start(200, Metadata.EMPTY);
-                            Bytes piece = Bytes.of(new byte[1 << 16]);
-                            Runnable fill = () -> {
-                                while (exchange.writable()) exchange.write(piece);
-                            };
-                            exchange.onWritable(fill);
-                            fill.run();
-                        })
-                        .build())
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server.serve();
+    private static void echo(HttpExchange exchange) {
+        String asked = exchange.method() + " " + exchange.query() + " "
+                + exchange.headers().get("x-more");
+        exchange.readAll(1 << 20, body -> exchange.respond(200, Metadata.of("X-Asked", asked), body), exchange::abort);
+    }
+
+    private static void endless(HttpExchange exchange) {
+        exchange.start(200, Metadata.EMPTY);
+        Bytes piece = Bytes.of(new byte[1 << 16]);
+        Runnable fill = () -> {
+            while (exchange.writable()) exchange.write(piece);
+        };
+        exchange.onWritable(fill);
+        fill.run();
     }
 
     @AfterEach

@@ -1,5 +1,7 @@
 package io.binnacle.member.replication.transport.http;
 
+import static io.binnacle.member.replication.transport.http.TestMember.acquaint;
+import static io.binnacle.member.replication.transport.http.TestMember.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
@@ -28,6 +30,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,8 +40,16 @@ class RaftTransportTest {
 
     private final Path folder;
 
-    RaftTransportTest(@TempDir Path folder) {
+    @AutoClose
+    private final TestMember a;
+
+    @AutoClose
+    private final TestMember b;
+
+    RaftTransportTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
+        a = TestMember.start(1, folder);
+        b = TestMember.start(2, folder);
     }
 
     private final long seed = Seed.value();
@@ -56,16 +67,14 @@ class RaftTransportTest {
     @Test
     void threeMembersExchangeMessagesInOrderOnEachChannel() throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder);
-                TestMember c = TestMember.start(3, folder)) {
+        try (TestMember c = TestMember.start(3, folder)) {
             List<TestMember> all = List.of(a, b, c);
-            TestMember.acquaint(a, b);
-            TestMember.acquaint(b, c);
-            TestMember.acquaint(c, a);
+            acquaint(a, b);
+            acquaint(b, c);
+            acquaint(c, a);
             for (TestMember one : all) {
                 for (TestMember other : all) {
-                    if (one != other) TestMember.until("streams", () -> one.streamsTo(other));
+                    if (one != other) until("streams", () -> one.streamsTo(other));
                 }
             }
             int messages = 3000;
@@ -84,7 +93,7 @@ class RaftTransportTest {
             }
             for (TestMember one : all) {
                 List<Message> got = new ArrayList<>();
-                TestMember.until("all messages", () -> {
+                until("all messages", () -> {
                     one.received.drainTo(got);
                     return got.size() >= 2 * messages;
                 });
@@ -107,51 +116,43 @@ class RaftTransportTest {
     @LongTest
     @Test
     void idleStreamsStay() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder)) {
-            TestMember.acquaint(a, b);
-            TestMember.until("streams", () -> a.streamsTo(b) && b.streamsTo(a));
-            long since = a.transport.activeSince(2);
-            long idleUntil = System.nanoTime() + 2 * TestMember.LIMITS.silenceNanos();
-            TestMember.until("twice the silence", () -> System.nanoTime() - idleUntil > 0);
-            assertThat(a.transport.activeSince(2)).isEqualTo(since);
-            assertThat(a.changes).containsExactly("+2");
-            assertThat(a.unreachable).isEmpty();
-        }
+        acquaint(a, b);
+        until("streams", () -> a.streamsTo(b) && b.streamsTo(a));
+        long since = a.transport.activeSince(2);
+        long idleUntil = System.nanoTime() + 2 * TestMember.LIMITS.silenceNanos();
+        until("twice the silence", () -> System.nanoTime() - idleUntil > 0);
+        assertThat(a.transport.activeSince(2)).isEqualTo(since);
+        assertThat(a.changes).containsExactly("+2");
+        assertThat(a.unreachable).isEmpty();
     }
 
     @Test
     void aMemberThatWentAndCameBackIsTalkedToAgain() throws Exception {
-        try (TestMember a = TestMember.start(1, folder)) {
-            int port;
-            try (TestMember b = TestMember.start(2, folder)) {
-                port = b.port;
-                TestMember.acquaint(a, b);
-                TestMember.until("streams", () -> a.streamsTo(b) && b.streamsTo(a));
-            }
-            TestMember.until("a sees it", () -> a.transport.activeSince(2) == Transport.INACTIVE);
-            a.unreachable.clear();
-            a.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 1)));
-            assertThat(a.unreachable.poll(10, TimeUnit.SECONDS)).isEqualTo(2);
-
-            try (TestMember b = TestMember.start(2, folder, port)) {
-                b.transport.addPeer(1, a.urls());
-                TestMember.until("streams again", () -> a.active(b) && a.streamsTo(b) && b.streamsTo(a));
-                a.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 9)));
-                TestMember.until(
-                        "it arrives", () -> b.received.contains(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 9)));
-            }
-            assertThat(a.changes).startsWith("+2", "-2", "+2");
+        int port;
+        try (TestMember other = TestMember.start(2, folder)) {
+            port = other.port;
+            acquaint(a, other);
+            until("streams", () -> a.streamsTo(other) && other.streamsTo(a));
         }
+        until("a sees it", () -> a.transport.activeSince(2) == Transport.INACTIVE);
+        a.unreachable.clear();
+        a.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 1)));
+        assertThat(a.unreachable.poll(10, TimeUnit.SECONDS)).isEqualTo(2);
+
+        try (TestMember other = TestMember.start(2, folder, port)) {
+            other.transport.addPeer(1, a.urls());
+            until("streams again", () -> a.active(other) && a.streamsTo(other) && other.streamsTo(a));
+            a.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 9)));
+            until("it arrives", () -> other.received.contains(Message.bare(MessageType.TIMEOUT_NOW, 2, 1, 9)));
+        }
+        assertThat(a.changes).startsWith("+2", "-2", "+2");
     }
 
     @LongTest
     @Test
     void brokenConnectionsLoseMessagesButNeverBendThem() throws Exception {
         SplittableRandom random = new SplittableRandom(seed);
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder);
-                TcpRelay toA = breaking(a.port, seed);
+        try (TcpRelay toA = breaking(a.port, seed);
                 TcpRelay toB = breaking(b.port, seed + 1)) {
             a.transport.addPeer(2, List.of("http://127.0.0.1:" + toB.port()));
             b.transport.addPeer(1, List.of("http://127.0.0.1:" + toA.port()));
@@ -166,9 +167,9 @@ class RaftTransportTest {
             }
             toA.breakingAfter(null);
             toB.breakingAfter(null);
-            TestMember.until("streams again", () -> a.streamsTo(b) && b.streamsTo(a));
+            until("streams again", () -> a.streamsTo(b) && b.streamsTo(a));
             long last = number;
-            TestMember.until("messages again", () -> {
+            until("messages again", () -> {
                 a.transport.send(List.of(telling(random, last)));
                 return b.received.stream().anyMatch(message -> message.index() == last);
             });
@@ -222,54 +223,45 @@ class RaftTransportTest {
 
     @Test
     void whileThereIsNoStreamMessagesArePosted() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder)) {
-            a.transport.addPeer(2, b.urls()); // b does not dial
-            for (long number = 0; number < 20; number++) {
-                a.transport.send(List.of(Message.heartbeat(MessageType.HEARTBEAT, 2, 1, 1, number, null)));
-            }
-            List<Message> got = new ArrayList<>();
-            TestMember.until("all posts", () -> b.received.drainTo(got) >= 0 && got.size() == 20);
-            assertThat(got.stream().map(Message::commit)).doesNotHaveDuplicates();
-            assertThat(a.changes).contains("+2"); // even though b rejects streams from the unknown peer a
-
-            // b learned of a from its POSTs and can respond, although a is not in b's membership.
-            b.transport.send(List.of(Message.bare(MessageType.VOTE_RESP, 1, 2, 4)));
-            // a advertises port 1
-            TestMember.until("b's own URL is refused", () -> b.unreachable.contains(1L));
+        a.transport.addPeer(2, b.urls()); // b does not dial
+        for (long number = 0; number < 20; number++) {
+            a.transport.send(List.of(Message.heartbeat(MessageType.HEARTBEAT, 2, 1, 1, number, null)));
         }
+        List<Message> got = new ArrayList<>();
+        until("all posts", () -> b.received.drainTo(got) >= 0 && got.size() == 20);
+        assertThat(got.stream().map(Message::commit)).doesNotHaveDuplicates();
+        assertThat(a.changes).contains("+2"); // even though b rejects streams from the unknown peer a
+
+        // b learned of a from its POSTs and can respond, although a is not in b's membership.
+        b.transport.send(List.of(Message.bare(MessageType.VOTE_RESP, 1, 2, 4)));
+        // a advertises port 1
+        until("b's own URL is refused", () -> b.unreachable.contains(1L));
     }
 
     @Test
     void aStandbyWritesOnlyToAPeerThatHasDialledIt() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder)) {
-            a.standby = true;
-            a.transport.addPeer(2, b.urls()); // b does not list a, as after a restore
-            assertThat(a.transport.takesProposals(2)).isFalse();
-            a.transport.send(List.of(proposal(2)));
+        a.standby = true;
+        a.transport.addPeer(2, b.urls()); // b does not list a, as after a restore
+        assertThat(a.transport.takesProposals(2)).isFalse();
+        a.transport.send(List.of(proposal(2)));
 
-            b.transport.addPeer(1, a.urls());
-            TestMember.until("the streams", () -> a.streamsTo(b));
-            assertThat(a.transport.takesProposals(2)).isTrue();
-            Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 1);
-            a.transport.send(List.of(answer));
-            assertThat(b.received.poll(10, TimeUnit.SECONDS)).isEqualTo(answer);
-        }
+        b.transport.addPeer(1, a.urls());
+        until("the streams", () -> a.streamsTo(b));
+        assertThat(a.transport.takesProposals(2)).isTrue();
+        Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 1);
+        a.transport.send(List.of(answer));
+        assertThat(b.received.poll(10, TimeUnit.SECONDS)).isEqualTo(answer);
     }
 
     @Test
     void aStandbyAnswersALeaderThatItDoesNotListYet() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder)) {
-            a.standby = true;
-            b.transport.addPeer(1, a.urls());
-            Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 1);
-            TestMember.until("its answer", () -> {
-                a.transport.send(List.of(answer));
-                return b.received.contains(answer);
-            });
-        }
+        a.standby = true;
+        b.transport.addPeer(1, a.urls());
+        Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 1);
+        until("its answer", () -> {
+            a.transport.send(List.of(answer));
+            return b.received.contains(answer);
+        });
     }
 
     private static Message proposal(long to) {
@@ -278,69 +270,58 @@ class RaftTransportTest {
 
     @Test
     void otherMessagesLeaveRoomForProposalsAmongThePosts() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder)) {
-            a.transport.addPeer(2, b.urls()); // b does not dial
-            List<Message> batch = new ArrayList<>(Collections.nCopies(200, Message.bare(MessageType.VOTE, 2, 1, 1)));
-            batch.add(proposal(2));
-            a.transport.send(batch);
-            TestMember.until("the proposal", () -> b.received.stream().anyMatch(m -> m.type() == MessageType.PROP));
-        }
+        a.transport.addPeer(2, b.urls()); // b does not dial
+        List<Message> batch = new ArrayList<>(Collections.nCopies(200, Message.bare(MessageType.VOTE, 2, 1, 1)));
+        batch.add(proposal(2));
+        a.transport.send(batch);
+        until("the proposal", () -> b.received.stream().anyMatch(m -> m.type() == MessageType.PROP));
     }
 
     @Test
     void postedProposalsHoldBackFurtherOnesAndTheAnswerToAFormerLeader() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder)) {
-            try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-                a.transport.addPeer(2, List.of("http://127.0.0.1:" + silent.getLocalPort()));
-                a.transport.send(Collections.nCopies(PeerLimits.PIPELINE_POSTS_MAX - 1, proposal(2)));
-                assertThat(a.transport.takesProposals(2)).isFalse();
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            a.transport.addPeer(2, List.of("http://127.0.0.1:" + silent.getLocalPort()));
+            a.transport.send(Collections.nCopies(PeerLimits.PIPELINE_POSTS_MAX - 1, proposal(2)));
+            assertThat(a.transport.takesProposals(2)).isFalse();
 
-                b.transport.addPeer(1, a.urls());
-                TestMember.until("the streams", () -> a.streamsTo(b));
-                assertThat(a.transport.takesProposals(2)).isTrue();
-                Message marker = Message.bare(MessageType.VOTE, 2, 1, 1);
-                a.transport.send(List.of(Message.bare(MessageType.APP_RESP, 2, 1, 1), marker));
-                assertThat(b.received.poll(10, TimeUnit.SECONDS)).isEqualTo(marker);
-            }
-            Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 2);
-            TestMember.until("an answer once the posts have ended", () -> {
-                a.transport.send(List.of(answer));
-                return b.received.contains(answer);
-            });
+            b.transport.addPeer(1, a.urls());
+            until("the streams", () -> a.streamsTo(b));
+            assertThat(a.transport.takesProposals(2)).isTrue();
+            Message marker = Message.bare(MessageType.VOTE, 2, 1, 1);
+            a.transport.send(List.of(Message.bare(MessageType.APP_RESP, 2, 1, 1), marker));
+            assertThat(b.received.poll(10, TimeUnit.SECONDS)).isEqualTo(marker);
         }
+        Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 2);
+        until("an answer once the posts have ended", () -> {
+            a.transport.send(List.of(answer));
+            return b.received.contains(answer);
+        });
     }
 
     @LongTest
     @Test
     void aPostThatFailsAfterTheMemberIsBackLeavesItActive() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder);
-                ServerSocket old = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket old = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             a.transport.addPeer(2, List.of("http://127.0.0.1:" + old.getLocalPort())); // never responds
             a.transport.send(List.of(proposal(2)));
             a.transport.updatePeer(2, b.urls());
             b.transport.addPeer(1, a.urls());
-            TestMember.until("the streams", () -> a.streamsTo(b) && b.streamsTo(a));
+            until("the streams", () -> a.streamsTo(b) && b.streamsTo(a));
             assertThat(a.unreachable.poll(10, TimeUnit.SECONDS)).isEqualTo(2);
-            TestMember.until("it is active", () -> a.active(b));
+            until("it is active", () -> a.active(b));
         }
     }
 
     @Test
     void aDeadAndASlowMemberHoldUpNobody() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder);
-                Socket slow = new Socket();
+        try (Socket slow = new Socket();
                 ServerSocket dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            TestMember.acquaint(a, b);
+            acquaint(a, b);
             a.transport.addPeer(3, List.of("http://127.0.0.1:" + dead.getLocalPort())); // accepts but never responds
-            a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
             slow.setReceiveBufferSize(16 * 1024);
             slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), a.port));
-            dialAsFour(slow, "");
-            TestMember.until("streams", () -> a.streamsTo(b) && fourIsAttached(a));
+            attachAsFour(slow, "");
+            until("streams", () -> a.streamsTo(b));
 
             byte[] data = new byte[4096];
             long began = System.nanoTime();
@@ -352,16 +333,22 @@ class RaftTransportTest {
                 }
                 a.transport.send(batch);
                 long sent = number;
-                if (number % 100 == 99) TestMember.until("b keeps up", () -> b.received.size() > sent - 50);
+                if (number % 100 == 99) until("b keeps up", () -> b.received.size() > sent - 50);
             }
             System.out.printf(
                     "10000 messages beside a dead and a slow member: %d ms%n", (System.nanoTime() - began) / 1_000_000);
-            TestMember.until("b has all", () -> b.received.size() == 10_000);
+            until("b has all", () -> b.received.size() == 10_000);
             assertThat(a.unreachable).contains(3L, 4L).doesNotContain(2L);
-            TestMember.until("the slow stream is given up", () -> !fourIsAttached(a));
+            until("the slow stream is given up", () -> !fourIsAttached());
             InputStream rest = slow.getInputStream();
             assertThat(rest.read()).isGreaterThanOrEqualTo(0); // data already in flight
         }
+    }
+
+    private void attachAsFour(Socket socket, String headers) throws IOException {
+        a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
+        dialAsFour(socket, headers);
+        until("the stream", this::fourIsAttached);
     }
 
     /** Asks for member 4's stream by hand. Each further header ends in a line break. */
@@ -371,18 +358,15 @@ class RaftTransportTest {
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static boolean fourIsAttached(TestMember a) {
+    private boolean fourIsAttached() {
         PeerLink link = a.transport.peer(4);
         return link != null && link.writer(StreamKind.MESSAGE) != null;
     }
 
     @Test
     void whatWaitsForASlowStreamIsBoundedInBytesToo() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                Socket slow = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
-            a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
-            dialAsFour(slow, "");
-            TestMember.until("the stream", () -> fourIsAttached(a));
+        try (Socket slow = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
+            attachAsFour(slow, "");
             EntrySlice large =
                     EntrySlice.of(Entry.proposed(Bytes.of(new byte[1 << 20])).at(1, 1));
             List<Message> batch = new ArrayList<>();
@@ -394,11 +378,8 @@ class RaftTransportTest {
 
     @Test
     void aSlowStreamHoldsBackProposalsAndStillQueuesAVote() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                Socket slow = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
-            a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
-            dialAsFour(slow, "");
-            TestMember.until("the stream", () -> fourIsAttached(a));
+        try (Socket slow = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
+            attachAsFour(slow, "");
             assertThat(a.transport.takesProposals(4)).isTrue();
             Bytes data = Bytes.of(new byte[(int) PeerLimits.STREAM_BYTES_MAX + 1]);
             Message large = Message.carrying(MessageType.PROP, 4, 1, EntrySlice.of(Entry.proposed(data)));
@@ -406,7 +387,7 @@ class RaftTransportTest {
             a.transport.send(List.of(large, Message.bare(MessageType.VOTE, 4, 1, 1)));
             assertThat(a.unreachable).as("reports of dropped messages").isEmpty();
 
-            TestMember.until("the connection has taken them", () -> a.transport.takesProposals(4));
+            until("the connection has taken them", () -> a.transport.takesProposals(4));
             a.transport.send(List.of(large));
             assertThat(a.transport.takesProposals(4)).isFalse();
         }
@@ -414,17 +395,14 @@ class RaftTransportTest {
 
     @Test
     void aNewerStreamReplacesTheOlder() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                Socket first = new Socket(InetAddress.getLoopbackAddress(), a.port);
+        try (Socket first = new Socket(InetAddress.getLoopbackAddress(), a.port);
                 Socket second = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
-            a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
-            dialAsFour(first, "Connection: close\r\n");
-            TestMember.until("the first", () -> fourIsAttached(a));
+            attachAsFour(first, "Connection: close\r\n");
             dialAsFour(second, "Connection: close\r\n");
             first.setSoTimeout(10_000);
             assertThat(new String(first.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                     .endsWith("0\r\n\r\n");
-            assertThat(fourIsAttached(a)).isTrue();
+            assertThat(fourIsAttached()).isTrue();
         }
     }
 
@@ -432,17 +410,16 @@ class RaftTransportTest {
     void otherClustersOldVersionsAndStrangersAreNotTalkedTo() throws Exception {
         LocalPeer foreign = new LocalPeer(2, 77, List.of("http://127.0.0.1:1"), SemVer.SERVER);
         LocalPeer old = new LocalPeer(3, TestMember.CLUSTER, List.of("http://127.0.0.1:1"), new SemVer(2, 3, 8));
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = new TestMember(foreign, folder, 0);
+        try (TestMember stranger = new TestMember(foreign, folder, 0);
                 TestMember c = new TestMember(old, folder, 0)) {
-            TestMember.acquaint(a, b);
-            TestMember.acquaint(a, c);
-            for (TestMember other : List.of(b, c)) {
+            acquaint(a, stranger);
+            acquaint(a, c);
+            for (TestMember other : List.of(stranger, c)) {
                 long id = other.self.id();
                 a.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, id, 1, 1)));
-                TestMember.until("refused", () -> a.unreachable.contains(id));
+                until("refused", () -> a.unreachable.contains(id));
                 other.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, 1, id, 1)));
-                TestMember.until("refused", () -> other.unreachable.contains(1L));
+                until("refused", () -> other.unreachable.contains(1L));
                 assertThat(other.transport.activeSince(1)).isEqualTo(Transport.INACTIVE);
                 assertThat(other.received).isEmpty();
             }
@@ -453,30 +430,24 @@ class RaftTransportTest {
 
     @Test
     void aRemovedMemberIsToldSo() throws Exception {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder)) {
-            TestMember.acquaint(a, b);
-            TestMember.until("streams", () -> a.streamsTo(b) && b.streamsTo(a));
-            a.removed.add(2L);
-            a.transport.removePeer(2);
-            assertThat(b.refusals.poll(10, TimeUnit.SECONDS)).isTrue();
-            assertThat(a.transport.activeSince(2)).isEqualTo(Transport.INACTIVE);
-            b.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, 1, 2, 1)));
-            TestMember.until("refused", () -> b.unreachable.contains(1L));
-            assertThat(a.received).isEmpty();
-        }
+        acquaint(a, b);
+        until("streams", () -> a.streamsTo(b) && b.streamsTo(a));
+        a.removed.add(2L);
+        a.transport.removePeer(2);
+        assertThat(b.refusals.poll(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(a.transport.activeSince(2)).isEqualTo(Transport.INACTIVE);
+        b.transport.send(List.of(Message.bare(MessageType.TIMEOUT_NOW, 1, 2, 1)));
+        until("refused", () -> b.unreachable.contains(1L));
+        assertThat(a.received).isEmpty();
     }
 
     @Test
     void aMemberIsFoundAtItsNewUrl() throws IOException {
-        try (TestMember a = TestMember.start(1, folder);
-                TestMember b = TestMember.start(2, folder)) {
-            a.transport.addPeer(2, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"));
-            b.transport.addPeer(1, a.urls());
-            TestMember.until("b dials a", () -> a.streamsTo(b));
-            a.transport.updatePeer(2, List.of("http://127.0.0.1:1", b.urls().getFirst()));
-            TestMember.until("a dials b", () -> b.streamsTo(a));
-        }
+        a.transport.addPeer(2, List.of("http://127.0.0.1:1", "http://127.0.0.1:2"));
+        b.transport.addPeer(1, a.urls());
+        until("b dials a", () -> a.streamsTo(b));
+        a.transport.updatePeer(2, List.of("http://127.0.0.1:1", b.urls().getFirst()));
+        until("a dials b", () -> b.streamsTo(a));
     }
 
     private static TcpRelay breaking(int port, long seed) throws IOException {

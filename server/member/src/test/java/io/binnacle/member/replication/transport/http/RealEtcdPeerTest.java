@@ -157,11 +157,8 @@ class RealEtcdPeerTest {
                     var request = HttpRequest.newBuilder(uri)
                             .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"a2V5\",\"value\":\"dmFsdWU=\"}"))
                             .build();
-                    if (client.send(request, HttpResponse.BodyHandlers.ofString())
-                                    .statusCode()
-                            == 200) {
-                        succeeded++;
-                    }
+                    var response = client.send(request, HttpResponse.BodyHandlers.ofString());
+                    if (response.statusCode() == 200) succeeded++;
                 }
             } catch (IOException | InterruptedException failed) {
                 System.out.println("puts ended: " + failed);

@@ -1,9 +1,12 @@
 package io.binnacle.member.replication.transport.http;
 
+import static io.binnacle.member.replication.transport.http.TestMember.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
+import io.binnacle.io.Offload;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.member.replication.transport.SnapshotSource;
 import io.binnacle.member.state.commands.SemVer;
@@ -38,6 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("StringConcatToTextBlock") // line endings matter here and differ from a text block's
 class SnapshotTransferTest {
 
+    private final CountDownLatch disk = new CountDownLatch(1);
+    private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final Path folder;
 
     SnapshotTransferTest(@TempDir Path folder) {
@@ -104,28 +109,20 @@ class SnapshotTransferTest {
     }
 
     /** Member 2, whose disk stores nothing until the latch opens. */
-    private TestMember stalledUntil(CountDownLatch disk, Queue<Throwable> failures) throws IOException {
+    private TestMember stalled() throws IOException {
         VirtualThreadOffload threads = new VirtualThreadOffload("disk", failures::add);
         LocalPeer self = new LocalPeer(2, TestMember.CLUSTER, List.of("http://127.0.0.1:1"), SemVer.SERVER);
-        return new TestMember(
-                self,
-                folder,
-                work -> threads.run(() -> {
-                    try {
-                        disk.await();
-                    } catch (InterruptedException stopped) {
-                        throw new AssertionError(stopped);
-                    }
-                    work.run();
-                }));
+        Offload held = work -> threads.run(() -> {
+            assertDoesNotThrow(() -> disk.await());
+            work.run();
+        });
+        return new TestMember(self, folder, held, 0);
     }
 
     @Test
     void aStandbyWhoseDiskStallsEndsTheTransferAndRefusesTheNext() throws Exception {
-        CountDownLatch disk = new CountDownLatch(1);
-        ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
         try (TestMember a = TestMember.start(1, folder);
-                TestMember b = stalledUntil(disk, failures)) {
+                TestMember b = stalled()) {
             b.standby = true;
             TestMember.acquaint(a, b);
             a.transport.sendSnapshot(snapshot(2, 1, 7), new MadeUp(Long.MAX_VALUE / 2, Long.MAX_VALUE));
@@ -135,7 +132,7 @@ class SnapshotTransferTest {
             disk.countDown();
             a.transport.sendSnapshot(snapshot(2, 1, 8), new MadeUp(10, Long.MAX_VALUE));
             assertThat(a.snapshots.poll(10, TimeUnit.SECONDS)).isFalse();
-            TestMember.until("nothing is left", () -> names().isEmpty());
+            until("nothing is left", () -> names().isEmpty());
         }
         assertThat(failures).isEmpty();
     }
@@ -144,16 +141,14 @@ class SnapshotTransferTest {
     @Test
     void aLongDatabaseArrivesWholeAndNeverLiesInMemory() throws Exception {
         long length = 64 << 20;
-        CountDownLatch disk = new CountDownLatch(1); // the receiver's disk is initially stalled
-        ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
         try (TestMember a = TestMember.start(1, folder);
-                TestMember b = stalledUntil(disk, failures)) {
+                TestMember b = stalled()) {
             TestMember.acquaint(a, b);
             MadeUp database = new MadeUp(length, Long.MAX_VALUE);
             a.transport.sendSnapshot(snapshot(2, 1, 0x1f), database);
-            TestMember.until("it begins", () -> database.read.get() > 1 << 20);
+            until("it begins", () -> database.read.get() > 1 << 20);
             long[] seen = {0, System.nanoTime()};
-            TestMember.until("the sender waits", () -> {
+            until("the sender waits", () -> {
                 if (database.read.get() != seen[0]) {
                     seen[0] = database.read.get();
                     seen[1] = System.nanoTime();
@@ -169,7 +164,7 @@ class SnapshotTransferTest {
             Message message = b.received.poll(10, TimeUnit.SECONDS);
             assertThat(b.arrived).as("told before it was durable").hasSize(1);
             assertThat(message).isEqualTo(snapshot(2, 1, 0x1f));
-            TestMember.until("the source is closed", () -> database.closed.get() == 1);
+            until("the source is closed", () -> database.closed.get() == 1);
             assertThat(names()).containsExactly("000000000000001f.snap.db");
             byte[] written = Files.readAllBytes(folder.resolve("000000000000001f.snap.db"));
             assertThat(written.length).isEqualTo(length);
@@ -188,27 +183,27 @@ class SnapshotTransferTest {
             MadeUp bad = new MadeUp(16 << 20, 5 << 20);
             a.transport.sendSnapshot(snapshot(2, 1, 7), bad);
             assertThat(a.snapshots.poll(10, TimeUnit.SECONDS)).isFalse();
-            TestMember.until("the source is closed", () -> bad.closed.get() == 1);
+            until("the source is closed", () -> bad.closed.get() == 1);
 
             a.transport.addPeer(3, b.urls()); // a different member answers at these URLs
             MadeUp misled = new MadeUp(1 << 20, Long.MAX_VALUE);
             a.transport.sendSnapshot(snapshot(3, 1, 9), misled);
             assertThat(a.snapshots.poll(10, TimeUnit.SECONDS)).isFalse();
-            TestMember.until("the source is closed", () -> misled.closed.get() == 1);
+            until("the source is closed", () -> misled.closed.get() == 1);
 
             MadeUp lost = new MadeUp(Long.MAX_VALUE / 2, Long.MAX_VALUE); // effectively endless
             a.transport.sendSnapshot(snapshot(2, 1, 8), lost);
-            TestMember.until("it is under way", () -> lost.read.get() > 1 << 20);
+            until("it is under way", () -> lost.read.get() > 1 << 20);
             b.deaf();
             assertThat(a.snapshots.poll(10, TimeUnit.SECONDS)).isFalse();
-            TestMember.until("the source is closed", () -> lost.closed.get() == 1);
+            until("the source is closed", () -> lost.closed.get() == 1);
 
             MadeUp stranger = new MadeUp(10, Long.MAX_VALUE);
             a.transport.sendSnapshot(snapshot(9, 1, 8), stranger);
             assertThat(a.snapshots.poll(10, TimeUnit.SECONDS)).isFalse();
-            TestMember.until("the source is closed", () -> stranger.closed.get() == 1);
+            until("the source is closed", () -> stranger.closed.get() == 1);
 
-            TestMember.until("nothing is left", () -> names().isEmpty());
+            until("nothing is left", () -> names().isEmpty());
             assertThat(b.received).isEmpty();
         }
     }
@@ -256,7 +251,7 @@ class SnapshotTransferTest {
                             .as("after %d bytes", sent)
                             .startsWith("HTTP/1.1 400 Bad Request\r\n");
                 }
-                TestMember.until("nothing is left", () -> names().isEmpty());
+                until("nothing is left", () -> names().isEmpty());
             }
             assertThat(b.received).isEmpty();
         }
@@ -270,9 +265,9 @@ class SnapshotTransferTest {
             socket.getOutputStream()
                     .write(SnapshotEnvelope.of(snapshot(2, 1, 7)).toByteArray());
             socket.getOutputStream().write(new byte[1000]);
-            TestMember.until("it comes", () -> !names().isEmpty());
+            until("it comes", () -> !names().isEmpty());
             assertThat(socket.getInputStream().readAllBytes()).isEmpty();
-            TestMember.until("it is removed", () -> names().isEmpty());
+            until("it is removed", () -> names().isEmpty());
         }
     }
 }

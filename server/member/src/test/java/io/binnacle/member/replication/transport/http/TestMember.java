@@ -60,15 +60,11 @@ final class TestMember extends QueueInbox implements AutoCloseable {
         return new TestMember(new LocalPeer(id, CLUSTER, List.of("http://127.0.0.1:1"), SemVer.SERVER), folder, port);
     }
 
-    TestMember(LocalPeer self, Path folder, Offload disk) throws IOException {
-        this(self, folder, disk, 0);
-    }
-
     TestMember(LocalPeer self, Path folder, int onPort) throws IOException {
         this(self, folder, null, onPort);
     }
 
-    private TestMember(LocalPeer self, Path folder, @Nullable Offload disk, int onPort) throws IOException {
+    TestMember(LocalPeer self, Path folder, @Nullable Offload disk, int onPort) throws IOException {
         this.self = self;
         loops = RpcLoops.start(1, "member-" + Long.toHexString(self.id()), failures::add);
         VirtualThreadOffload offload = new VirtualThreadOffload("offload", failures::add);
