@@ -26,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -63,23 +64,24 @@ class JsonApiTest {
         }
     }
 
+    private CallReceiver start(Call call) {
+        calls.add(new Service(call));
+        return calls.getLast();
+    }
+
     private JsonApi gateway(long callsMax) {
-        return new JsonApi(
-                JsonMethods.of(method -> call -> {
-                    Service service = new Service(call);
-                    calls.add(service);
-                    return service;
-                }),
-                RpcObserver.NONE,
-                1,
-                1000,
-                callsMax);
+        return new JsonApi(JsonMethods.of(this::start), RpcObserver.NONE, 1, 1000, callsMax);
     }
 
     private FakeExchange post(JsonApi gateway, String path, String body, String... headers) {
-        FakeExchange exchange = new FakeExchange("POST", path, Metadata.of(headers), Bytes.utf8(body));
+        FakeExchange exchange = new FakeExchange("POST", path, metadata(headers), Bytes.utf8(body));
         gateway.handle(exchange, path);
         return exchange;
+    }
+
+    private static Metadata metadata(String... lines) {
+        return Metadata.of(
+                Stream.of(lines).flatMap(line -> Stream.of(line.split(": ", 2))).toArray(String[]::new));
     }
 
     @Test
@@ -88,14 +90,10 @@ class JsonApiTest {
                 gateway(0),
                 "/v3/kv/range",
                 "{}",
-                "Authorization",
-                "Bearer t",
-                "Grpc-Metadata-HasLeader",
-                "true",
-                "Cookie",
-                "a=b",
-                "Grpc-Metadata-Odd",
-                "\u00ff");
+                "Authorization: Bearer t",
+                "Grpc-Metadata-HasLeader: true",
+                "Cookie: a=b",
+                "Grpc-Metadata-Odd: \u00ff");
 
         assertThat(calls.getFirst().call.headers())
                 .isEqualTo(Metadata.of("authorization", "Bearer t", "hasleader", "true"));
@@ -187,21 +185,17 @@ class JsonApiTest {
     @Test
     void aLargeRequestWaitsForItsTurnAndASmallOneOfUnknownLengthDoesNot() {
         Intake intake = new Intake(4000);
-        List<RpcMethod> paced = JsonMethods.of(method -> call -> {
-                    calls.add(new Service(call));
-                    return calls.getLast();
-                })
-                .stream()
+        List<RpcMethod> paced = JsonMethods.of(this::start).stream()
                 .map(each -> new RpcMethod(each.service(), each.method(), each.kind(), each.handler(), intake))
                 .toList();
         JsonApi gateway = new JsonApi(paced, RpcObserver.NONE, 1, 10_000, 0);
         String large = "{}" + " ".repeat(4998);
         intake.hold(4000);
 
-        post(gateway, "/v3/kv/put", large, "Content-Length", "5000").leave();
-        post(gateway, "/v3/kv/put", large, "Content-Length", "5000");
-        post(gateway, "/v3/kv/put", large, "Transfer-Encoding", "chunked");
-        post(gateway, "/v3/kv/put", "{}", "Transfer-Encoding", "chunked");
+        post(gateway, "/v3/kv/put", large, "Content-Length: 5000").leave();
+        post(gateway, "/v3/kv/put", large, "Content-Length: 5000");
+        post(gateway, "/v3/kv/put", large, "Transfer-Encoding: chunked");
+        post(gateway, "/v3/kv/put", "{}", "Transfer-Encoding: chunked");
         assertThat(calls).hasSize(1);
 
         intake.release(4000);
@@ -375,17 +369,12 @@ class JsonApiTest {
         return new FakeExchange(
                 "GET",
                 "/v3/watch",
-                Metadata.of(
-                        "Connection",
-                        "keep-alive, Upgrade",
-                        "Upgrade",
-                        "websocket",
-                        "Sec-WebSocket-Version",
-                        "13",
-                        "Sec-WebSocket-Key",
-                        "dGhlIHNhbXBsZSBub25jZQ==",
-                        "Sec-WebSocket-Protocol",
-                        "Bearer, tok"));
+                metadata(
+                        "Connection: keep-alive, Upgrade",
+                        "Upgrade: websocket",
+                        "Sec-WebSocket-Version: 13",
+                        "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
+                        "Sec-WebSocket-Protocol: Bearer, tok"));
     }
 
     /** Builds a masked client frame. */

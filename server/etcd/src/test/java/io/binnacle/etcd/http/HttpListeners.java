@@ -15,7 +15,6 @@ import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
 import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.HttpHandler;
-import io.binnacle.rpc.RpcObserver;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +59,7 @@ final class HttpListeners {
         ServerConfig config = configOf(flags);
         List<ClientHttp.Mount> mounts = new ArrayList<>();
         if (config.http().grpcGateway()) {
-            JsonApi gateway = new JsonApi(JsonMethods.refusing(), RpcObserver.NONE, 1, 1 << 20, 0);
+            JsonApi gateway = JsonMethods.gateway(List.of());
             mounts.add(new ClientHttp.Mount(JsonApi.PREFIX, gateway::handle));
         }
         if (config.http().pprof()) mounts.add(new Profiles(List.of("etcd"), Runnable::run).mount());

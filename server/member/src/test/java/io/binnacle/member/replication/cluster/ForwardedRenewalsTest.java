@@ -74,18 +74,11 @@ class ForwardedRenewalsTest {
         return exchange;
     }
 
-    private void await(FakeExchange exchange) throws Exception {
-        sim.run(() -> {
-            loop.turn();
-            return exchange.ended();
-        });
-    }
-
     /** Lets the leader serve the oldest request. */
     private void carry() throws Exception {
         Request request = inFlight.getFirst();
         FakeExchange exchange = post(request.path(), Metadata.EMPTY, request.body());
-        await(exchange);
+        sim.run(loop, exchange::ended);
         answer(exchange.status, exchange.body);
     }
 
@@ -208,7 +201,7 @@ class ForwardedRenewalsTest {
 
         long[] ids = {8, LEASE, 9};
         FakeExchange exchange = post(RenewalBatch.PATH, Metadata.EMPTY, RenewalBatch.request(ids));
-        await(exchange);
+        sim.run(loop, exchange::ended);
 
         assertThat(time.nanos() - expiredNanos).isLessThan(SECOND / 4);
         assertThat(RenewalBatch.repliesOf(ids, exchange.body))
@@ -229,7 +222,7 @@ class ForwardedRenewalsTest {
                 .containsExactly(new Reply.Unreachable<>("no result yet"), RENEWED);
 
         FakeExchange again = post(RenewalBatch.PATH, Metadata.EMPTY, RenewalBatch.request(ids));
-        await(again);
+        sim.run(loop, again::ended);
         assertThat(RenewalBatch.repliesOf(ids, again.body)).containsExactly(RENEWED, RENEWED);
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.member.replication.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
@@ -82,11 +83,7 @@ class PeerAnswersTest {
             Consumer<PeerAnswer> then) {
         FakeExchange exchange = new FakeExchange(method, path, headers, body);
         port.handle(exchange);
-        try {
-            sim.run(exchange::ended);
-        } catch (SimMember.Failed failed) {
-            throw new AssertionError(failed);
-        }
+        assertDoesNotThrow(() -> sim.run(exchange::ended));
         then.accept(new PeerAnswer.Answered(exchange.status, exchange.answered, exchange.body));
     }
 

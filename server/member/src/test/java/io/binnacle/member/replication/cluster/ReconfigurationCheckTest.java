@@ -3,6 +3,7 @@ package io.binnacle.member.replication.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.member.replication.transport.Transport;
+import io.binnacle.member.state.actions.Traits;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.commands.Refusal;
@@ -11,141 +12,74 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Members can be added or removed only if quorum is preserved. */
+/**
+ * Members can be added or removed only if quorum is preserved. Member 1 decides. Unless a row says otherwise, a member
+ * is a voter that has started and has been connected for six seconds. Five are needed.
+ */
 class ReconfigurationCheckTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long NOW = 3_600 * SECOND;
 
-    private static final long SELF = 1;
-    private static final long NOW = TimeUnit.HOURS.toNanos(1);
-    private static final long LONG_AGO = NOW - TimeUnit.SECONDS.toNanos(6);
-    private static final long JUST_NOW = NOW - TimeUnit.SECONDS.toNanos(4);
-
-    private final List<Member> members = new ArrayList<>();
-    private final Map<Long, Long> active = new HashMap<>();
-
-    private void member(long id, boolean learner, boolean started, long since) {
-        members.add(new Member(id, List.of("http://127.0.0.1:" + id), learner, started ? "m" + id : "", List.of()));
-        active.put(id, since);
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # members              | newcomer | refusal
+        1                      | voter    |
+        1                      | learner  |
+        1, 2 unstarted down    | voter    | NOT_ENOUGH_STARTED
+        1, 2 unstarted down    | learner  | UNHEALTHY
+        1, 2, 3 unstarted down | voter    | NOT_ENOUGH_STARTED
+        1, 2, 3                | voter    |
+        1, 2, 3 down           | voter    | UNHEALTHY
+        1, 2, 3 down           | learner  | UNHEALTHY
+        1, 2 connected=4, 3    | voter    | UNHEALTHY
+        1, 2 learner           | voter    |
+        """)
+    void aNewcomerCountsAsAbsent(String members, String newcomer, @Nullable Refusal refusal) {
+        assertThat(check(members).mayAdd(newcomer.equals("learner"))).isEqualTo(refusal);
     }
 
-    /** Adds the given number of voters, all started and connected for a long time. */
-    private void voters(int count) {
-        for (long id = SELF; id < SELF + count; id++) member(id, false, true, LONG_AGO);
-    }
-
-    private ReconfigurationCheck check() {
-        Membership.State state =
-                new Membership.State(List.copyOf(members), Set.of(), null, new Membership.Downgrade(false, ""));
-        return new ReconfigurationCheck(
-                state, SELF, id -> active.getOrDefault(id, Transport.INACTIVE), NOW - TimeUnit.SECONDS.toNanos(5));
-    }
-
-    @Test
-    void aLoneMemberMayBeJoinedByAnybody() {
-        voters(1);
-
-        assertThat(check().mayAdd(false)).isNull();
-        assertThat(check().mayAdd(true)).isNull();
-    }
-
-    @Test
-    void theSecondOfTwoMustHaveStartedBeforeAThirdComes() {
-        voters(1);
-        member(2, false, false, Transport.INACTIVE);
-
-        assertThat(check().mayAdd(false)).isEqualTo(Refusal.NOT_ENOUGH_STARTED);
-        assertThat(check().mayAdd(true)).isEqualTo(Refusal.UNHEALTHY);
-    }
-
-    @Test
-    void anUnstartedMemberOfThreeIsToldBeforeAnUnconnectedOne() {
-        voters(2);
-        member(3, false, false, Transport.INACTIVE);
-
-        assertThat(check().mayAdd(false)).isEqualTo(Refusal.NOT_ENOUGH_STARTED);
-    }
-
-    @Test
-    void theNewcomerCountsAsAbsentSoThreeOfThreeAreNeeded() {
-        voters(3);
-        assertThat(check().mayAdd(false)).isNull();
-
-        active.put(3L, Transport.INACTIVE);
-
-        assertThat(check().mayAdd(false)).isEqualTo(Refusal.UNHEALTHY);
-        assertThat(check().mayAdd(true)).isEqualTo(Refusal.UNHEALTHY);
-    }
-
-    @Test
-    void fiveSecondsOfConnectionAreNeeded() {
-        voters(3);
-        active.put(2L, JUST_NOW);
-
-        assertThat(check().mayAdd(false)).isEqualTo(Refusal.UNHEALTHY);
-    }
-
-    @Test
-    void learnersCountForNothing() {
-        voters(1);
-        member(2, true, true, LONG_AGO);
-
-        assertThat(check().mayAdd(false)).isNull();
-        assertThat(check().mayRemove(2)).isNull();
-        assertThat(check().mayRemove(SELF)).isEqualTo(Refusal.NOT_ENOUGH_STARTED);
-    }
-
-    @Test
-    void theOnlyVoterMayNotGo() {
-        voters(1);
-
-        assertThat(check().mayRemove(SELF)).isEqualTo(Refusal.NOT_ENOUGH_STARTED);
-    }
-
-    @Test
-    void whileAMemberIsDownItMayBeRemovedButALiveOneMayNot() {
-        voters(3);
-        active.put(3L, Transport.INACTIVE);
-
-        assertThat(check().mayRemove(3)).isNull();
-        assertThat(check().mayRemove(2)).isEqualTo(Refusal.UNHEALTHY);
-        assertThat(check().mayRemove(SELF)).isEqualTo(Refusal.UNHEALTHY);
-    }
-
-    @Test
-    void ofThreeThatAreThereAnyMayGo() {
-        voters(3);
-
-        for (long id = 1; id <= 3; id++) {
-            assertThat(check().mayRemove(id)).as("member %d", id).isNull();
-        }
-    }
-
-    @Test
-    void ofTwoEitherMayGoWhileBothAreThere() {
-        voters(2);
-
-        assertThat(check().mayRemove(2)).isNull();
-        assertThat(check().mayRemove(SELF)).isNull();
-    }
-
-    @Test
-    void anUnknownMemberIsLeftToTheLogToRefuse() {
-        voters(3);
-
-        assertThat(check().mayRemove(777)).isNull();
+    /** An unknown member is left to the log to refuse. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # members    | removed | refusal
+        1            | 1       | NOT_ENOUGH_STARTED
+        1, 2 learner | 1       | NOT_ENOUGH_STARTED
+        1, 2 learner | 2       |
+        1, 2         | 1       |
+        1, 2         | 2       |
+        1, 2, 3      | 1       |
+        1, 2, 3      | 2       |
+        1, 2, 3      | 3       |
+        1, 2, 3      | 777     |
+        1, 2, 3 down | 1       | UNHEALTHY
+        1, 2, 3 down | 2       | UNHEALTHY
+        1, 2, 3 down | 3       |
+        """)
+    void aMemberMayGoIfTheRestHaveAQuorum(String members, long removed, @Nullable Refusal refusal) {
+        assertThat(check(members).mayRemove(removed)).isEqualTo(refusal);
     }
 
     @Test
     void aLearnerIsPromotedWhereAQuorumHasStarted() {
-        voters(1);
-        member(2, true, true, LONG_AGO);
-        assertThat(check().mayPromote()).isNull();
+        assertThat(check("1, 2 learner").mayPromote()).isNull();
+        assertThat(check("1, 2 learner, 3 unstarted, 4 unstarted").mayPromote()).isEqualTo(Refusal.NOT_ENOUGH_STARTED);
+    }
 
-        member(3, false, false, LONG_AGO);
-        member(4, false, false, LONG_AGO);
-
-        assertThat(check().mayPromote()).isEqualTo(Refusal.NOT_ENOUGH_STARTED);
+    private static ReconfigurationCheck check(String cell) {
+        List<Member> members = new ArrayList<>();
+        Map<Long, Long> active = new HashMap<>();
+        for (Traits it : Traits.list(cell)) {
+            long id = it.number();
+            String name = it.has("unstarted") ? "" : "m" + id;
+            members.add(new Member(id, List.of("http://127.0.0.1:" + id), it.has("learner"), name, List.of()));
+            if (!it.has("down")) active.put(id, NOW - it.value("connected", 6) * SECOND);
+        }
+        var state = new Membership.State(members, Set.of(), null, new Membership.Downgrade(false, ""));
+        return new ReconfigurationCheck(state, 1, id -> active.getOrDefault(id, Transport.INACTIVE), NOW - 5 * SECOND);
     }
 }

@@ -8,52 +8,39 @@ import io.binnacle.member.state.commands.SemVer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cluster version rises with the lowest member version, and drops only on request. */
 class VersionRulesTest {
 
-    private static final Downgrade NONE = new Downgrade(false, "");
-    private static final Downgrade TO_36 = new Downgrade(true, "3.6.0");
-
-    private static @Nullable String decided(@Nullable String current, Downgrade downgrade, @Nullable String lowest) {
-        SemVer version = VersionRules.clusterVersion(
-                current == null ? null : SemVer.parse(current),
-                downgrade,
-                lowest == null ? null : SemVer.parse(lowest));
-        return version == null ? null : version.toString();
+    /** The lowest version is unknown while a member does not answer. An empty decision changes nothing. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # current | downgrade to | lowest | decision
+                  |              | 3.7.4  | 3.7.0
+                  |              | 3.6.16 | 3.6.0
+                  |              |        | 3.0.0
+        3.6.0     |              | 3.6.16 |
+        3.6.0     |              |        |
+        3.6.0     |              | 3.7.4  | 3.7.0
+        3.7.0     |              | 3.7.4  |
+        3.7.0     |              | 3.6.16 |
+        3.7.0     | 3.6.0        | 3.7.4  | 3.6.0
+        3.6.0     | 3.6.0        | 3.7.4  |
+        3.6.0     | 3.6.0        | 3.6.16 |
+        3.7.0     | 3.5.0        | 3.7.4  |
+        3.7.0     | 3.6.0        |        |
+        """)
+    void theVersionRisesWithTheOldestMemberAndFallsByOneMinorOnRequest(
+            @Nullable String current, @Nullable String target, @Nullable String lowest, @Nullable String decision) {
+        Downgrade downgrade = new Downgrade(target != null, target == null ? "" : target);
+        assertThat(VersionRules.clusterVersion(version(current), downgrade, version(lowest)))
+                .isEqualTo(version(decision));
     }
 
-    @Test
-    void theFirstVersionIsThatOfTheOldestMember() {
-        assertThat(decided(null, NONE, "3.7.4")).isEqualTo("3.7.0");
-        assertThat(decided(null, NONE, "3.6.16")).isEqualTo("3.6.0");
-    }
-
-    @Test
-    void theFirstVersionIsTheLowestOfAllWhileAMemberDoesNotAnswer() {
-        assertThat(decided(null, NONE, null)).isEqualTo("3.0.0");
-    }
-
-    @Test
-    void theClusterVersionRisesWhenTheLastOldMemberIsNewAndNotBefore() {
-        assertThat(decided("3.6.0", NONE, "3.6.16")).isNull();
-        assertThat(decided("3.6.0", NONE, null)).isNull();
-        assertThat(decided("3.6.0", NONE, "3.7.4")).isEqualTo("3.7.0");
-        assertThat(decided("3.7.0", NONE, "3.7.4")).isNull();
-    }
-
-    @Test
-    void theClusterVersionNeverFallsUnasked() {
-        assertThat(decided("3.7.0", NONE, "3.6.16")).isNull();
-    }
-
-    @Test
-    void aDowngradeLowersItByOneMinorWhileAllMembersAreNew() {
-        assertThat(decided("3.7.0", TO_36, "3.7.4")).isEqualTo("3.6.0");
-        assertThat(decided("3.6.0", TO_36, "3.7.4")).isNull();
-        assertThat(decided("3.6.0", TO_36, "3.6.16")).isNull();
-        assertThat(decided("3.7.0", new Downgrade(true, "3.5.0"), "3.7.4")).isNull();
-        assertThat(decided("3.7.0", TO_36, null)).isNull();
+    private static @Nullable SemVer version(@Nullable String text) {
+        return text == null ? null : Check.present(SemVer.parse(text));
     }
 
     @Test

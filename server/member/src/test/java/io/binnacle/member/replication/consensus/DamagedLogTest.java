@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,12 +39,10 @@ class DamagedLogTest {
     private static final int PUTS = 40;
 
     private final SimTime time = new SimTime();
-    private final SimDisk disk = new SimDisk(new Random(1));
+    private final SimDisk disk = SimMember.emptyDisk();
 
-    @BeforeEach
-    void aMemberThatHasEndedWithAllInItsDatabase() throws Exception {
-        disk.createDirectories(Path.of("/d"));
-        disk.syncDirectory(Path.of("/"));
+    /** Leaves a member that has ended with everything in its database. */
+    DamagedLogTest() throws Exception {
         SimMember life = new SimMember(new Random(2), time);
         LocalMember member = life.start(disk, SimMember.setup(10_000));
         for (int put = 0; put < PUTS; put++) {
@@ -75,6 +72,12 @@ class DamagedLogTest {
         return disk.read(path, 1 << 20).toByteArray();
     }
 
+    private static int used(byte[] segment) {
+        int end = segment.length;
+        while (segment[end - 1] == 0) end--;
+        return end;
+    }
+
     private void overwrite(int position, byte[] bytes) throws IOException {
         try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
             file.write(position, ByteBuffer.wrap(bytes));
@@ -95,10 +98,8 @@ class DamagedLogTest {
     @Test
     void aLogCutBelowTheDatabaseIsNamedBeforeItIsRepaired() throws Exception {
         byte[] whole = content(segment());
-        int used = whole.length;
-        while (whole[used - 1] == 0) used--;
         try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
-            file.truncate(used / 2);
+            file.truncate(used(whole) / 2);
             file.sync();
         }
         Map<String, Bytes> before = log();
@@ -135,8 +136,7 @@ class DamagedLogTest {
     @Test
     void aLogThatEndsInZerosBelowTheDatabaseIsNamedBeforeItIsCleared() throws Exception {
         byte[] whole = content(segment());
-        int end = whole.length;
-        while (whole[end - 1] == 0) end--;
+        int end = used(whole);
         int from = end / 2 / 512 * 512;
         overwrite(from, new byte[end - from]);
         Map<String, Bytes> before = log();
@@ -167,9 +167,7 @@ class DamagedLogTest {
     void aBitOfTheLogThatFlippedIsNamedAndNothingIsLostOnceItIsTurnedBack() throws Exception {
         WalContents whole = WalReading.readOnly(
                 disk, LOG, WalReading.validSnapshots(disk, LOG).getLast());
-        byte[] content = content(segment());
-        int end = content.length;
-        while (content[end - 1] == 0) end--;
+        int end = used(content(segment()));
         long seed = Seed.value();
         Random random = new Random(seed);
         int named = 0;
@@ -180,11 +178,8 @@ class DamagedLogTest {
             Map<String, Bytes> before = log();
             try {
                 start();
-                assertThat(WalReading.readOnly(
-                                        disk,
-                                        LOG,
-                                        WalReading.validSnapshots(disk, LOG).getFirst())
-                                .entries())
+                WalSnapshot first = WalReading.validSnapshots(disk, LOG).getFirst();
+                assertThat(WalReading.readOnly(disk, LOG, first).entries())
                         .as("seed %d, byte %d, bit %d", seed, position, bit)
                         .startsWith(whole.entries().toArray(new io.binnacle.api.raftpb.Entry[0]));
             } catch (StartError | IOException refused) {

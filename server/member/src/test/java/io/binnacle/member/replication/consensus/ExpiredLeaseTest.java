@@ -41,10 +41,7 @@ class ExpiredLeaseTest {
         };
         LeaderLeases leases = new LeaderLeases(member, new LeaderCalls(member, new OtherMembers(nobody)));
         leases.renew(loop, 7, replies::add);
-        life.run(() -> {
-            loop.turn();
-            return !replies.isEmpty();
-        });
+        life.run(loop, () -> !replies.isEmpty());
 
         assertThat(replies).containsExactly(new Reply.Refused<>(Refusal.TIMEOUT));
         assertThat(time.nanos() - expiredNanos)

@@ -92,7 +92,10 @@ class RecordedGroupTest {
                 .containsExactly(manifest.get("memberId").asText());
         assertThat(member.membership().removed())
                 .extracting(Member::hex)
-                .containsExactlyInAnyOrderElementsOf(texts(manifest.get("removedMembers")));
+                .containsExactlyInAnyOrderElementsOf(manifest.get("removedMembers")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toList());
         stop(member);
         assertSameRemovals(data);
         LocalMember again = start(data, false);
@@ -126,12 +129,6 @@ class RecordedGroupTest {
         assertThat(ours).hasSize(2).isEqualTo(theirs);
     }
 
-    private static List<String> texts(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(text -> texts.add(text.asText()));
-        return texts;
-    }
-
     private static void assertHash(LocalMember member, JsonNode manifest, String name) {
         Published now = member.database().hold();
         try {
@@ -142,11 +139,8 @@ class RecordedGroupTest {
             if (recorded == null) return;
             HashAnswer answer =
                     member.database().store().hash(now.kv(), recorded.get("rev").asLong());
-            assertThat(answer).as(name).isInstanceOf(HashAnswer.Hash.class);
-            if (answer instanceof HashAnswer.Hash hash) {
-                assertThat(hash.hash()).as(name).isEqualTo((int)
-                        recorded.get("hash").asLong());
-            }
+            assertThat(((HashAnswer.Hash) answer).hash()).as(name).isEqualTo((int)
+                    recorded.get("hash").asLong());
         } finally {
             now.kv().release();
         }

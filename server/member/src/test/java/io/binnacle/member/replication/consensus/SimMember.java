@@ -20,6 +20,9 @@ import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.replication.cluster.CompactionPolicy;
+import io.binnacle.member.replication.cluster.LeaderCalls;
+import io.binnacle.member.replication.cluster.LeaderLeases;
+import io.binnacle.member.replication.cluster.OtherMembers;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.startup.MemberStart;
 import io.binnacle.member.replication.startup.StartError;
@@ -42,6 +45,7 @@ import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.mvcc.watch.WatchLimits;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.ManualLoop;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,6 +64,8 @@ public final class SimMember {
 
     static final Path DATA = Path.of("/d/data");
     static final String PEER_URL = "http://127.0.0.1:12002";
+    private static final PeerCalls NOBODY =
+            (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody"));
     private static final long TURN_NANOS = 200_000;
 
     private final Random random;
@@ -87,6 +93,13 @@ public final class SimMember {
         return setup(snapshotCount, -1);
     }
 
+    /** The usual setup, but for the way in which entries are applied. */
+    public static MemberSetup setup(MemberSetup.Apply apply) {
+        MemberSetup usual = setup(10_000);
+        return new MemberSetup(
+                usual.attributes(), usual.cluster(), usual.timing(), usual.log(), usual.storage(), apply);
+    }
+
     public static MemberSetup setup(long snapshotCount, long quotaBytes) {
         List<String> peers = List.of(PEER_URL);
         return new MemberSetup(
@@ -106,12 +119,12 @@ public final class SimMember {
     }
 
     /** Starts the member on an empty disk. */
-    public LocalMember start() throws StartError, IOException, Failed {
+    public LocalMember start() throws Exception {
         return start(emptyDisk(), setup(10_000));
     }
 
     /** Starts the member and lets it run until it has published itself. */
-    public LocalMember start(SimDisk disk, MemberSetup setup) throws StartError, IOException, Failed {
+    public LocalMember start(SimDisk disk, MemberSetup setup) throws Exception {
         LocalMember made = open(disk, setup);
         made.publish();
         run(made.health()::isReady);
@@ -119,7 +132,7 @@ public final class SimMember {
     }
 
     /** Starts a member with all its services and duties, and lets it run until it has published itself. */
-    public WiredMember startWired(SimDisk disk, List<Loop> loops) throws StartError, IOException, Failed {
+    public WiredMember startWired(SimDisk disk, List<Loop> loops) throws Exception {
         SecureRandom secrets = new SecureRandom();
         long second = TimeUnit.SECONDS.toNanos(1);
         MemberSettings settings = new MemberSettings(
@@ -127,8 +140,6 @@ public final class SimMember {
                 new MemberSettings.Calls(1 << 16, second, 128, second, WatchLimits.defaults(1 << 20), 10_000, false),
                 new MemberSettings.Auth(new TokenScheme.Simple(secrets), 4, false, 2, false, ""),
                 new MemberSettings.Duties(5 * second, true, 0, new CompactionPolicy.Off(), 0));
-        PeerCalls nobody =
-                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody"));
         var listening = new AmnesiaGuard.Listening(0, () -> false);
         WiredMember wired = new WiredMember(
                 settings,
@@ -136,7 +147,7 @@ public final class SimMember {
                         world(disk),
                         new WatchedDisk(disk),
                         loops,
-                        nobody,
+                        NOBODY,
                         Scale.Source.NONE,
                         listening,
                         new SplittableRandom(1),
@@ -197,8 +208,22 @@ public final class SimMember {
         return made;
     }
 
+    /** The member's leases, as its services reach them. No peer answers. */
+    public LeaderLeases leases() {
+        LocalMember started = Check.present(member);
+        return new LeaderLeases(started, new LeaderCalls(started, new OtherMembers(NOBODY)));
+    }
+
+    /** Runs a loop beside the member. */
+    public void run(ManualLoop loop, BooleanSupplier done) throws Exception {
+        run(() -> {
+            loop.turn();
+            return done.getAsBoolean();
+        });
+    }
+
     /** Proposes a request in nobody's name, and runs until it is applied. It must succeed. */
-    public Outcome.Done commit(Kind kind, Bytes request) throws Failed {
+    public Outcome.Done commit(Kind kind, Bytes request) throws Exception {
         List<Outcome> outcomes = new ArrayList<>();
         Check.present(member).proposals().propose(kind, request, Identity.NONE, outcomes::add);
         run(() -> !outcomes.isEmpty());
@@ -206,11 +231,11 @@ public final class SimMember {
         throw new AssertionError(kind + ": " + outcomes.getFirst());
     }
 
-    public Outcome.Done commit(Kind kind, MessageLite.Builder request) throws Failed {
+    public Outcome.Done commit(Kind kind, MessageLite.Builder request) throws Exception {
         return commit(kind, Bytes.of(request.build().toByteArray()));
     }
 
-    public void alarm(AlarmAction action, long memberId, AlarmType type) throws Failed {
+    public void alarm(AlarmAction action, long memberId, AlarmType type) throws Exception {
         var request = AlarmRequest.newBuilder().setAction(action).setMemberID(memberId);
         commit(Kind.ALARM, request.setAlarm(type));
     }
@@ -224,16 +249,7 @@ public final class SimMember {
         agents.add(agent);
     }
 
-    /** A fatal agent failure, which would terminate a real process. */
-    public static final class Failed extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        Failed(Throwable cause) {
-            super(cause);
-        }
-    }
-
-    public void run(BooleanSupplier done) throws Failed {
+    public void run(BooleanSupplier done) throws Exception {
         for (int idle = 0; !done.getAsBoolean(); idle++) {
             if (idle > 500_000) throw stuck();
             turn();
@@ -257,17 +273,13 @@ public final class SimMember {
     }
 
     @SuppressWarnings("ReferenceEquality") // agents are compared by identity
-    void turn() throws Failed {
+    void turn() throws Exception {
         turns++;
         time.advance(random.nextInt(20) == 0 ? 10 * TURN_NANOS : random.nextLong(TURN_NANOS));
         Agent agent = agents.get(random.nextInt(agents.size()));
         if (agent == stalled) return;
-        try {
-            agent.doWork();
-        } catch (Exception failed) { // any exception would crash a real member
-            throw new Failed(failed);
-        }
-        if (!fatal.isEmpty()) throw new Failed(fatal.getFirst());
+        agent.doWork();
+        if (!fatal.isEmpty()) throw new AssertionError("the backend has failed", fatal.getFirst());
     }
 
     /** Shuts down gracefully. */

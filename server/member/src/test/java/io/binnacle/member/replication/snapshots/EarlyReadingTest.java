@@ -59,10 +59,14 @@ class EarlyReadingTest {
     }
 
     /** Creates a database as of the given entry. */
-    private Path database(String name, long index) throws Exception {
+    private Path database(String name, long index, int keys) throws Exception {
         Path file = folder.resolve(name);
         try (BoltBackend made = open(file)) {
             made.put(Bucket.AUTH, Bytes.utf8("k"), Bytes.utf8(name));
+            for (int sub = 0; sub < keys; sub++) {
+                KeyValue pair = new KeyValue(Bytes.utf8("k" + sub), 2, 2, 1, Bytes.EMPTY, 0);
+                made.put(Bucket.KEY, RevisionKey.put(2, sub), pair.encoded());
+            }
             made.entryApplied(index, 1);
             made.committer().onClose();
         }
@@ -82,7 +86,7 @@ class EarlyReadingTest {
 
     @Test
     void whatWasReadIsGivenToWhoeverTakesThatSnapshotOver() throws Exception {
-        Path file = database("tmp1", 7);
+        Path file = database("tmp1", 7, 0);
         early.begin(7, file);
         work();
         early.take(6, taken::add);
@@ -93,7 +97,7 @@ class EarlyReadingTest {
         assertThat(read.backend().consistentIndex()).isEqualTo(7);
         assertThat(read.fileKey())
                 .isEqualTo(world.disk().fileKey(file))
-                .isNotEqualTo(world.disk().fileKey(database("tmp2", 7)));
+                .isNotEqualTo(world.disk().fileKey(database("tmp2", 7, 0)));
         read.backend().close();
         early.take(7, taken::add);
         assertThat(taken.getLast()).as("given once").isNull();
@@ -101,7 +105,7 @@ class EarlyReadingTest {
 
     @Test
     void aCallerThatComesTooSoonHearsWhenItIsRead() throws Exception {
-        early.begin(7, database("tmp1", 7));
+        early.begin(7, database("tmp1", 7, 0));
         early.take(7, taken::add);
         assertThat(taken).isEmpty();
         work();
@@ -111,11 +115,11 @@ class EarlyReadingTest {
 
     @Test
     void whatNobodyWantsAnyMoreIsClosed() throws Exception {
-        Path first = database("tmp1", 7);
+        Path first = database("tmp1", 7, 0);
         early.begin(7, first);
         work();
         assertThat(free(first)).isFalse();
-        Path second = database("tmp2", 8);
+        Path second = database("tmp2", 8, 0);
         early.begin(8, second); // a newer one
         assertThat(free(first)).isTrue();
         early.reached(8); // before it has been read
@@ -129,9 +133,9 @@ class EarlyReadingTest {
 
     @Test
     void aDatabaseThatANewerOneOvertookIsTakenOverWhenNobodyReadsItAnyMore() throws Exception {
-        Path first = database("tmp1", 7);
+        Path first = database("tmp1", 7, 0);
         early.begin(7, first);
-        early.begin(8, database("tmp2", 8));
+        early.begin(8, database("tmp2", 8, 0));
         early.take(7, taken::add);
         assertThat(taken).as("the file would still be locked").isEmpty();
         work();
@@ -148,11 +152,11 @@ class EarlyReadingTest {
     @Test
     void anIndexThatDoesNotFitBesideTheMembersOwnIsNotKept() throws Exception {
         room.held(900);
-        early.begin(7, databaseOfKeys("tmp1", 1));
+        early.begin(7, database("tmp1", 7, 1));
         work();
         assertThat(room.claimedBytes()).isBetween(1L, 100L);
 
-        Path larger = databaseOfKeys("tmp2", 2);
+        Path larger = database("tmp2", 7, 2);
         early.begin(8, larger);
         work();
         assertThat(room.claimedBytes()).isZero();
@@ -161,7 +165,7 @@ class EarlyReadingTest {
 
     @Test
     void aMemberWithoutKeysReadsAnIndexOfAnySize() throws Exception {
-        early.begin(7, databaseOfKeys("tmp1", 100));
+        early.begin(7, database("tmp1", 7, 100));
         work();
         assertThat(room.claimedBytes()).isGreaterThan(1000);
         early.reached(7);
@@ -171,26 +175,13 @@ class EarlyReadingTest {
     @Test
     void anIndexThatIsReadEarlyLeavesNoRoomForAThirdUntilItIsTaken() throws Exception {
         room.held(490);
-        early.begin(7, databaseOfKeys("tmp1", 1));
+        early.begin(7, database("tmp1", 7, 1));
         work();
         assertThatThrownBy(room::checkForTwin).isInstanceOf(Reopening.class);
 
         early.take(7, taken::add);
         taken.getFirst().backend().close();
         assertThat(room.claimedBytes()).isZero();
-    }
-
-    private Path databaseOfKeys(String name, int keys) throws Exception {
-        Path file = folder.resolve(name);
-        try (BoltBackend made = open(file)) {
-            for (int sub = 0; sub < keys; sub++) {
-                KeyValue pair = new KeyValue(Bytes.utf8("k" + sub), 2, 2, 1, Bytes.EMPTY, 0);
-                made.put(Bucket.KEY, RevisionKey.put(2, sub), pair.encoded());
-            }
-            made.entryApplied(7, 1);
-            made.committer().onClose();
-        }
-        return file;
     }
 
     @Test

@@ -36,6 +36,7 @@ class AnonymousCallsTest {
 
     private static final int REQUEST_BYTES_MAX = 1 << 20;
     private static final String PUT = "/etcdserverpb.KV/Put";
+    private static final String DELETE = "/etcdserverpb.KV/DeleteRange";
     private static final String TXN = "/etcdserverpb.KV/Txn";
     private static final String NOBODY = "etcdserver: user name is empty";
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
@@ -61,19 +62,13 @@ class AnonymousCallsTest {
                 1);
         methods.addAll(new KvService(services, Runnable::run, KvService.LOOP_KEYS_MAX).methods());
         methods.addAll(new AuthService(services, passwords, new Logins(services, passwords, Runnable::run)).methods());
+        auth("UserAdd", AuthUserAddRequest.newBuilder().setName("root").setPassword("r"));
         auth(
-                Metadata.EMPTY,
-                "UserAdd",
-                AuthUserAddRequest.newBuilder().setName("root").setPassword("r"));
-        auth(
-                Metadata.EMPTY,
                 "UserGrantRole",
                 AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
-        auth(Metadata.EMPTY, "AuthEnable", AuthEnableRequest.newBuilder());
+        auth("AuthEnable", AuthEnableRequest.newBuilder());
         TestCall login = auth(
-                Metadata.EMPTY,
-                "Authenticate",
-                AuthenticateRequest.newBuilder().setName("root").setPassword("r"));
+                "Authenticate", AuthenticateRequest.newBuilder().setName("root").setPassword("r"));
         root = Metadata.of(
                 "token",
                 AuthenticateResponse.parseFrom(login.answer.toByteArray()).getToken());
@@ -85,8 +80,16 @@ class AnonymousCallsTest {
         return call;
     }
 
+    private TestCall auth(String method, MessageLite.Builder message) throws Exception {
+        return auth(Metadata.EMPTY, method, message);
+    }
+
     private TestCall auth(Metadata as, String method, MessageLite.Builder message) throws Exception {
         return call(as, "/etcdserverpb.Auth/" + method, Bytes.of(message.build().toByteArray()));
+    }
+
+    private String told(Metadata as, String path, Op request) throws Exception {
+        return told(call(as, path, request.encoded()));
     }
 
     private static String told(TestCall call) {
@@ -105,40 +108,29 @@ class AnonymousCallsTest {
     void theirWritesAreRefusedBeforeTheyAreLogged() throws Exception {
         long before = member.raft().committed();
 
-        assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded()))).isEqualTo(NOBODY);
-        assertThat(told(call(
-                        Metadata.EMPTY,
-                        "/etcdserverpb.KV/DeleteRange",
-                        new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false).encoded())))
+        assertThat(told(Metadata.EMPTY, PUT, put("k", 1))).isEqualTo(NOBODY);
+        assertThat(told(Metadata.EMPTY, DELETE, new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false)))
                 .isEqualTo(NOBODY);
-        assertThat(told(call(Metadata.EMPTY, TXN, txn(put("k", 1)).encoded()))).isEqualTo(NOBODY);
-        assertThat(told(auth(
-                        Metadata.EMPTY,
-                        "RoleAdd",
-                        AuthRoleAddRequest.newBuilder().setName("r"))))
+        assertThat(told(Metadata.EMPTY, TXN, txn(put("k", 1)))).isEqualTo(NOBODY);
+        assertThat(told(auth("RoleAdd", AuthRoleAddRequest.newBuilder().setName("r"))))
                 .isEqualTo(NOBODY);
         assertThat(told(auth(
-                        Metadata.EMPTY,
-                        "UserAdd",
-                        AuthUserAddRequest.newBuilder().setName("u").setPassword("p"))))
+                        "UserAdd", AuthUserAddRequest.newBuilder().setName("u").setPassword("p"))))
                 .isEqualTo(NOBODY);
-        assertThat(told(auth(Metadata.EMPTY, "UserGet", AuthUserGetRequest.newBuilder())))
-                .isEqualTo("etcdserver: user name not found");
-        assertThat(told(call(Metadata.of("token", "x.1"), PUT, put("k", 1).encoded())))
-                .isEqualTo("etcdserver: invalid auth token");
+        assertThat(told(auth("UserGet", AuthUserGetRequest.newBuilder()))).isEqualTo("etcdserver: user name not found");
+        assertThat(told(Metadata.of("token", "x.1"), PUT, put("k", 1))).isEqualTo("etcdserver: invalid auth token");
 
         assertThat(member.raft().committed()).isEqualTo(before);
     }
 
     @Test
     void whatIsWrongWithARequestIsToldFirst() throws Exception {
-        assertThat(told(call(Metadata.EMPTY, PUT, put("", 1).encoded()))).isEqualTo("etcdserver: key is not provided");
-        assertThat(told(call(Metadata.EMPTY, TXN, txn(put("", 1)).encoded())))
-                .isEqualTo("etcdserver: key is not provided");
-        assertThat(told(call(
+        assertThat(told(Metadata.EMPTY, PUT, put("", 1))).isEqualTo("etcdserver: key is not provided");
+        assertThat(told(Metadata.EMPTY, TXN, txn(put("", 1)))).isEqualTo("etcdserver: key is not provided");
+        assertThat(told(
                         Metadata.EMPTY,
-                        "/etcdserverpb.KV/DeleteRange",
-                        new DeleteRange(Bytes.of(new byte[REQUEST_BYTES_MAX]), Bytes.EMPTY, false).encoded())))
+                        DELETE,
+                        new DeleteRange(Bytes.of(new byte[REQUEST_BYTES_MAX]), Bytes.EMPTY, false)))
                 .isEqualTo("etcdserver: request is too large");
     }
 
@@ -155,25 +147,17 @@ class AnonymousCallsTest {
 
     @Test
     void aFullDatabaseIsToldToThemButRaisesNoAlarm() throws Exception {
-        assertThat(told(call(Metadata.EMPTY, PUT, put("k", REQUEST_BYTES_MAX).encoded())))
-                .isEqualTo(NO_SPACE);
-        assertThat(told(call(
-                        Metadata.of("token", "x.1"),
-                        PUT,
-                        put("k", REQUEST_BYTES_MAX).encoded())))
+        assertThat(told(Metadata.EMPTY, PUT, put("k", REQUEST_BYTES_MAX))).isEqualTo(NO_SPACE);
+        assertThat(told(Metadata.of("token", "x.1"), PUT, put("k", REQUEST_BYTES_MAX)))
                 .isEqualTo(NO_SPACE);
         assertThat(member.published().alarms().noSpace()).isFalse();
 
-        assertThat(told(call(root, PUT, put("k", REQUEST_BYTES_MAX).encoded()))).isEqualTo(NO_SPACE);
+        assertThat(told(root, PUT, put("k", REQUEST_BYTES_MAX))).isEqualTo(NO_SPACE);
         assertThat(member.published().alarms().noSpace()).isTrue();
-        assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded())))
+        assertThat(told(Metadata.EMPTY, PUT, put("k", 1)))
                 .as("the alarm comes before the login")
                 .isEqualTo(NO_SPACE);
-        assertThat(told(call(
-                        Metadata.EMPTY,
-                        TXN,
-                        txn(new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false))
-                                .encoded())))
+        assertThat(told(Metadata.EMPTY, TXN, txn(new DeleteRange(Bytes.utf8("k"), Bytes.EMPTY, false))))
                 .isEqualTo(NOBODY);
     }
 
@@ -181,7 +165,7 @@ class AnonymousCallsTest {
     void everybodyWritesAgainOnceUsersAreOff() throws Exception {
         auth(root, "AuthDisable", AuthDisableRequest.newBuilder());
 
-        assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded()))).isEmpty();
+        assertThat(told(Metadata.EMPTY, PUT, put("k", 1))).isEmpty();
     }
 
     @Test
@@ -192,7 +176,6 @@ class AnonymousCallsTest {
         passwordJobs = 0;
 
         TestCall login = auth(
-                Metadata.EMPTY,
                 "Authenticate",
                 AuthenticateRequest.newBuilder().setName("certified").setPassword("x"));
 

@@ -1,10 +1,10 @@
 package io.binnacle.member.serving.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
@@ -17,11 +17,10 @@ import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.consensus.SimMember;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.Status;
+import io.binnacle.rpc.netty.TestServer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,6 +39,8 @@ class CandidacyTest {
     private final List<Long> starts = new ArrayList<>();
 
     private final List<String> heard = new ArrayList<>();
+    private final InnerCalls calls = new InnerCalls(List.of(
+            method("KV", "Range", CallKind.UNARY, this::range), method("Watch", "Watch", CallKind.BIDI, this::watch)));
     private long revision = 6;
     private boolean olderGone;
 
@@ -49,23 +50,11 @@ class CandidacyTest {
     }
 
     private static RpcMethod method(String service, String method, CallKind kind, Answer answer) {
-        return new RpcMethod("etcdserverpb." + service, method, kind, call -> new CallReceiver() {
-            @Override
-            public void message(Bytes message) {
-                try {
-                    answer.to(call, message);
-                } catch (InvalidProtocolBufferException malformed) {
-                    throw new AssertionError(malformed);
-                }
-            }
-
-            @Override
-            public void cancelled(Status why) {}
-        });
-    }
-
-    private static Bytes encoded(MessageLite message) {
-        return Bytes.of(message.toByteArray());
+        return new RpcMethod(
+                "etcdserverpb." + service,
+                method,
+                kind,
+                TestServer.onMessage((call, message) -> assertDoesNotThrow(() -> answer.to(call, message))));
     }
 
     private void range(Call call, Bytes message) throws InvalidProtocolBufferException {
@@ -77,7 +66,7 @@ class CandidacyTest {
         } else if (!olderGone) {
             response.addKvs(OLDER);
         }
-        call.reply(encoded(response.build()));
+        call.reply(Services.encode(response));
     }
 
     private void watch(Call call, Bytes message) throws InvalidProtocolBufferException {
@@ -89,9 +78,6 @@ class CandidacyTest {
 
     @Test
     void aWaitingCandidateReadsAgainWhereACompactionCameBetweenReadingAndWatching() {
-        InnerCalls calls = new InnerCalls(List.of(
-                method("KV", "Range", CallKind.UNARY, this::range),
-                method("Watch", "Watch", CallKind.BIDI, this::watch)));
         RpcMethod waits = method(
                 "Lock",
                 "Lock",
@@ -106,10 +92,8 @@ class CandidacyTest {
         revision = 9;
 
         watches.getFirst()
-                .send(encoded(WatchResponse.newBuilder()
-                        .setCanceled(true)
-                        .setCompactRevision(8)
-                        .build()));
+                .send(Services.encode(
+                        WatchResponse.newBuilder().setCanceled(true).setCompactRevision(8)));
 
         assertThat(heard).isEmpty();
         assertThat(starts).containsExactly(6L, 9L);
@@ -117,8 +101,7 @@ class CandidacyTest {
         revision = 10;
         Event gone =
                 Event.newBuilder().setType(Event.EventType.DELETE).setKv(OLDER).build();
-        watches.getLast()
-                .send(encoded(WatchResponse.newBuilder().addEvents(gone).build()));
+        watches.getLast().send(Services.encode(WatchResponse.newBuilder().addEvents(gone)));
         assertThat(heard).containsExactly("its turn at 10");
     }
 
@@ -139,20 +122,15 @@ class CandidacyTest {
 
     @Test
     void anObserverThatDoesNotReadKeepsNoMessagesOutsideItsTransportAndLosesNone() throws Exception {
-        InnerCalls calls = new InnerCalls(List.of(
-                method("KV", "Range", CallKind.UNARY, this::range),
-                method("Watch", "Watch", CallKind.BIDI, this::watch)));
         Reader reader = new Reader();
         ObserveCall observer = new ObserveCall(
                 TestCall.services(new SimMember().start(), 1 << 20, 128, Long.MAX_VALUE), calls, reader);
-        observer.message(encoded(
-                LeaderRequest.newBuilder().setName(ByteString.copyFromUtf8("l")).build()));
+        observer.message(Services.encode(LeaderRequest.newBuilder().setName(ByteString.copyFromUtf8("l"))));
 
         reader.reads = false;
         Event proclaimed =
                 Event.newBuilder().setKv(OLDER.toBuilder().setModRevision(8)).build();
-        watches.getFirst()
-                .send(encoded(WatchResponse.newBuilder().addEvents(proclaimed).build()));
+        watches.getFirst().send(Services.encode(WatchResponse.newBuilder().addEvents(proclaimed)));
         assertThat(watches.getFirst().ended()).as("the watch has ended").isTrue();
         assertThat(reader.messages).isEqualTo(2);
 

@@ -30,12 +30,8 @@ import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Check;
-import io.binnacle.member.replication.cluster.LeaderCalls;
-import io.binnacle.member.replication.cluster.LeaderLeases;
-import io.binnacle.member.replication.cluster.OtherMembers;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
-import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.state.commands.Leases;
 import io.binnacle.member.state.config.MemberSetup;
@@ -65,23 +61,12 @@ class FullMemoryTest {
     private final List<RpcMethod> methods = new ArrayList<>();
 
     FullMemoryTest() throws Exception {
-        MemberSetup usual = SimMember.setup(10_000);
-        MemberSetup.Apply briefTokens = new MemberSetup.Apply(usual.apply().slowNanos(), false, SECOND);
-        member = sim.start(
-                SimMember.emptyDisk(),
-                new MemberSetup(
-                        usual.attributes(),
-                        usual.cluster(),
-                        usual.timing(),
-                        usual.log(),
-                        usual.storage(),
-                        briefTokens));
+        var briefTokens = new MemberSetup.Apply(SimMember.setup(1).apply().slowNanos(), false, SECOND);
+        member = sim.start(SimMember.emptyDisk(), SimMember.setup(briefTokens));
         Identities identities = new Identities(member, new TokenScheme.Simple(new SecureRandom()), false);
         Services services = new Services(member, identities, 1 << 20, 128, Long.MAX_VALUE, MEMORY_BYTES, MEMORY_BYTES);
-        OtherMembers nobody = new OtherMembers((urls, method, path, headers, body, timeout, then) ->
-                then.accept(new PeerAnswer.Failed("there is nobody")));
         methods.addAll(new KvService(services, Runnable::run, 1_000).methods());
-        methods.addAll(new LeaseService(services, new LeaderLeases(member, new LeaderCalls(member, nobody))).methods());
+        methods.addAll(new LeaseService(services, sim.leases()).methods());
         Passwords passwords = new Passwords(Runnable::run, new SecureRandom(), 4, 1);
         methods.addAll(new AuthService(services, passwords, new Logins(services, passwords, Runnable::run)).methods());
         methods.addAll(new MaintenanceService(services, Runnable::run, unused -> {}).methods());

@@ -11,27 +11,20 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
-import io.binnacle.member.replication.cluster.LeaderCalls;
 import io.binnacle.member.replication.cluster.LeaderLeases;
-import io.binnacle.member.replication.cluster.OtherMembers;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
-import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** A stream with several renewals under way. The renewal of {@link #SLOW} waits until the member runs. */
@@ -47,17 +40,17 @@ class KeepAliveCallTest {
     private final LocalMember member;
     private final Services services;
     private final LeaderLeases leases;
+    private final Stream stream;
 
     KeepAliveCallTest() throws Exception {
         member = sim.start();
         services = TestCall.services(member, 4 << 20, 128, Long.MAX_VALUE);
-        OtherMembers nobody = new OtherMembers((urls, method, path, headers, body, timeout, then) ->
-                then.accept(new PeerAnswer.Failed("there is nobody")));
-        leases = new LeaderLeases(member, new LeaderCalls(member, nobody));
+        leases = sim.leases();
         sim.commit(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(QUICK).setTTL(70));
         sim.commit(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(SLOW).setTTL(80));
         var checkpoint = LeaseCheckpoint.newBuilder().setID(SLOW).setRemainingTTL(30);
         sim.commit(Kind.LEASE_CHECKPOINT, LeaseCheckpointRequest.newBuilder().addCheckpoints(checkpoint));
+        stream = new Stream();
     }
 
     private final class Stream extends TestCall {
@@ -102,79 +95,66 @@ class KeepAliveCallTest {
         }
     }
 
-    private void run(BooleanSupplier done) throws Exception {
-        sim.run(() -> {
-            loop.turn();
-            return done.getAsBoolean();
-        });
-    }
-
     private long renewed() {
         return member.counts().leasesRenewed.sum();
     }
 
     @Test
     void leasesBehindOneThatWaitsAreRenewedAtOnceAndAnsweredInOrder() throws Exception {
-        Stream stream = new Stream();
         stream.offer(SLOW, 1);
         stream.offer(QUICK, 2);
         stream.receiver.halfClose();
         assertThat(renewed()).as("renewed behind the one that waits").isEqualTo(2);
         assertThat(stream.ttls).isEmpty();
 
-        run(stream::ended);
+        sim.run(loop, stream::ended);
         assertThat(stream.ttls).containsExactly(80L, 70L, 70L);
         assertThat(stream.status).isEqualTo(Status.OK);
     }
 
     @Test
     void aMalformedRequestEndsTheStreamAfterTheEarlierResponses() throws Exception {
-        Stream stream = new Stream();
         stream.offer(SLOW, 1);
         stream.requested--;
         stream.receiver.message(Bytes.of(new byte[] {8}));
         assertThat(stream.offer(QUICK, 1)).isZero();
 
-        run(stream::ended);
+        sim.run(loop, stream::ended);
         assertThat(stream.ttls).containsExactly(80L);
         assertThat(stream.status).isNotNull().extracting(Status::code).isEqualTo(Code.INTERNAL);
     }
 
     @Test
     void aStreamHasABoundedNumberUnderWay() throws Exception {
-        Stream stream = new Stream();
         stream.offer(SLOW, 1);
         assertThat(stream.offer(QUICK, 5000)).isEqualTo(KeepAliveCall.STREAM_RENEWALS_MAX - 1);
 
-        run(() -> !stream.ttls.isEmpty());
+        sim.run(loop, () -> !stream.ttls.isEmpty());
         assertThat(stream.offer(QUICK, 5000)).isEqualTo(5000);
     }
 
     @Test
     void inAFullMemberEachStreamStillHasOneUnderWay() throws Exception {
         ofMember.set(KeepAliveCall.MEMBER_RENEWALS_MAX);
-        Stream stream = new Stream();
-        assertThat(stream.offer(SLOW, 2)).isEqualTo(1);
-
-        run(() -> !stream.ttls.isEmpty());
-        assertThat(stream.offer(QUICK, 3)).isEqualTo(3);
+        Stream late = new Stream();
+        assertThat(late.offer(SLOW, 2)).isEqualTo(1);
+        sim.run(loop, () -> !late.ttls.isEmpty());
+        assertThat(late.offer(QUICK, 3)).isEqualTo(3);
     }
 
     @Test
     void aStreamThatHasEndedGivesItsRoomBack() throws Exception {
-        Stream stream = new Stream();
         stream.offer(SLOW, 1);
         stream.offer(QUICK, 10);
         stream.finish(new Status(Code.CANCELLED, "context canceled"));
         assertThat(ofMember).hasValue(11);
 
-        run(() -> ofMember.get() == 0);
+        sim.run(loop, () -> ofMember.get() == 0);
         assertThat(stream.ttls).isEmpty();
     }
 
     @Test
     void aClientThatDoesNotReadIsNotRead() {
-        Stream stream = new Stream();
         stream.reads = false;
         assertThat(stream.offer(QUICK, 5)).isEqualTo(1);
 
@@ -185,16 +165,14 @@ class KeepAliveCallTest {
 
     @Test
     void renewalsInJsonAreUnderWayTogetherToo() throws Exception {
-        List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
-        methods.addAll(new LeaseService(services, leases).methods());
         Bytes body = Bytes.utf8("{\"ID\":8}{\"ID\":7}{\"ID\":7}");
         FakeExchange exchange = new FakeExchange("POST", "/v3/lease/keepalive", Metadata.EMPTY, body);
         exchange.loop = loop;
 
-        new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0).handle(exchange, exchange.path());
+        JsonMethods.gateway(new LeaseService(services, leases).methods()).handle(exchange, exchange.path());
         assertThat(renewed()).isEqualTo(2);
 
-        run(exchange::ended);
+        sim.run(loop, exchange::ended);
         assertThat(exchange.body.toUtf8()).containsSubsequence("\"TTL\":\"80\"", "\"TTL\":\"70\"", "\"TTL\":\"70\"");
     }
 }

@@ -9,13 +9,9 @@ import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.RpcObserver;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -34,9 +30,7 @@ class LargeRangeTest {
     LargeRangeTest() throws Exception {
         LocalMember member = sim.start();
         Services services = TestCall.services(member, 4 << 20, KEYS, Long.MAX_VALUE);
-        List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
-        methods.addAll(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
-        gateway = new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0);
+        gateway = JsonMethods.gateway(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
         String puts = IntStream.range(0, KEYS)
                 .mapToObj(key -> "{\"request_put\":{\"key\":\"" + base64("k" + key) + "\"}}")
                 .collect(Collectors.joining(","));

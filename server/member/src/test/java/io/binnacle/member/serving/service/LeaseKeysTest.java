@@ -15,19 +15,11 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
-import io.binnacle.member.replication.cluster.LeaderCalls;
-import io.binnacle.member.replication.cluster.LeaderLeases;
-import io.binnacle.member.replication.cluster.OtherMembers;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
-import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RpcMethod;
-import io.binnacle.rpc.RpcObserver;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The keys attached to a lease are shown only to callers with permission to read them. */
@@ -40,12 +32,7 @@ class LeaseKeysTest {
     LeaseKeysTest() throws Exception {
         member = sim.start();
         Services services = TestCall.services(member, 4 << 20, 128, Long.MAX_VALUE);
-        OtherMembers nobody = new OtherMembers((urls, method, path, headers, body, timeout, then) ->
-                then.accept(new PeerAnswer.Failed("there is nobody")));
-        LeaderLeases leases = new LeaderLeases(member, new LeaderCalls(member, nobody));
-        List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
-        methods.addAll(new LeaseService(services, leases).methods());
-        gateway = new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0);
+        gateway = JsonMethods.gateway(new LeaseService(services, sim.leases()).methods());
     }
 
     private void user(String name) throws Exception {

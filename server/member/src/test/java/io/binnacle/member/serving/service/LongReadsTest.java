@@ -58,12 +58,12 @@ class LongReadsTest {
         return new SlowClient(called, Bytes.of(request.toByteArray()));
     }
 
-    private SlowClient done(SlowClient client) throws SimMember.Failed {
+    private SlowClient done(SlowClient client) throws Exception {
         sim.run(client::ended);
         return client;
     }
 
-    private void put(String key, byte[] value) throws SimMember.Failed {
+    private void put(String key, byte[] value) throws Exception {
         PutRequest put = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .setValue(ByteString.copyFrom(value))

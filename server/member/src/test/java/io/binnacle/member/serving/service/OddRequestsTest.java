@@ -31,17 +31,8 @@ class OddRequestsTest {
 
     OddRequestsTest() throws Exception {
 
-        MemberSetup usual = SimMember.setup(10_000);
         var everyRequestIsSlow = new MemberSetup.Apply(-1, false, Long.MAX_VALUE);
-        LocalMember member = sim.start(
-                disk,
-                new MemberSetup(
-                        usual.attributes(),
-                        usual.cluster(),
-                        usual.timing(),
-                        usual.log(),
-                        usual.storage(),
-                        everyRequestIsSlow));
+        LocalMember member = sim.start(disk, SimMember.setup(everyRequestIsSlow));
         Services services = TestCall.services(member, 4 << 20, 128, -1);
         methods = new KvService(services, Runnable::run, KvService.LOOP_KEYS_MAX).methods();
     }

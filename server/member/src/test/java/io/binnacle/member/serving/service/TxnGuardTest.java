@@ -11,11 +11,12 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.member.state.commands.Leases;
+import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.SemVer;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.KvRefusal;
-import io.binnacle.mvcc.LeaseBook;
 import io.binnacle.mvcc.MvccConfig;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.ResponseBody;
@@ -29,25 +30,12 @@ import org.junit.jupiter.api.Test;
 class TxnGuardTest {
 
     private static final Bytes KEY = Bytes.utf8("k");
-    private static final LeaseBook NO_LEASES = new LeaseBook() {
-        @Override
-        public boolean exists(long leaseId) {
-            return false;
-        }
 
-        @Override
-        public void attach(long leaseId, Bytes key) {}
+    private final ModelBackend backend = new ModelBackend();
+    private final MvccStore store = MvccStore.restore(backend, new MvccConfig(1000, 0), (key, lease) -> {});
+    private final KvExecutor kv = new KvExecutor(store, Leases.restore(backend, 1, new MemberCounts()));
 
-        @Override
-        public void detach(long leaseId, Bytes key) {}
-    };
-
-    private final MvccStore store;
-    private final KvExecutor kv;
-
-    TxnGuardTest() throws Exception {
-        store = MvccStore.restore(new ModelBackend(), new MvccConfig(1000, 0), (key, lease) -> {});
-        kv = new KvExecutor(store, NO_LEASES);
+    TxnGuardTest() {
         kv.put(put("1"));
         kv.put(put("2"));
     }

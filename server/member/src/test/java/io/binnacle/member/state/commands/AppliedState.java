@@ -35,18 +35,17 @@ final class AppliedState implements ApplyEvents {
     final ConfChanges confChanges;
     final Applier applier;
     final List<EventBatch> changed = new ArrayList<>();
-    final List<String> told = new ArrayList<>();
     long nowNanos;
     private final Agent compactor;
     private long lastIndex;
 
-    /** Creates an empty state with no quota. */
-    AppliedState() throws Exception {
-        this(new ModelBackend(), -1);
+    /** Creates an empty state. */
+    AppliedState() {
+        this(new ModelBackend());
     }
 
-    /** Restores the state from the backend, with a quota in bytes. */
-    AppliedState(Backend backend, long quotaBytes) throws Exception {
+    /** Restores the state from the backend. There is no quota. */
+    AppliedState(Backend backend) {
         this.backend = backend;
         this.leases = Leases.restore(backend, TTL_SECONDS_MIN, new MemberCounts());
         this.store = MvccStore.restore(backend, new MvccConfig(1000, 0), (key, lease) -> leases.attach(lease, key));
@@ -56,14 +55,7 @@ final class AppliedState implements ApplyEvents {
         this.confChanges = new ConfChanges(membership, backend, 1);
         this.compactor = store.compactor(STANDING, () -> {});
         this.applier = new Applier(
-                store,
-                new KvExecutor(store, leases),
-                leases,
-                auth,
-                alarms,
-                membership,
-                new Quota(backend, quotaBytes),
-                this);
+                store, new KvExecutor(store, leases), leases, auth, alarms, membership, new Quota(backend, -1), this);
         this.lastIndex = backend.appliedIndex();
         backend.entryApplied(lastIndex, 0);
     }
@@ -103,10 +95,6 @@ final class AppliedState implements ApplyEvents {
         return outcome;
     }
 
-    long lastIndex() {
-        return lastIndex;
-    }
-
     /** Runs a compaction in progress until it has removed everything it can. */
     void finishCompaction() throws Exception {
         for (int turn = 0; turn < 10_000; turn++) {
@@ -125,17 +113,11 @@ final class AppliedState implements ApplyEvents {
     }
 
     @Override
-    public void quotaExceeded() {
-        told.add("quota exceeded");
-    }
+    public void quotaExceeded() {}
 
     @Override
-    public void snapshotNeeded() {
-        told.add("snapshot needed");
-    }
+    public void snapshotNeeded() {}
 
     @Override
-    public void clusterVersionChanged(SemVer version) {
-        told.add("cluster version " + version);
-    }
+    public void clusterVersionChanged(SemVer version) {}
 }

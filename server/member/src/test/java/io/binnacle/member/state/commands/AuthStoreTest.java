@@ -35,12 +35,8 @@ class AuthStoreTest {
 
     private static final Bytes FROM = Bytes.of(new byte[1]);
 
-    private final AppliedState state;
+    private final AppliedState state = new AppliedState();
     private int grants;
-
-    AuthStoreTest() throws Exception {
-        state = new AppliedState();
-    }
 
     @Test
     void aHashMayHaveLineBreaksAndMustBePadded() {
@@ -142,10 +138,7 @@ class AuthStoreTest {
                         Kind.AUTH_USER_REVOKE_ROLE,
                         AuthUserRevokeRoleRequest.newBuilder().setName("root").setRole("root")))
                 .isEqualTo("INVALID_AUTH_MANAGEMENT");
-        assertThat(applyAsRoot(
-                        Kind.AUTH_ROLE_DELETE,
-                        AuthRoleDeleteRequest.newBuilder().setRole("root")))
-                .isEqualTo("INVALID_AUTH_MANAGEMENT");
+        assertThat(deleteRole("root")).isEqualTo("INVALID_AUTH_MANAGEMENT");
         assertThat(applyAsRoot(Kind.AUTH_DISABLE, AuthDisableRequest.newBuilder()))
                 .isEqualTo("ok");
         assertThat(revision()).isEqualTo(4);
@@ -159,13 +152,10 @@ class AuthStoreTest {
         user("u", read("a", "c"));
         String role = userOf("u").getRoles(0);
 
-        assertThat(applyAsRoot(
-                        Kind.AUTH_ROLE_DELETE,
-                        AuthRoleDeleteRequest.newBuilder().setRole(role)))
-                .isEqualTo("ok");
+        assertThat(deleteRole(role)).isEqualTo("ok");
 
         assertThat(mayRead("u", "b", "")).isFalse();
-        AuthView again = new AppliedState(state.backend, -1).auth.view();
+        AuthView again = new AppliedState(state.backend).auth.view();
         AuthView view = state.auth.view();
         assertThat(again.users()).isEqualTo(view.users());
         assertThat(again.roles()).isEqualTo(view.roles());
@@ -267,6 +257,11 @@ class AuthStoreTest {
                 AuthUserAddRequest.newBuilder()
                         .setName(name)
                         .setOptions(UserAddOptions.newBuilder().setNoPassword(true)));
+    }
+
+    private String deleteRole(String role) {
+        return applyAsRoot(
+                Kind.AUTH_ROLE_DELETE, AuthRoleDeleteRequest.newBuilder().setRole(role));
     }
 
     private String grantRole(String user, String role) {

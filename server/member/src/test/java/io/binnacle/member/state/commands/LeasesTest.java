@@ -24,11 +24,7 @@ class LeasesTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final AppliedState state;
-
-    LeasesTest() throws Exception {
-        state = new AppliedState();
-    }
+    private final AppliedState state = new AppliedState();
 
     @Test
     void aGrantRaisesShortTimesAndRefusesLongOnesAndTakenIds() {
@@ -110,7 +106,7 @@ class LeasesTest {
         put("one more", 1);
 
         assertThat(state.leases.heapBytes()).isGreaterThan(bare);
-        assertThat(new AppliedState(state.backend, -1).leases.heapBytes()).isEqualTo(state.leases.heapBytes());
+        assertThat(new AppliedState(state.backend).leases.heapBytes()).isEqualTo(state.leases.heapBytes());
         revoke(1);
         revoke(2);
         assertThat(state.leases.heapBytes()).isZero();
@@ -256,7 +252,7 @@ class LeasesTest {
                 LeaseCheckpointRequest.newBuilder()
                         .addCheckpoints(LeaseCheckpoint.newBuilder().setID(1).setRemainingTTL(30)));
 
-        AppliedState again = new AppliedState(state.backend, -1);
+        AppliedState again = new AppliedState(state.backend);
         again.leases.promote(0, 0);
 
         assertThat(again.leases.takeExpired(500, 30 * SECOND - 1)).isEmpty();

@@ -30,6 +30,19 @@ class NestedRequestsTest {
     private static final int DEEP = 4_900;
     private static final Put PUT = new Put(Bytes.utf8("k"), Bytes.utf8("v"), 0, false, false, false);
 
+    private final AppliedState state = new AppliedState();
+
+    /** Each user gets the role of the same name. */
+    private void enableAuth(String... users) {
+        for (String user : users) {
+            state.apply(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(user));
+            state.apply(
+                    Kind.AUTH_USER_GRANT_ROLE,
+                    AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(user));
+        }
+        state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+    }
+
     private static Bytes encoded(MessageLite message) {
         return Bytes.of(message.toByteArray());
     }
@@ -50,12 +63,7 @@ class NestedRequestsTest {
 
     @Test
     void permissionsAreJudgedAtAnyDepth() throws Exception {
-        AppliedState state = new AppliedState();
-        state.apply(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName("root"));
-        state.apply(
-                Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
-        state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+        enableAuth("root");
         Permissions permissions = new Permissions(state.auth.view(), state.leases);
         Txn deep = Txn.decode(DeepMessages.transactions(DEEP, new Txn(List.of(), List.of(PUT), List.of()).encoded()));
 
@@ -67,7 +75,6 @@ class NestedRequestsTest {
 
     @Test
     void aNestedPutNeedsTheRightsOfAnyOther() throws Exception {
-        AppliedState state = new AppliedState();
         state.apply(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(5).setTTL(50));
         state.apply(
                 Kind.PUT, new Put(Bytes.utf8("foreign"), Bytes.EMPTY, 5, false, false, false).encoded(), Identity.NONE);
@@ -79,13 +86,7 @@ class NestedRequestsTest {
                         .setPerm(Permission.newBuilder()
                                 .setPermType(Permission.Type.WRITE)
                                 .setKey(ByteString.copyFromUtf8("k"))));
-        for (String user : List.of("root", "w")) {
-            state.apply(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(user));
-            state.apply(
-                    Kind.AUTH_USER_GRANT_ROLE,
-                    AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(user));
-        }
-        state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+        enableAuth("root", "w");
         Identity writer = new Identity("w", state.auth.view().revision());
 
         assertThat(state.apply(Kind.TXN, nested(PUT), writer)).isInstanceOf(Outcome.Done.class);
@@ -104,7 +105,6 @@ class NestedRequestsTest {
 
     @Test
     void whatEtcdPutsIntoTheLogWithUnknownGroupsIsCarriedOut() throws Exception {
-        AppliedState state = new AppliedState();
         Bytes grant = encoded(LeaseGrantRequest.newBuilder().setID(5).setTTL(50).build());
 
         assertThat(state.apply(Kind.LEASE_GRANT, DeepMessages.withGroups(grant, 9_000), Identity.NONE))

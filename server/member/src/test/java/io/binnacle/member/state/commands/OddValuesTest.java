@@ -26,16 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests log and database contents written by others: unusual values are tolerated and corruption is reported. */
 class OddValuesTest {
 
     private final ModelBackend backend = new ModelBackend();
-    private final AppliedState state;
-
-    OddValuesTest() throws Exception {
-        state = new AppliedState(backend, -1);
-    }
+    private final AppliedState state = new AppliedState(backend);
 
     /** Builds a message from strings keyed by field number. They need not be valid UTF-8. */
     private static Bytes message(Map<Integer, String> latin) {
@@ -70,7 +68,7 @@ class OddValuesTest {
                         Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(longest)))
                 .isInstanceOf(Outcome.Done.class);
         assertThat(state.apply(Kind.AUTH_USER_ADD, user(longest))).isInstanceOf(Outcome.Done.class);
-        assertThat(new AppliedState(backend, -1).auth.view().roles()).containsOnlyKeys(longest);
+        assertThat(new AppliedState(backend).auth.view().roles()).containsOnlyKeys(longest);
     }
 
     @Test
@@ -94,7 +92,7 @@ class OddValuesTest {
         Bytes stored =
                 latin("\n\u0004u\u00fe\u00e2\u0082\u001a\u0004caf\u00e8\u001a\u0004caf\u00e9\"\u0002\u0008\u0001");
         assertThat(Records.all(backend, Bucket.AUTH_USERS)).containsExactly(Map.entry(user, stored));
-        assertThat(new AppliedState(backend, -1).auth.view().hasRole(RawText.of(user), RawText.of(role)))
+        assertThat(new AppliedState(backend).auth.view().hasRole(RawText.of(user), RawText.of(role)))
                 .isTrue();
         assertThat(state.apply(Kind.AUTH_ROLE_LIST, Bytes.EMPTY, Identity.NONE))
                 .isInstanceOfSatisfying(
@@ -128,17 +126,10 @@ class OddValuesTest {
     @Test
     void whatAStartOfEtcd35WritesIsReadAsWhatItIs() throws Exception {
         backend.put(Bucket.MEMBERS, Bytes.utf8("5a"), Bytes.utf8("{\"id\":90,\"peerURLs\":[]}"));
-        AppliedState read = new AppliedState(backend, -1);
+        AppliedState read = new AppliedState(backend);
 
-        read.apply(new Entry(
-                0,
-                false,
-                1,
-                8,
-                legacy(
-                        "PUT",
-                        "/0/members/5a/attributes",
-                        "{\"name\":\"old\",\"clientURLs\":[\"http://10.0.0.1:2379\"]}")));
+        String attributes = "{\"name\":\"old\",\"clientURLs\":[\"http://10.0.0.1:2379\"]}";
+        read.apply(new Entry(0, false, 1, 8, legacy("PUT", "/0/members/5a/attributes", attributes)));
         read.apply(new Entry(0, false, 1, 9, legacy("PUT", "/0/version", "3.5.0")));
         read.apply(new Entry(0, false, 1, 10, legacy("PUT", "/1/key", "of API version 2")));
         read.apply(new Entry(0, false, 1, 11, legacy("SYNC", "", "")));
@@ -186,7 +177,7 @@ class OddValuesTest {
         backend.put(Bucket.CLUSTER, Bytes.utf8("clusterVersion"), Bytes.utf8("three"));
         backend.entryApplied(1, 1);
 
-        AppliedState read = new AppliedState(backend, -1);
+        AppliedState read = new AppliedState(backend);
 
         assertThat(read.auth.view().hasRole(RawText.of(name), RawText.of(latin("r\u00ff"))))
                 .isTrue();
@@ -199,30 +190,24 @@ class OddValuesTest {
         assertThat(read.membership.state().clusterVersion()).isNull();
     }
 
-    @Test
-    void damageIsNamedWithBucketAndKey() {
-        Map.of(
-                        Bucket.MEMBERS,
-                        "bucket members",
-                        Bucket.MEMBERS_REMOVED,
-                        "bucket members_removed",
-                        Bucket.AUTH_ROLES,
-                        "bucket authRoles",
-                        Bucket.KEY,
-                        "bucket key",
-                        Bucket.LEASE,
-                        "bucket lease")
-                .forEach((bucket, named) -> {
-                    ModelBackend damaged = new ModelBackend();
-                    Bytes key = Bytes.utf8(bucket == Bucket.KEY ? "\0\0\0\0\0\0\0\2_\0\0\0\0\0\0\0\0" : "zz");
-                    damaged.put(bucket, key, Bytes.of(new byte[] {(byte) 0xff}));
-                    damaged.entryApplied(1, 1);
+    @ParameterizedTest
+    @CsvSource({
+        "MEMBERS, members",
+        "MEMBERS_REMOVED, members_removed",
+        "AUTH_ROLES, authRoles",
+        "KEY, key",
+        "LEASE, lease"
+    })
+    void damageIsNamedWithBucketAndKey(Bucket bucket, String name) {
+        ModelBackend damaged = new ModelBackend();
+        Bytes key = Bytes.utf8(bucket == Bucket.KEY ? "\0\0\0\0\0\0\0\2_\0\0\0\0\0\0\0\0" : "zz");
+        damaged.put(bucket, key, Bytes.of(new byte[] {(byte) 0xff}));
+        damaged.entryApplied(1, 1);
 
-                    assertThatThrownBy(() -> new AppliedState(damaged, -1))
-                            .isInstanceOf(IllegalStateException.class)
-                            .hasMessageContaining(named)
-                            .hasMessageContaining("key " + key);
-                });
+        assertThatThrownBy(() -> new AppliedState(damaged))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("bucket " + name)
+                .hasMessageContaining("key " + key);
     }
 
     @Test
@@ -253,19 +238,13 @@ class OddValuesTest {
     @Test
     void loginsEndWithAReceivedStateThatHasAnotherPasswordOrNoSuchUser() throws Exception {
         for (String name : new String[] {"same", "changed", "gone"}) {
-            state.apply(
-                    Kind.AUTH_USER_ADD,
-                    AuthUserAddRequest.newBuilder().setName(name).setHashedPassword("YQ=="));
+            state.apply(Kind.AUTH_USER_ADD, withPassword(name));
             state.auth.tokens().assign(name, 1, name, 0);
         }
         ModelBackend other = new ModelBackend();
-        AppliedState received = new AppliedState(other, -1);
-        received.apply(
-                Kind.AUTH_USER_ADD,
-                AuthUserAddRequest.newBuilder().setName("same").setHashedPassword("YQ=="));
-        received.apply(
-                Kind.AUTH_USER_ADD,
-                AuthUserAddRequest.newBuilder().setName("changed").setHashedPassword("YQ=="));
+        AppliedState received = new AppliedState(other);
+        received.apply(Kind.AUTH_USER_ADD, withPassword("same"));
+        received.apply(Kind.AUTH_USER_ADD, withPassword("changed"));
         received.apply(
                 Kind.AUTH_USER_CHANGE_PASSWORD,
                 AuthUserChangePasswordRequest.newBuilder().setName("changed").setHashedPassword("Yg=="));
@@ -278,5 +257,9 @@ class OddValuesTest {
         assertThat(now.view().tokens().userOf("same.1", 0)).isEqualTo("same");
         assertThat(now.view().tokens().userOf("changed.1", 0)).isNull();
         assertThat(now.view().tokens().userOf("gone.1", 0)).isNull();
+    }
+
+    private static AuthUserAddRequest.Builder withPassword(String name) {
+        return AuthUserAddRequest.newBuilder().setName(name).setHashedPassword("YQ==");
     }
 }

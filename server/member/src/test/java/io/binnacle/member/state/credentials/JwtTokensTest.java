@@ -53,9 +53,7 @@ class JwtTokensTest {
             String[] parts = token.split("\\.", -1);
             String claims = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8)
                     .replace("alice", "admin");
-            String forged = parts[0] + "."
-                    + Base64.getUrlEncoder().withoutPadding().encodeToString(claims.getBytes(StandardCharsets.UTF_8))
-                    + "." + parts[2];
+            String forged = parts[0] + "." + encoded(claims) + "." + parts[2];
             assertThat(tokens.identify(forged, NOW)).as(algorithm).isNull();
             assertThat(tokens.identify(token.substring(0, token.length() - 3), NOW))
                     .as(algorithm)
@@ -78,9 +76,7 @@ class JwtTokensTest {
     @Test
     void aTokenOfAnotherKeyOrAlgorithmIsNobodys() throws Exception {
         JwtTokens tokens = new JwtTokens(secret("0123456789"), TTL);
-        String none = Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString("{\"alg\":\"none\"}".getBytes(StandardCharsets.UTF_8));
+        String none = encoded("{\"alg\":\"none\"}");
         String token = tokens.sign(ALICE, NOW);
 
         assertThat(new JwtTokens(secret("9876543210"), TTL).identify(token, NOW))

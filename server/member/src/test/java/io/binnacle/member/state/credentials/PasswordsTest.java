@@ -28,15 +28,19 @@ class PasswordsTest {
     private final AtomicInteger refused = new AtomicInteger();
     private final PasswordAsker asker = new PasswordAsker("a", 0, () -> true, refused::incrementAndGet);
 
+    private Bytes hashed(Passwords by, String password) {
+        by.hash(asker, password, hashes::add);
+        runThreads();
+        return Bytes.of(Base64.getDecoder().decode(hashes.getLast()));
+    }
+
     private void runThreads() {
         for (Runnable work = threads.poll(); work != null; work = threads.poll()) work.run();
     }
 
     @Test
     void aHashIsThatOfItsPasswordAndOfNoOther() {
-        passwords.hash(asker, "pässword", hashes::add);
-        runThreads();
-        Bytes stored = Bytes.of(Base64.getDecoder().decode(hashes.getFirst()));
+        Bytes stored = hashed(passwords, "pässword");
 
         passwords.check(asker, "pässword", stored, answers::add);
         passwords.check(asker, "password", stored, answers::add);
@@ -50,9 +54,7 @@ class PasswordsTest {
     @Test
     void aPasswordThatWasRightIsRightMuchSoonerTheNextTime() {
         Passwords costly = new Passwords(threads::add, new SecureRandom(), 12, 2);
-        costly.hash(asker, "password", hashes::add);
-        runThreads();
-        Bytes stored = Bytes.of(Base64.getDecoder().decode(hashes.getFirst()));
+        Bytes stored = hashed(costly, "password");
         long first = nanosOfCheck(costly, "password", stored);
         long[] next = new long[5];
         for (int i = 0; i < next.length; i++) next[i] = nanosOfCheck(costly, "password", stored);
@@ -73,11 +75,8 @@ class PasswordsTest {
 
     @Test
     void aRememberedPasswordIsNobodysOnceItsHashIsReplaced() {
-        passwords.hash(asker, "old", hashes::add);
-        passwords.hash(asker, "new", hashes::add);
-        runThreads();
-        Bytes before = Bytes.of(Base64.getDecoder().decode(hashes.get(0)));
-        Bytes after = Bytes.of(Base64.getDecoder().decode(hashes.get(1)));
+        Bytes before = hashed(passwords, "old");
+        Bytes after = hashed(passwords, "new");
 
         passwords.check(asker, "old", before, answers::add);
         runThreads();
@@ -90,9 +89,7 @@ class PasswordsTest {
     @Test
     void theEmptyPasswordAndTheLongestOneCanBeHashed() {
         for (String password : new String[] {"", "x".repeat(Passwords.PASSWORD_BYTES_MAX)}) {
-            passwords.hash(asker, password, hashes::add);
-            runThreads();
-            passwords.check(asker, password, Bytes.of(Base64.getDecoder().decode(hashes.getLast())), answers::add);
+            passwords.check(asker, password, hashed(passwords, password), answers::add);
             runThreads();
         }
 
@@ -160,9 +157,7 @@ class PasswordsTest {
     @Test
     void anUnknownNameTakesAsLongAsAWrongPassword() {
         Passwords costly = new Passwords(threads::add, new SecureRandom(), 9, 2);
-        costly.hash(asker, "password", hashes::add);
-        runThreads();
-        Bytes stored = Bytes.of(Base64.getDecoder().decode(hashes.getFirst()));
+        Bytes stored = hashed(costly, "password");
         nanosOfCheck(costly, "password", stored);
         long[] known = new long[5];
         long[] unknown = new long[known.length];
