@@ -104,17 +104,14 @@ class ColdKeyTest {
                 return disk;
             }
         };
-        List<String> peers = List.of("http://127.0.0.1:" + Ports.reserve(), "http://127.0.0.1:" + Ports.reserve());
+        int[] peers = {Ports.reserve(), Ports.reserve()};
         for (int number = 0; number < 2; number++) {
-            String client = "http://127.0.0.1:" + (number == 0 ? leader : follower);
-            List<String> flags = List.of(
+            List<String> flags = MemberUnderTest.flags(
+                    directory.resolve("m" + number),
+                    peers[number],
+                    number == 0 ? leader : follower,
                     "--name=m" + number,
-                    "--data-dir=" + directory.resolve("m" + number),
-                    "--initial-cluster=m0=" + peers.get(0) + ",m1=" + peers.get(1),
-                    "--listen-peer-urls=" + peers.get(number),
-                    "--initial-advertise-peer-urls=" + peers.get(number),
-                    "--listen-client-urls=" + client,
-                    "--advertise-client-urls=" + client,
+                    "--initial-cluster=m0=http://127.0.0.1:%d,m1=http://127.0.0.1:%d".formatted(peers[0], peers[1]),
                     "--autopilot=off", // or a comparison of hashes might read the value first
                     "--initial-election-tick-advance=" + (number == 0),
                     "--election-timeout=" + (number == 0 ? 1_000 : 50_000));

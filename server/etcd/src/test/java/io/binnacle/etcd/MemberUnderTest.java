@@ -21,19 +21,25 @@ public final class MemberUnderTest {
 
     private MemberUnderTest() {}
 
-    /** Starts a single-member cluster without waiting for it to be ready. Port 0 means any port. */
-    static EmbeddedMember begin(Path directory, int peerPort, int clientPort, String... more)
-            throws IOException, InterruptedException {
+    /** The flags of a member on loopback, but for those that say who founds its cluster. Port 0 means any port. */
+    public static List<String> flags(Path directory, int peerPort, int clientPort, String... more) {
         String peer = "http://127.0.0.1:" + peerPort;
         String client = "http://127.0.0.1:" + clientPort;
         List<String> flags = new ArrayList<>(List.of(
                 "--data-dir=" + directory,
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
-                "--initial-cluster=default=" + peer,
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client));
         flags.addAll(List.of(more));
+        return flags;
+    }
+
+    /** Starts a single-member cluster without waiting for it to be ready. */
+    static EmbeddedMember begin(Path directory, int peerPort, int clientPort, String... more)
+            throws IOException, InterruptedException {
+        List<String> flags = flags(directory, peerPort, clientPort, more);
+        flags.addFirst("--initial-cluster=default=http://127.0.0.1:" + peerPort); // a later flag replaces it
         return EmbeddedMember.start(flags);
     }
 

@@ -49,32 +49,23 @@ class OldFlagsTest {
     }
 
     /**
-     * Each row is a Kubernetes release and the flags its kubeadm adds to the common set. From 1.34 on, these depend on
-     * the image tag.
+     * Each row has the flags that a kubeadm adds to the common set. The first is that of Kubernetes 1.29, 1.31 and
+     * 1.33, and of 1.34 and 1.35 with another image tag. The second is that of 1.34 and 1.35.
      */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "1.29 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
-                "1.31 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
-                "1.33 | --experimental-initial-corrupt-check=true | --experimental-watch-progress-notify-interval=5s",
-                "1.34, another tag | --experimental-initial-corrupt-check=true |"
-                        + " --experimental-watch-progress-notify-interval=5s",
-                "1.34 | --feature-gates=InitialCorruptCheck=true | --watch-progress-notify-interval=5s",
-                "1.35, another tag | --experimental-initial-corrupt-check=true |"
-                        + " --experimental-watch-progress-notify-interval=5s",
-                "1.35 | --feature-gates=InitialCorruptCheck=true | --watch-progress-notify-interval=5s"
-            })
-    void theManifestOfEachKubeadmMeansTheSame(String release, String check, String interval) throws Exception {
+    @CsvSource({
+        "--experimental-initial-corrupt-check=true, --experimental-watch-progress-notify-interval=5s",
+        "--feature-gates=InitialCorruptCheck=true, --watch-progress-notify-interval=5s"
+    })
+    void theManifestOfEachKubeadmMeansTheSame(String check, String interval) throws Exception {
         List<String> arguments = new ArrayList<>(List.of(KUBEADM));
         arguments.add(check);
         arguments.add(interval);
 
         ServerConfig config = configured(arguments, Map.of());
 
-        assertThat(config.gates().text()).as(release).isEqualTo("InitialCorruptCheck=true");
-        assertThat(config.grpc().watchProgressNanos()).as(release).isEqualTo(TimeUnit.SECONDS.toNanos(5));
+        assertThat(config.gates().text()).isEqualTo("InitialCorruptCheck=true");
+        assertThat(config.grpc().watchProgressNanos()).isEqualTo(TimeUnit.SECONDS.toNanos(5));
     }
 
     @Test

@@ -27,6 +27,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The settings that etcd does not have follow etcd's rules, and their table is the only list of them. */
 class OwnFlagsTest {
@@ -129,17 +131,18 @@ class OwnFlagsTest {
                 .filteredOn(settings::allows)
                 .extracting(Action::label)
                 .containsExactly("refuse-prefix", "admit-prefix", "limit-prefix", "disarm", "defragment", "hand-over");
-        Map.of(
-                        "fence",
-                        "is not ACTION=on",
-                        "defrag=off",
-                        "is none of refuse-prefix,",
-                        "unfence=off",
-                        "completes fence",
-                        "fence=on,fence=off",
-                        "twice")
-                .forEach((wrong, error) -> assertThatThrownBy(() -> autopilot(directory, "autopilot-actions: " + wrong))
-                        .hasMessageContaining(error));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        fence              | is not ACTION=on
+        defrag=off         | is none of refuse-prefix,
+        unfence=off        | completes fence
+        fence=on,fence=off | twice
+        """)
+    void eachFlawOfAnActionIsNamed(String wrong, String error, @TempDir Path directory) {
+        assertThatThrownBy(() -> autopilot(directory, "autopilot-actions: " + wrong))
+                .hasMessageContaining(error);
     }
 
     @Test
@@ -205,25 +208,24 @@ class OwnFlagsTest {
     }
 
     @Test
-    void aPodDerivesItsPeersAndRefusesWhatWouldDecideInItsPlace() throws Exception {
+    void aPodDerivesItsPeers() throws Exception {
         assertThat(pod().autopilot().mode()).isEqualTo(Mode.FULL);
         assertThat(Check.present(pod().cluster().pod()).peerUrl(10)).isEqualTo("https://db-10.db-1-peers:2380");
         assertThat(Check.present(pod("--forbid-founding").cluster().pod()).mayFound())
                 .isFalse();
-        Map.of(
-                        "--name=other-1",
-                        "must be the pod's name",
-                        "--initial-advertise-peer-urls=http://db-11.peers:2380",
-                        "begins with db-1",
-                        "--initial-cluster=a=http://a:1",
-                        "replaces --initial-cluster",
-                        "--force-new-cluster",
-                        "a cluster of each pod",
-                        "--autopilot=self",
-                        "needs the action rejoin",
-                        "--restore-id=a b",
-                        "--restore-id must be")
-                .forEach((wrong, error) -> assertThatThrownBy(() -> pod(wrong)).hasMessageContaining(error));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --name=other-1                                        | must be the pod's name
+        --initial-advertise-peer-urls=http://db-11.peers:2380 | begins with db-1
+        --initial-cluster=a=http://a:1                        | replaces --initial-cluster
+        --force-new-cluster                                   | a cluster of each pod
+        --autopilot=self                                      | needs the action rejoin
+        --restore-id=a b                                      | --restore-id must be
+        """)
+    void aPodRefusesWhatWouldDecideInItsPlace(String wrong, String error) {
+        assertThatThrownBy(() -> pod(wrong)).hasMessageContaining(error);
     }
 
     @Test

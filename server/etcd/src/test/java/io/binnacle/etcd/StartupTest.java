@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Flags, environment and configuration file are handled as in real etcd, up to the log line that reports the
@@ -61,25 +63,15 @@ class StartupTest {
         Logs.setUp(LogSettings.BUILT_IN, JournalSocket.SYSTEM);
     }
 
-    @Test
-    void everyRecordedStartIsConfiguredOrRefusedAsByEtcd() throws Exception {
-        List<JsonNode> rows = SharedFolder.jsonLines("golden/server/startup.jsonl");
+    @ParameterizedTest
+    @ValueSource(strings = {"startup", "config-file"})
+    void everyRecordedStartIsConfiguredOrRefusedAsByEtcd(String recording) throws Exception {
+        List<JsonNode> rows = SharedFolder.jsonLines("golden/server/" + recording + ".jsonl");
         for (JsonNode row : rows) check(row);
-        report("startup", rows.size());
-    }
-
-    @Test
-    void everyRecordedFileIsReadOrRefusedAsByEtcd() throws Exception {
-        List<JsonNode> rows = SharedFolder.jsonLines("golden/server/config-file.jsonl");
-        for (JsonNode row : rows) check(row);
-        report("config file", rows.size());
-    }
-
-    private void report(String what, int rows) {
-        System.out.println(what + ": " + (compared - differing.size()) + " of " + rows + " equal, " + later
+        System.out.println(recording + ": " + (compared - differing.size()) + " of " + rows.size() + " equal, " + later
                 + " decided after the configuration");
         assertThat(differing).isEmpty();
-        assertThat(compared + later).isEqualTo(rows);
+        assertThat(compared + later).isEqualTo(rows.size());
     }
 
     private void check(JsonNode row) throws IOException {
@@ -175,28 +167,14 @@ class StartupTest {
     }
 
     private String filled(String text) {
-        Map<String, String> places = Map.of(
-                "<CLIENT_PORT>",
-                "20001",
-                "<PEER_PORT>",
-                "20002",
-                "<METRICS_PORT>",
-                "16102",
-                "<HTTP_PORT>",
-                "16103",
-                "<OTHER_PORT>",
-                "20005",
-                "<DEAD_PORT>",
-                "20006",
-                "<DIR>",
-                directory.toString(),
-                "<PKI>",
-                directory.resolve("pki").toString());
-        String filled = text;
-        for (Map.Entry<String, String> place : places.entrySet()) {
-            filled = filled.replace(place.getKey(), place.getValue());
-        }
-        return filled;
+        return text.replace("<CLIENT_PORT>", "20001")
+                .replace("<PEER_PORT>", "20002")
+                .replace("<METRICS_PORT>", "16102")
+                .replace("<HTTP_PORT>", "16103")
+                .replace("<OTHER_PORT>", "20005")
+                .replace("<DEAD_PORT>", "20006")
+                .replace("<DIR>", directory.toString())
+                .replace("<PKI>", directory.resolve("pki").toString());
     }
 
     /** The outcome as far as the configuration determines it; null if startup failed at a later stage. */

@@ -13,6 +13,7 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,11 +76,7 @@ class StoredExtremesTest {
             done("lease/grant", "{\"ID\":\"9223372036854775807\",\"TTL\":\"-9223372036854775808\"}");
             done("kv/put", "{\"key\":\"/w==\",\"value\":\"\",\"lease\":\"-9223372036854775808\"}");
             done("maintenance/alarm", "{\"action\":\"ACTIVATE\",\"memberID\":\"18446744073709551615\",\"alarm\":77}");
-            String self = ask("cluster/member/list", "{}")
-                    .get("members")
-                    .get(0)
-                    .get("ID")
-                    .asText();
+            String self = ask("cluster/member/list", "{}").at("/members/0/ID").asText();
             done(
                     "cluster/member/update",
                     "{\"ID\":\"" + self + "\",\"peerURLs\":[\"\",\"\\u0000\",\"http://:1/%zz\"]}");
@@ -138,9 +135,7 @@ class StoredExtremesTest {
     }
 
     private void write(Bucket bucket, byte[] key, byte[] value) throws Exception {
-        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, why -> {
-            throw new AssertionError(why);
-        });
+        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, Assertions::fail);
         try (BoltBackend database = BoltBackend.open(
                 new SystemDisk(), directory.resolve("member/snap/db"), config, new SystemClock(), () -> {})) {
             database.put(bucket, Bytes.of(key), Bytes.of(value));

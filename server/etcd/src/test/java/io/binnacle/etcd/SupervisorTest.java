@@ -81,15 +81,13 @@ class SupervisorTest {
         private final Semaphore allowed = new Semaphore(1);
 
         Forced() throws Exception {
-            String peer = "http://127.0.0.1:" + Ports.reserve();
-            List<String> flags = List.of(
+            int peer = Ports.reserve();
+            List<String> flags = MemberUnderTest.flags(
+                    directory,
+                    peer,
+                    client,
                     "--force-new-cluster",
-                    "--data-dir=" + directory,
-                    "--initial-cluster=default=" + peer,
-                    "--listen-peer-urls=" + peer,
-                    "--initial-advertise-peer-urls=" + peer,
-                    "--listen-client-urls=http://127.0.0.1:" + client,
-                    "--advertise-client-urls=http://127.0.0.1:" + client);
+                    "--initial-cluster=default=http://127.0.0.1:" + peer);
             Machine gated = new Machine() {
                 @Override
                 public Disk disk(Disk real) {

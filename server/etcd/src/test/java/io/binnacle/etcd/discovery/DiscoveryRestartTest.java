@@ -9,7 +9,6 @@ import io.binnacle.etcd.MemberUnderTest;
 import io.binnacle.member.state.slowrequests.CapturedLog;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -26,15 +25,7 @@ class DiscoveryRestartTest {
     private List<ILoggingEvent> warningsOfRestart(String... more) throws Exception {
         MemberUnderTest.start(directory, Ports.reserve(), Ports.reserve()).close();
         CapturedLog lines = new CapturedLog(Founders.class.getName(), Level.WARN);
-        String peer = "http://127.0.0.1:" + Ports.reserve();
-        String client = "http://127.0.0.1:" + Ports.reserve();
-        List<String> flags = new ArrayList<>(List.of(
-                "--data-dir=" + directory,
-                "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer,
-                "--listen-client-urls=" + client,
-                "--advertise-client-urls=" + client));
-        flags.addAll(List.of(more));
+        List<String> flags = MemberUnderTest.flags(directory, Ports.reserve(), Ports.reserve(), more);
         try (lines;
                 EmbeddedMember member = EmbeddedMember.start(flags)) {
             member.ready().get(60, TimeUnit.SECONDS);

@@ -41,23 +41,13 @@ class DnsFoundersTest {
 
     @Test
     void bothServicesAreJoined() throws Exception {
-        assertThat(find(
-                        Map.of(
-                                PLAIN,
-                                List.of(new SrvRecord(0, 0, 2, "localhost.")),
-                                ENCRYPTED,
-                                List.of(new SrvRecord(0, 0, 1, "localhost."))),
-                        "https://127.0.0.1:1",
-                        ""))
+        assertThat(find(Map.of(PLAIN, at(2), ENCRYPTED, at(1)), "https://127.0.0.1:1", ""))
                 .containsExactly("m1=https://localhost:1", "0=http://localhost:2");
     }
 
     @Test
     void theSuffixIsPartOfTheServicesName() throws Exception {
-        assertThat(find(
-                        Map.of("etcd-server-x", List.of(new SrvRecord(0, 0, 1, "localhost."))),
-                        "http://127.0.0.1:1",
-                        "x"))
+        assertThat(find(Map.of("etcd-server-x", at(1)), "http://127.0.0.1:1", "x"))
                 .containsExactly("m1=http://localhost:1");
     }
 
@@ -74,17 +64,19 @@ class DnsFoundersTest {
 
     @Test
     void aMemberThatIsNotAmongThemIsRefused() {
-        assertThatThrownBy(() ->
-                        find(Map.of(PLAIN, List.of(new SrvRecord(0, 0, 1, "localhost."))), "http://127.0.0.1:9", ""))
+        assertThatThrownBy(() -> find(Map.of(PLAIN, at(1)), "http://127.0.0.1:9", ""))
                 .hasMessage("error setting up initial cluster: cannot find local etcd member \"m1\" in SRV records");
     }
 
     @Test
     void anOwnRecordOfAnotherSchemeIsNoFounder() {
-        assertThatThrownBy(() ->
-                        find(Map.of(PLAIN, List.of(new SrvRecord(0, 0, 1, "localhost."))), "https://127.0.0.1:1", ""))
+        assertThatThrownBy(() -> find(Map.of(PLAIN, at(1)), "https://127.0.0.1:1", ""))
                 .hasMessageContaining(
                         "bootstrap at http://localhost:1 from DNS for etcd-server has scheme mismatch with expected"
                                 + " peer https://127.0.0.1:1");
+    }
+
+    private static List<SrvRecord> at(int port) {
+        return List.of(new SrvRecord(0, 0, port, "localhost."));
     }
 }

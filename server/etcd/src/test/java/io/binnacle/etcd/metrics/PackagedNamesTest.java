@@ -3,16 +3,15 @@ package io.binnacle.etcd.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.base.SharedFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -29,11 +28,8 @@ class PackagedNamesTest {
         Scrape.of(MetricsTableTest.scrape("extensive").lines().toList())
                 .families()
                 .forEach((name, family) -> types.put(name, family.type()));
-        Matcher ours = NAME.matcher(Files.readString(Path.of("../../docs/operations/metrics.md")));
-        while (ours.find()) {
-            if (ours.group().startsWith("binnacle_") || ours.group().startsWith("jvm_")) {
-                types.putIfAbsent(ours.group(), "gauge");
-            }
+        for (String name : namesIn(Files.readString(Path.of("../../docs/operations/metrics.md")))) {
+            if (name.startsWith("binnacle_") || name.startsWith("jvm_")) types.putIfAbsent(name, "gauge");
         }
         TreeSet<String> known = new TreeSet<>();
         types.forEach((name, type) -> {
@@ -46,11 +42,11 @@ class PackagedNamesTest {
     }
 
     private static List<String> namesIn(String text) {
-        List<String> names = new ArrayList<>();
-        Matcher found = NAME.matcher(text);
-        while (found.find()) names.add(found.group());
-        names.removeAll(List.of("grpc_method", "grpc_code", "grpc_service", "grpc_type"));
-        return names;
+        return NAME.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(name -> !name.matches("grpc_(method|code|service|type)"))
+                .toList();
     }
 
     @Test
@@ -66,15 +62,9 @@ class PackagedNamesTest {
 
     @Test
     void everyPanelNamesMetricsThatThereAre() throws Exception {
-        JsonNode dashboard = JsonMapper.builder()
-                .build()
-                .readTree(PACKAGES.resolve("grafana/etcd.json").toFile());
+        JsonNode dashboard = SharedFolder.json(PACKAGES.resolve("grafana/etcd.json"));
         Set<String> known = known();
-        List<String> expressions = new ArrayList<>();
-        dashboard
-                .get("panels")
-                .forEach(panel -> panel.get("targets")
-                        .forEach(target -> expressions.add(target.get("expr").asText())));
+        List<String> expressions = dashboard.get("panels").findValuesAsText("expr");
 
         assertThat(expressions)
                 .hasSizeGreaterThan(30)

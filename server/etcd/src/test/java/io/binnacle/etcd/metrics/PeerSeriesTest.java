@@ -2,11 +2,6 @@ package io.binnacle.etcd.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.SharedFolder;
-import java.io.IOException;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests the per-peer metric series. */
@@ -37,31 +32,6 @@ class PeerSeriesTest {
         series.snapshotReceived("ff", true, 1);
         series.snapshotRefused("UNKNOWN_SNAPSHOT_SENDER");
         return series;
-    }
-
-    @Test
-    void namesTypesLabelsAndBucketsAreEtcds() throws IOException {
-        String text = text(withAll());
-        TreeMap<String, String> types = new TreeMap<>();
-        text.lines()
-                .filter(line -> line.startsWith("# TYPE "))
-                .forEach(line -> types.put(line.split(" ", -1)[2], line.split(" ", -1)[3]));
-        Set<String> found = new HashSet<>();
-        for (String[] row : SharedFolder.table("conformance/metrics.tsv")) {
-            if (!types.containsKey(row[0])) continue;
-            found.add(row[0]);
-            assertThat(types.get(row[0])).as(row[0]).isEqualTo(row[1]);
-            for (String label : row[2].split(",", -1)) {
-                assertThat(text.lines()
-                                .filter(line -> line.startsWith(row[0] + "{") || line.startsWith(row[0] + "_sum{")))
-                        .as(row[0])
-                        .isNotEmpty()
-                        .allMatch(line -> line.contains(label + "=\""));
-            }
-            if (!row[1].equals("histogram")) continue;
-            for (String bound : row[4].split(",", -1)) assertThat(text).contains("le=\"" + bound + "\"");
-        }
-        assertThat(found).isEqualTo(types.keySet()).hasSize(15);
     }
 
     @Test
