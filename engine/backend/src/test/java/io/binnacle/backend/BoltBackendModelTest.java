@@ -102,18 +102,21 @@ class BoltBackendModelTest {
                 }
                 assertThat(Stores.contents(actual, bucket)).as("%s", bucket).isEqualTo(pairs);
             }
+            int hash = hash(expected, actual.bucketNames());
             for (int step : new int[] {1, 97, 1000})
-                assertThat(hash(actual, step)).isEqualTo(hash(expected));
+                assertThat(hash(actual, step)).isEqualTo(hash);
         }
     }
 
-    /** The file has no bucket for tests until something is written to it. */
-    private static int hash(BackendView model) {
+    /** The bucket for tests is made by its first write, so it may be empty or absent. */
+    private static int hash(BackendView model, List<Bytes> inFile) {
         int crc = 0;
         for (Bucket bucket : Bucket.byName()) {
-            List<Map.Entry<Bytes, Bytes>> pairs = Stores.contents(model, bucket);
-            if (bucket != Bucket.TEST || !pairs.isEmpty()) crc = Crc32c.update(crc, bucket.bucketName());
-            for (var pair : pairs) crc = Crc32c.update(Crc32c.update(crc, pair.getKey()), pair.getValue());
+            if (bucket == Bucket.TEST && !inFile.contains(bucket.bucketName())) continue;
+            crc = Crc32c.update(crc, bucket.bucketName());
+            for (var pair : Stores.contents(model, bucket)) {
+                crc = Crc32c.update(Crc32c.update(crc, pair.getKey()), pair.getValue());
+            }
         }
         return crc;
     }
