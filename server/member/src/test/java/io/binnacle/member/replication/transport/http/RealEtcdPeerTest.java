@@ -180,7 +180,7 @@ class RealEtcdPeerTest {
     void aRealLeaderCommitsThroughOurStreams(String version) throws Exception {
         try (Pair pair = new Pair(binaries(version))) {
             @Nullable Process put = null;
-            while (put == null || put.isAlive()) {
+            while (put == null || put.isAlive() || !heard.containsKey(MessageType.HEARTBEAT)) {
                 Message message = pair.next();
                 assertThat(pair.follow(message)).as("%s", message).isTrue();
                 if (put == null && heard.getOrDefault(MessageType.APP, 0) >= 3) put = pair.ctl("put", "k", "v");
