@@ -66,8 +66,8 @@ final class Database {
     }
 
     /** Reports a malformed page with its location, using the exit code of etcd's crash. */
-    static CommandFailure damaged(Invocation call, BoltException e) {
-        call.err().line("panic: " + e.getMessage());
+    static CommandFailure damaged(Invocation call, String finding) {
+        call.err().line("panic: " + finding);
         return CommandFailure.silent(CRASH_EXIT);
     }
 }

@@ -31,7 +31,7 @@ final class HashKv {
                 call, path, name, false, new UtlLog(new Output(java.io.OutputStream.nullOutputStream()), ""))) {
             call.err().flush();
         } catch (BoltException e) {
-            throw Database.damaged(call, e);
+            throw Database.damaged(call, String.valueOf(e.getMessage()));
         }
         HashAnswer answer = hash(path, name, call.flags().number("rev"));
         switch (answer) {

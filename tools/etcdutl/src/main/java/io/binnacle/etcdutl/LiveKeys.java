@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Counts the keys that exist after all changes. Stores 128 bits of each key's SHA-256, a fraction of the space the key
@@ -13,7 +12,7 @@ import java.security.NoSuchAlgorithmException;
 final class LiveKeys {
     private static final int SUM_BYTES = 32;
 
-    private final MessageDigest digest;
+    private final MessageDigest digest = SnapshotFile.sha256();
     private final byte[] sum = new byte[SUM_BYTES];
     private final ByteBuffer numbers = ByteBuffer.wrap(sum);
     /**
@@ -24,14 +23,6 @@ final class LiveKeys {
 
     private int known;
     private int live;
-
-    LiveKeys() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
-        }
-    }
 
     /** Records a put or a deletion of a key. */
     void change(Bytes key, boolean there) {

@@ -14,15 +14,13 @@ import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.RestoredMember;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.BiConsumer;
 
 /**
  * Turns a copied database into a new member's. The transactions and log lines follow etcd's, so that the resulting
  * files match.
  */
 final class RestoreSteps {
-    private interface Change {
-        void apply(BoltFile file, BoltWriter writer);
-    }
 
     private final Invocation call;
     private final UtlLog log;
@@ -81,16 +79,16 @@ final class RestoreSteps {
      * Commits the change and then an empty transaction, as etcd does here. The second commit only advances the
      * transaction id.
      */
-    private void twice(Change change) throws CommandFailure, InterruptedException {
+    private void twice(BiConsumer<BoltFile, BoltWriter> change) throws CommandFailure, InterruptedException {
         transaction(change);
         transaction((_, _) -> {});
     }
 
-    private void transaction(Change change) throws CommandFailure, InterruptedException {
+    private void transaction(BiConsumer<BoltFile, BoltWriter> change) throws CommandFailure, InterruptedException {
         try (BoltFile file = Database.open(call, db, db.toString(), false, log)) {
             BoltWriter writer = file.begin();
             try {
-                change.apply(file, writer);
+                change.accept(file, writer);
                 writer.commit();
             } finally {
                 writer.rollback();

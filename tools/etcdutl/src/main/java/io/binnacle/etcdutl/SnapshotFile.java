@@ -5,6 +5,8 @@ import io.binnacle.command.Invocation;
 import io.binnacle.command.ProgressBar;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
+import io.binnacle.io.OrderedTasks;
+import io.binnacle.io.WriteBehind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -66,8 +68,9 @@ final class SnapshotFile implements AutoCloseable {
         boolean compared = hasSum() && !skipSum;
         MessageDigest digest = sha256();
         try (DiskFile copy = disk.open(target, Disk.Open.CREATE_NEW);
-                EarlySync early = new EarlySync(disk.open(target, Disk.Open.WRITE));
-                BackgroundWorker sums = new BackgroundWorker("sum")) {
+                DiskFile synced = disk.open(target, Disk.Open.WRITE); // one DiskFile must not sync and write at once
+                WriteBehind syncs = new WriteBehind(synced::datasync, WriteBehind.LARGE_STEP_BYTES);
+                OrderedTasks<ByteBuffer> sums = new OrderedTasks<>("sum", 1)) {
             ByteBuffer piece = ByteBuffer.allocate(COPY_BYTES);
             ByteBuffer summed = ByteBuffer.allocate(COPY_BYTES);
             long content = contentBytes();
@@ -78,20 +81,22 @@ final class SnapshotFile implements AutoCloseable {
                 piece.flip();
                 if (compared) {
                     ByteBuffer bytes = piece.duplicate();
-                    sums.begin(() -> digest.update(bytes)); // also waits until the other buffer is free
+                    if (sums.pending() > 0) sums.next(); // the other buffer is then free
+                    sums.submit(() -> {
+                        digest.update(bytes);
+                        return bytes;
+                    });
                 }
                 copy.write(at, piece);
                 at += read;
                 progress.add(read);
-                early.grown(at);
+                syncs.wrote(read);
                 ByteBuffer next = summed;
                 summed = piece;
                 piece = next;
             }
-            if (compared) {
-                sums.await();
-                compare(digest.digest());
-            }
+            if (sums.pending() > 0) sums.next();
+            if (compared) compare(digest.digest());
             copy.sync();
         }
     }
@@ -112,7 +117,7 @@ final class SnapshotFile implements AutoCloseable {
         return text.toString();
     }
 
-    private static MessageDigest sha256() {
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

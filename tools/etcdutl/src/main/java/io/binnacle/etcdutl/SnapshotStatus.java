@@ -86,9 +86,7 @@ final class SnapshotStatus {
      * code is used.
      */
     private static CommandFailure damaged(Invocation call, String finding) {
-        if (finding.contains("out of order")) return integrity(List.of(finding));
-        call.err().line("panic: " + finding);
-        return CommandFailure.silent(2);
+        return finding.contains("out of order") ? integrity(List.of(finding)) : Database.damaged(call, finding);
     }
 
     private static CommandFailure integrity(List<String> findings) {
