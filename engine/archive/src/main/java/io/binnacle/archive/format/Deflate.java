@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.objects.BulkInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,7 +54,7 @@ final class Deflate {
         };
     }
 
-    private static final class Counted extends BlockInput {
+    private static final class Counted extends BulkInput {
         private final InputStream in;
         private long bytes;
 
@@ -62,7 +63,7 @@ final class Deflate {
         }
 
         @Override
-        int readSome(byte[] to, int offset, int length) throws IOException {
+        protected int readSome(byte[] to, int offset, int length) throws IOException {
             int read = in.read(to, offset, length);
             if (read > 0) bytes += read;
             return read;

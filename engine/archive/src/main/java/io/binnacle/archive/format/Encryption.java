@@ -1,6 +1,8 @@
 package io.binnacle.archive.format;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.objects.BulkInput;
+import io.binnacle.objects.BulkOutput;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,7 +96,7 @@ public final class Encryption {
         }
     }
 
-    private final class Sealer extends OutputStream {
+    private final class Sealer extends BulkOutput {
         private final OutputStream out;
         private final byte[] plain = new byte[CHUNK_BYTES];
         private final byte[] sealed = new byte[CHUNK_BYTES + TAG_BYTES];
@@ -106,19 +108,12 @@ public final class Encryption {
         }
 
         @Override
-        public void write(int one) throws IOException {
-            write(new byte[] {(byte) one}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] from, int offset, int length) throws IOException {
-            for (int done = 0; done < length; ) {
-                int count = Math.min(length - done, CHUNK_BYTES - filled);
-                System.arraycopy(from, offset + done, plain, filled, count);
-                filled += count;
-                done += count;
-                if (filled == CHUNK_BYTES) seal();
-            }
+        protected int writeSome(byte[] from, int offset, int length) throws IOException {
+            int count = Math.min(length, CHUNK_BYTES - filled);
+            System.arraycopy(from, offset, plain, filled, count);
+            filled += count;
+            if (filled == CHUNK_BYTES) seal();
+            return count;
         }
 
         private void seal() throws IOException {
@@ -134,7 +129,7 @@ public final class Encryption {
         }
     }
 
-    private final class Opener extends BlockInput {
+    private final class Opener extends BulkInput {
         private final InputStream in;
         private final byte[] plain = new byte[CHUNK_BYTES];
         private final byte[] sealed = new byte[CHUNK_BYTES + TAG_BYTES];
@@ -146,7 +141,7 @@ public final class Encryption {
         }
 
         @Override
-        int readSome(byte[] to, int offset, int length) throws IOException {
+        protected int readSome(byte[] to, int offset, int length) throws IOException {
             if (at == CHUNK_BYTES) {
                 int read = in.readNBytes(sealed, 0, sealed.length);
                 if (read < TAG_BYTES) throw new EOFException();

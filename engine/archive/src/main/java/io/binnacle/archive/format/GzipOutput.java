@@ -2,6 +2,7 @@ package io.binnacle.archive.format;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.io.OrderedTasks;
+import io.binnacle.objects.BulkOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,7 +17,7 @@ import java.util.zip.Deflater;
  * byte, so together they are one ordinary stream. The last piece is compressed by the caller, so a short stream costs
  * no thread. Not thread-safe.
  */
-final class GzipOutput extends OutputStream {
+final class GzipOutput extends BulkOutput {
     /** How far before its span a match may begin. With half as much, Kubernetes' objects take 4% more room. */
     private static final int WINDOW_BYTES = 8 << 10;
     /** With its window, a span fits zlib's buffer of 64 KB. Sliding that would take a fifth of the time. */
@@ -55,21 +56,14 @@ final class GzipOutput extends OutputStream {
     }
 
     @Override
-    public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
-    }
-
-    @Override
-    public void write(byte[] from, int offset, int length) throws IOException {
-        crc.update(from, offset, length);
-        bytes += length;
-        for (int done = 0; done < length; ) {
-            if (end == PIECE_BYTES) submit();
-            int count = Math.min(length - done, PIECE_BYTES - end);
-            System.arraycopy(from, offset + done, input, end, count);
-            end += count;
-            done += count;
-        }
+    protected int writeSome(byte[] from, int offset, int length) throws IOException {
+        if (end == PIECE_BYTES) submit();
+        int count = Math.min(length, PIECE_BYTES - end);
+        System.arraycopy(from, offset, input, end, count);
+        crc.update(from, offset, count);
+        bytes += count;
+        end += count;
+        return count;
     }
 
     private void submit() throws IOException {

@@ -1,11 +1,12 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.objects.BulkOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
 
 /** Counts and hashes what passes through. Closing it leaves the target open. */
-public final class HashedOutput extends OutputStream {
+public final class HashedOutput extends BulkOutput {
     private final OutputStream out;
     private final MessageDigest digest = Sha256.digest();
     private long bytes;
@@ -15,15 +16,11 @@ public final class HashedOutput extends OutputStream {
     }
 
     @Override
-    public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
-    }
-
-    @Override
-    public void write(byte[] from, int offset, int length) throws IOException {
+    protected int writeSome(byte[] from, int offset, int length) throws IOException {
         out.write(from, offset, length);
         digest.update(from, offset, length);
         bytes += length;
+        return length;
     }
 
     public long bytes() {

@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.objects.BulkInput;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,7 +88,7 @@ final class Lzw {
         }
     }
 
-    static final class Decoder extends BlockInput {
+    static final class Decoder extends BulkInput {
         private final InputStream in;
         private final int[] prefixes = new int[CODE_MAX + 1];
         private final byte[] lastBytes = new byte[CODE_MAX + 1];
@@ -107,7 +108,7 @@ final class Lzw {
         }
 
         @Override
-        int readSome(byte[] to, int offset, int length) throws IOException {
+        protected int readSome(byte[] to, int offset, int length) throws IOException {
             int done = 0;
             while (done < length && !ended) {
                 if (at == phrase.length) decode(code());

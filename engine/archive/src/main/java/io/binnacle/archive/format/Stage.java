@@ -2,6 +2,7 @@ package io.binnacle.archive.format;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.io.OrderedTasks;
+import io.binnacle.objects.BulkInput;
 import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a source on a thread of its own, a bounded number of blocks ahead of the one thread that reads this stream. The
  * first block is read by that one, so a short source costs no thread.
  */
-final class Stage extends BlockInput {
+final class Stage extends BulkInput {
     static final int BLOCK_BYTES = 128 << 10;
 
     /** Enough to go on while the end of the chain waits for a sync. */
@@ -43,7 +44,7 @@ final class Stage extends BlockInput {
     }
 
     @Override
-    int readSome(byte[] to, int offset, int length) throws IOException {
+    protected int readSome(byte[] to, int offset, int length) throws IOException {
         if (at == current.length() && (blocks == 0 || at == BLOCK_BYTES)) advance();
         if (at == current.length()) return -1;
         int count = Math.min(length, current.length() - at);

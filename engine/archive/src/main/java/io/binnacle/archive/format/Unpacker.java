@@ -1,5 +1,6 @@
 package io.binnacle.archive.format;
 
+import io.binnacle.objects.BulkInput;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -36,9 +37,9 @@ public final class Unpacker implements Closeable {
         this.name = name;
         this.expected = expected;
         this.source = source;
-        stored = new BlockInput() {
+        stored = new BulkInput() {
             @Override
-            int readSome(byte[] to, int offset, int length) throws IOException {
+            protected int readSome(byte[] to, int offset, int length) throws IOException {
                 int read = transfer(to, offset, length);
                 if (read > 0) progress.accept(read);
                 return read;
