@@ -61,31 +61,24 @@ public final class Database implements Closeable {
     private final Path path;
     private final BoltFile file;
     private final BoltSnapshot state;
-    private Consumer<String> notes = unused -> {};
+    private final Consumer<String> notes;
 
-    /** Takes ownership of the file. */
-    Database(Path path, BoltFile file) {
+    /** Takes ownership of the file. The listener is told how far a long pass over the records has come. */
+    Database(Path path, BoltFile file, Consumer<String> notes) {
         this.path = path;
         this.file = file;
         this.state = file.snapshot();
+        this.notes = notes;
     }
 
     /** Opens a database or snapshot file that no member is using. A snapshot's checksum is not verified. */
     public static Database open(Path path) throws IOException {
-        return new Database(path, BoltAccess.open(path, BoltOptions.defaults().withReadOnly(true)));
+        return new Database(path, BoltAccess.open(path, BoltOptions.defaults().withReadOnly(true)), unused -> {});
     }
 
-    /** The same, with the listener of {@link #reportTo}, which also hears of the opening. */
+    /** The same, with a listener for the progress of the opening and of long passes over the records. */
     public static Database open(Path path, Consumer<String> notes) throws IOException {
-        Database database =
-                new Database(path, BoltAccess.open(path, BoltOptions.defaults().withReadOnly(true), notes));
-        database.reportTo(notes);
-        return database;
-    }
-
-    /** Sets who is told how far a long pass over the records has come. Call before any other use. */
-    public void reportTo(Consumer<String> listener) {
-        notes = listener;
+        return new Database(path, BoltAccess.open(path, BoltOptions.defaults().withReadOnly(true), notes), notes);
     }
 
     public DatabaseFacts facts() throws IOException {

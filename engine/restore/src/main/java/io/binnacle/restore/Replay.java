@@ -39,6 +39,7 @@ public final class Replay implements Closeable {
     private final Path path;
     private final BoltFile file;
     private final Batches batches;
+    private final Consumer<String> notes;
     private long compactRevision;
     private long confirmed;
     /** The revision of the batch's latest change; 0 between batches. */
@@ -47,25 +48,22 @@ public final class Replay implements Closeable {
     private long sub;
     private boolean finished;
 
-    private Replay(Path path, BoltFile file) {
+    private Replay(Path path, BoltFile file, Consumer<String> notes) {
         this.path = path;
         this.file = file;
         this.batches = new Batches(file);
+        this.notes = notes;
     }
 
     /**
      * Opens a snapshot's file, or one that an earlier replay left.
      *
      * @param durable whether the file must survive a power failure
+     * @param notes is told how far a long pass has come, here and in the result of {@link #finish}
      */
-    public static Replay open(Path path, boolean durable) throws IOException {
-        return open(path, durable, unused -> {});
-    }
-
-    /** The same, with a listener for the progress of the walk over its pages. */
     public static Replay open(Path path, boolean durable, Consumer<String> notes) throws IOException {
         Replay replay =
-                new Replay(path, BoltAccess.open(path, BoltOptions.defaults().withNoSync(!durable), notes));
+                new Replay(path, BoltAccess.open(path, BoltOptions.defaults().withNoSync(!durable), notes), notes);
         try {
             BoltAccess.run(path, replay::resume);
             return replay;
@@ -156,7 +154,7 @@ public final class Replay implements Closeable {
         discard();
         batches.close();
         finished = true;
-        return new Database(path, file);
+        return new Database(path, file, notes);
     }
 
     /** Saves the progress, unless the file was handed over. */

@@ -111,6 +111,15 @@ final class History implements LeaseBook {
         return path;
     }
 
+    /** A file with these puts replayed into it. */
+    static Database replayed(Path file, KeyValue... puts) throws IOException {
+        try (Replay replay = Replay.open(file, false, unused -> {})) {
+            for (KeyValue put : puts) replay.add(false, put);
+            replay.confirm();
+            return replay.finish();
+        }
+    }
+
     /** What a member answers that starts on this file. */
     static HashAnswer.Hash hash(Path path) throws IOException, InterruptedException {
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, unused -> {});

@@ -1,5 +1,6 @@
 package io.binnacle.restore;
 
+import static io.binnacle.restore.History.replayed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,7 +50,7 @@ final class ReplayTest {
             history.snapshot(base);
             history.growTo(50);
             for (long reached = 20; reached < 50; ) reached = replaySome(history, random);
-            try (Replay replay = Replay.open(base, false);
+            try (Replay replay = Replay.open(base, false, unused -> {});
                     Database database = replay.finish()) {
                 long compacted = database.facts().compactRevision();
                 for (long revision = 2; revision <= 50; revision++) {
@@ -63,7 +64,7 @@ final class ReplayTest {
 
     /** Adds a batch that overlaps, and sometimes stops before confirming it. */
     private long replaySome(History history, Random random) throws IOException {
-        try (Replay replay = Replay.open(base, false)) {
+        try (Replay replay = Replay.open(base, false, unused -> {})) {
             long last = Math.min(50, replay.revision() + random.nextInt(9));
             for (long revision = replay.revision() + 1 - random.nextInt(5); revision <= last; revision++) {
                 for (History.Change change : history.at(revision).changes()) replay.add(change.delete(), change.pair());
@@ -89,7 +90,7 @@ final class ReplayTest {
 
     @Test
     void unconfirmedChangesThatReachedTheFileAreGoneAfterAKill() throws IOException {
-        try (Replay replay = Replay.open(base, false)) {
+        try (Replay replay = Replay.open(base, false, unused -> {})) {
             replay.add(false, put("good", 2, 0));
             replay.confirm();
             // Fills two transactions. The second waits for the first, and is on its way during the copy.
@@ -194,14 +195,6 @@ final class ReplayTest {
 
     private Rewrite.Result rewrite(Database database, Rewrite.Goal goal) throws IOException {
         return Rewrite.write(database, goal, null, target, unused -> {});
-    }
-
-    private static Database replayed(Path file, KeyValue... puts) throws IOException {
-        try (Replay replay = Replay.open(file, false)) {
-            for (KeyValue put : puts) replay.add(false, put);
-            replay.confirm();
-            return replay.finish();
-        }
     }
 
     private static KeyValue put(String key, long revision, long lease) {

@@ -93,11 +93,7 @@ final class ReuseTest {
 
     private Database replayed(KeyValue... puts) throws IOException {
         Loan.recall(base);
-        try (Replay replay = Replay.open(base, false)) {
-            for (KeyValue put : puts) replay.add(false, put);
-            replay.confirm();
-            return replay.finish();
-        }
+        return History.replayed(base, puts);
     }
 
     /** Asserts that the result is that of a copy, and returns whether it is the replay's file. */

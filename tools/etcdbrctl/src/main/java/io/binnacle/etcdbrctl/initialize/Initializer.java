@@ -92,7 +92,7 @@ public final class Initializer {
     private final OwnMembership membership;
     private final BackupMetrics metrics;
     private final Log log;
-    private volatile RestoreProgress progress = new RestoreProgress();
+    private volatile RestoreProgress progress = new RestoreProgress(_ -> {});
 
     /** The cluster id in the member's log when the run began; 0 if unknown. */
     private long clusterOfLog;

@@ -23,7 +23,6 @@ import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
 import io.binnacle.toolkit.restore.RestorePoint;
-import io.binnacle.toolkit.restore.RestoreProgress;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
@@ -153,9 +152,7 @@ public final class CompactCommand {
 
     private DatabaseFacts fold(Plan plan, Scratch scratch, Path database) throws IOException {
         PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), true, true);
-        try (Replayed past = new PlanReplayer(
-                        archive, scratch.path(), mode, RestoreProgress.logged(log::info), log::warn)
-                .reach(moment, plan)) {
+        try (Replayed past = new PlanReplayer(archive, scratch.path(), mode, log).reach(moment, plan)) {
             // Afterwards the history that the cluster hashed is gone, and a wrong base could never be found out.
             Verification.Result verdict = Verification.judge(past.plan(), past.database(), scratch.path());
             if (!verdict.sound()) throw new IOException(verdict.failure());

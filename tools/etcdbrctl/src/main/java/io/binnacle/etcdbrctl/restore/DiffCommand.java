@@ -19,7 +19,6 @@ import io.binnacle.toolkit.restore.LivePairs;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
 import io.binnacle.toolkit.restore.RestorePoint;
-import io.binnacle.toolkit.restore.RestoreProgress;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
@@ -126,12 +125,7 @@ public final class DiffCommand {
     }
 
     private PlanReplayer replayer(Path directory) {
-        return new PlanReplayer(
-                archive,
-                directory,
-                PlanReplayer.Mode.LOOK,
-                RestoreProgress.logged(Log.of(call)::info),
-                Log.of(call)::warn);
+        return new PlanReplayer(archive, directory, PlanReplayer.Mode.LOOK, Log.of(call));
     }
 
     private void print(OrderedPairs from, OrderedPairs to) throws IOException, CommandFailure {

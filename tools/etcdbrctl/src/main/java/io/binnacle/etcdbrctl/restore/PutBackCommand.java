@@ -33,7 +33,6 @@ import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.PutBack;
 import io.binnacle.toolkit.restore.Replayed;
 import io.binnacle.toolkit.restore.RestorePoint;
-import io.binnacle.toolkit.restore.RestoreProgress;
 import io.binnacle.toolkit.restore.Revisions;
 import io.binnacle.toolkit.restore.Safeguards;
 import io.binnacle.toolkit.store.ArchiveFlags;
@@ -137,8 +136,7 @@ public final class PutBackCommand {
                     : new RestorePoint(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
             // To delete the newer keys means the whole moment before the deletion.
             ArchivedDeletion undone = given(Consent.DELETE_NEWER) ? null : deletion;
-            try (Replayed past = new PlanReplayer(
-                                    archive, scratch.path(), mode, RestoreProgress.logged(log::info), log::warn)
+            try (Replayed past = new PlanReplayer(archive, scratch.path(), mode, log)
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
                     PutBack writes = new PutBack(safeguards(past, undone), UnaryOperator.identity(), scratch.path())) {
                 if (!from.beforeChangeOf().isEmpty()) search.checkLastChange(from.beforeChangeOf(), past);

@@ -17,7 +17,6 @@ import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.RestorePoint;
-import io.binnacle.toolkit.restore.RestoreProgress;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
@@ -80,8 +79,7 @@ public final class VerifyCommand {
         damaged.forEach((item, why) -> (superseded.test(item) ? past : faults).add(why));
         past.removeAll(faults);
         try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
-            PlanReplayer replayer = new PlanReplayer(
-                    archive, scratch.path(), PlanReplayer.Mode.LOOK, RestoreProgress.logged(log::info), log::warn);
+            PlanReplayer replayer = new PlanReplayer(archive, scratch.path(), PlanReplayer.Mode.LOOK, log);
             Plan plan = replayer.locate(moment, moment.planTarget(archive));
             plan.warnings().forEach(log::warn);
             summary.put("timeline", plan.timeline())

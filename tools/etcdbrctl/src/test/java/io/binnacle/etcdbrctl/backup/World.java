@@ -256,7 +256,7 @@ final class World implements Closeable {
         Path file = temp.resolve("restored.db");
         Files.deleteIfExists(file);
         archive.reader().readBase(plan.base(), file, false, _ -> {});
-        try (Replay replay = Replay.open(file, false)) {
+        try (Replay replay = Replay.open(file, false, _ -> {})) {
             for (Item delta : plan.deltas()) {
                 try (DeltaReader reader = archive.reader().openDelta(delta)) {
                     for (Change change; (change = reader.next()) != null; ) replay.add(change.delete(), change.pair());

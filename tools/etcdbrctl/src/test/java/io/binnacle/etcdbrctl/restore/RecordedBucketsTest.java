@@ -10,12 +10,12 @@ import io.binnacle.archive.catalog.Target;
 import io.binnacle.base.Check;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
+import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
-import io.binnacle.toolkit.restore.RestoreProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,8 +124,7 @@ final class RecordedBucketsTest {
     /** One replay serves all revisions back to its base. */
     private static void checkHistory(Site site, JsonNode facts) throws IOException {
         Archive archive = site.archive();
-        PlanReplayer replayer =
-                new PlanReplayer(archive, site.root, PlanReplayer.Mode.LOOK, new RestoreProgress(), _ -> {});
+        PlanReplayer replayer = new PlanReplayer(archive, site.root, PlanReplayer.Mode.LOOK, Invocations.NO_LOG);
         TreeSet<Long> revisions = new TreeSet<>();
         facts.path("hashKV").fieldNames().forEachRemaining(name -> revisions.add(Long.valueOf(name)));
         while (!revisions.isEmpty()) {

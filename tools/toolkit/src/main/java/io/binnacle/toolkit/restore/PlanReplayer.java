@@ -14,7 +14,6 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.GradualOutput;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.io.WriteBehind;
-import io.binnacle.restore.Database;
 import io.binnacle.restore.Loan;
 import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.restore.Replay;
@@ -66,6 +65,11 @@ public final class PlanReplayer {
     private final RestoreProgress progress;
     private final Consumer<String> warnings;
     private final Disk disk = new SystemDisk();
+
+    /** A replayer that writes its progress and its warnings to a log. */
+    public PlanReplayer(Archive archive, Path directory, Mode mode, Log log) {
+        this(archive, directory, mode, RestoreProgress.logged(log::info), log::warn);
+    }
 
     public PlanReplayer(
             Archive archive, Path directory, Mode mode, RestoreProgress progress, Consumer<String> warnings) {
@@ -132,10 +136,9 @@ public final class PlanReplayer {
                 if (replay.revision() < plan.revision()) {
                     throw new DamagedObject(plan.base().path(), "it ends at revision " + replay.revision(), null);
                 }
-                Database database = replay.finish();
-                database.reportTo(progress::note);
+
                 // A base of etcd-backup-restore may hold more than its name says.
-                return new Replayed(plan, latest ? replay.revision() : plan.revision(), time, database);
+                return new Replayed(plan, latest ? replay.revision() : plan.revision(), time, replay.finish());
             }
         }
     }

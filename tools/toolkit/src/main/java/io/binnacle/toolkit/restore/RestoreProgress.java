@@ -39,11 +39,6 @@ public final class RestoreProgress {
     private long revision;
     private long targetRevision;
 
-    /** Progress that is only polled. */
-    public RestoreProgress() {
-        this(_ -> {});
-    }
-
     /** The listener is called on the restoring thread after each step, however small. */
     public RestoreProgress(Consumer<RestoreProgress> listener) {
         this(listener, _ -> {});
