@@ -22,8 +22,6 @@ import io.binnacle.etcdbrctl.sidecar.ServerCommand;
 import io.binnacle.etcdbrctl.snapshot.SnapshotCommand;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.OutputFormat;
-import java.util.ArrayList;
-import java.util.List;
 
 /** The commands of etcdbrctl. */
 final class CommandTable {
@@ -37,36 +35,27 @@ final class CommandTable {
                 .takingDays()
                 .persistentFlags(Log.FLAG, OutputFormat.FLAG)
                 .runs(CommandTable::version)
-                .children(commands().toArray(Command[]::new));
-    }
-
-    private static List<Command> commands() {
-        List<Command> commands = new ArrayList<>();
-        // Backing up
-        commands.add(SnapshotCommand.command());
-
-        // Restoring
-        commands.add(LogCommand.command());
-        commands.add(RestoreCommand.command());
-        commands.add(PutBackCommand.command());
-        commands.add(DiffCommand.command());
-        commands.add(VerifyCommand.command());
-        commands.add(CompactCommand.command());
-
-        // Looking after a store
-        commands.add(ListCommand.command());
-        commands.add(ShowCommand.command());
-        commands.add(StatusCommand.command());
-        commands.add(PruneCommand.command());
-        commands.add(CopyCommand.command());
-        commands.add(AcceptCommand.command());
-
-        // Running beside a member
-        commands.add(ServerCommand.command());
-        commands.add(InitializeCommand.command());
-
-        commands.add(completion());
-        return commands;
+                .children(
+                        // Backing up
+                        SnapshotCommand.command(),
+                        // Restoring
+                        LogCommand.command(),
+                        RestoreCommand.command(),
+                        PutBackCommand.command(),
+                        DiffCommand.command(),
+                        VerifyCommand.command(),
+                        CompactCommand.command(),
+                        // Looking after a store
+                        ListCommand.command(),
+                        ShowCommand.command(),
+                        StatusCommand.command(),
+                        PruneCommand.command(),
+                        CopyCommand.command(),
+                        AcceptCommand.command(),
+                        // Running beside a member
+                        ServerCommand.command(),
+                        InitializeCommand.command(),
+                        completion());
     }
 
     private static void version(Invocation call) {

@@ -3,6 +3,7 @@ package io.binnacle.prove.backup;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.format.Codec;
 import io.binnacle.archive.format.Keyring;
+import io.binnacle.archive.journal.Item;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
@@ -11,7 +12,6 @@ import io.binnacle.command.Program;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.schedule.SystemScheduler;
 import io.binnacle.etcdbrctl.snapshot.BackupFlags;
@@ -58,12 +58,12 @@ final class EmbeddedWriter implements Closeable {
         backup = backups.start(event -> {
             events.add(event);
             if (event instanceof BackupEvent.Saved saved) {
-                folder.acknowledged().add(saved.object().name());
+                folder.acknowledged().add(saved.object().path());
             }
         });
     }
 
-    StoredSnapshot full(boolean isFinal) throws IOException, InterruptedException {
+    Item full(boolean isFinal) throws IOException, InterruptedException {
         return backup.full(isFinal, "it was requested");
     }
 

@@ -3,11 +3,11 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.archive.journal.Item;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
-import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.Directories;
@@ -189,9 +189,9 @@ final class WriterIT {
     void aFinalBaseIsTakenOnceAndTheNextWriterTakesAnother() throws Exception {
         try (EmbeddedWriter writer = new EmbeddedWriter(folder, address)) {
             long revision = history.steps(1).revision();
-            StoredSnapshot base = writer.full(true);
-            assertThat(base.name()).endsWith(".final");
-            assertThat(base.lastRevision()).isEqualTo(revision);
+            Item base = writer.full(true);
+            assertThat(base.path()).endsWith(".final");
+            assertThat(base.last()).isEqualTo(revision);
             assertThat(writer.full(true)).isEqualTo(base);
             assertThat(writer.backup().delta()).isNull();
         }
@@ -268,7 +268,8 @@ final class WriterIT {
             assertThatThrownBy(writer.backup()::delta).hasMessageContaining("connection refused");
             wipe();
             writer.store().heal();
-            writer.await(BackupEvent.Saved.class, saved -> !saved.object().full());
+            writer.await(
+                    BackupEvent.Saved.class, saved -> !saved.object().name().base());
             folder.requireRestores(last, "--latest");
         }
     }

@@ -72,10 +72,8 @@ final class Audit implements Routine.Step {
             Item base = timeline.bases().getLast();
             Fact.Verified verdict = catalog.lastVerdict();
             context.report(new BackupEvent.Surveyed(
-                    StoredSnapshot.of(base),
-                    timeline.deltasAfter(base.last()).stream()
-                            .map(StoredSnapshot::of)
-                            .toList(),
+                    base,
+                    timeline.deltasAfter(base.last()),
                     catalog.storedBytes(),
                     verdict != null && verdict.passed() ? verdict.time() : null));
             // A base that awaits its verification may be the cure already.

@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.journal.Item;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,7 +77,7 @@ public final class Backup implements AutoCloseable {
      *
      * @param reason for the log
      */
-    public StoredSnapshot full(boolean isFinal, String reason) throws IOException, InterruptedException {
+    public Item full(boolean isFinal, String reason) throws IOException, InterruptedException {
         delta();
         return bases.request(isFinal, reason, REQUEST_MAX);
     }
@@ -84,7 +85,7 @@ public final class Backup implements AutoCloseable {
     /**
      * Returns once all that the cluster has acknowledged is stored: with the last delta, or null if none was needed.
      */
-    public @Nullable StoredSnapshot delta() throws IOException, InterruptedException {
+    public @Nullable Item delta() throws IOException, InterruptedException {
         return following == null ? null : wakeups.flushes().await(REQUEST_MAX);
     }
 

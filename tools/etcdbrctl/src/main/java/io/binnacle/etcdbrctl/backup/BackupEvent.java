@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.journal.Item;
 import io.binnacle.base.text.HumanBytes;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +37,7 @@ public sealed interface BackupEvent {
     }
 
     /** An object and its record are durable. */
-    record Saved(StoredSnapshot object, long nanos) implements BackupEvent {}
+    record Saved(Item object, long nanos) implements BackupEvent {}
 
     /** Sent each period in which the cluster responds, even while the store does not. */
     record Observed(long clusterRevision, long storedRevision) implements BackupEvent {}
@@ -53,8 +54,8 @@ public sealed interface BackupEvent {
      * @param verified when the last verification passed; null if it failed or there was none
      */
     record Surveyed(
-            StoredSnapshot base,
-            List<StoredSnapshot> deltas,
+            Item base,
+            List<Item> deltas,
             long storedBytes,
             @Nullable Instant verified) implements BackupEvent {}
 
@@ -88,12 +89,12 @@ public sealed interface BackupEvent {
             case Following watch -> "following " + watch.endpoint + " after revision " + watch.revision;
             case BaseNeeded need -> "taking a full snapshot: " + need.reason;
             case Saved saved ->
-                "saved " + saved.object.name() + " (" + HumanBytes.format(saved.object.storedBytes()) + ")";
+                "saved " + saved.object.path() + " (" + HumanBytes.format(saved.object.storedBytes()) + ")";
             case Observed observed ->
                 "the cluster is at revision " + observed.clusterRevision + ", the backup at " + observed.storedRevision;
             case Fresh fresh -> "the backup is complete as of " + fresh.asOf + ", at revision " + fresh.revision;
             case Surveyed survey ->
-                "the newest full snapshot is " + survey.base.name() + "; deltas after it: " + survey.deltas.size();
+                "the newest full snapshot is " + survey.base.path() + "; deltas after it: " + survey.deltas.size();
             case Audited audit ->
                 "the newest state in the store " + (audit.restorable ? "can" : "cannot") + " be restored";
             case Warning warning -> warning.text;

@@ -40,7 +40,7 @@ final class Bases implements Routine.Step {
     }
 
     /** Has a base taken and waits for it; for any thread. */
-    StoredSnapshot request(boolean isFinal, String reason, Duration most) throws IOException, InterruptedException {
+    Item request(boolean isFinal, String reason, Duration most) throws IOException, InterruptedException {
         requestReason = reason;
         return Check.present((isFinal ? finals : ordinary).await(most));
     }
@@ -58,7 +58,7 @@ final class Bases implements Routine.Step {
         long ticket = requests.open();
         if (ticket == 0) return withMember(this::takeIfDue);
         try {
-            requests.stored(StoredSnapshot.of(withMember(member -> takeRequested(member, requestReason, isFinal))));
+            requests.stored(withMember(member -> takeRequested(member, requestReason, isFinal)));
             requests.serve(ticket);
             return Instant.EPOCH;
         } catch (IOException e) {

@@ -112,9 +112,7 @@ record Context(
     }
 
     /** Reports an object whose making began at this {@link #nanoTime}. */
-    StoredSnapshot saved(Item item, long beganNanos) {
-        StoredSnapshot stored = StoredSnapshot.of(item);
-        report(new BackupEvent.Saved(stored, nanoTime() - beganNanos));
-        return stored;
+    void saved(Item item, long beganNanos) {
+        report(new BackupEvent.Saved(item, nanoTime() - beganNanos));
     }
 }

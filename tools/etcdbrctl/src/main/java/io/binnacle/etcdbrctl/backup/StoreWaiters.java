@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.journal.Item;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
 import java.io.IOException;
@@ -17,7 +18,7 @@ final class StoreWaiters {
     private long served;
     private long refused;
     private String refusal = "";
-    private @Nullable StoredSnapshot newest;
+    private @Nullable Item newest;
     private long objects;
 
     StoreWaiters(Scheduler scheduler, Runnable wake) {
@@ -26,7 +27,7 @@ final class StoreWaiters {
     }
 
     /** Draws a ticket and waits. Returns the newest object that was stored meanwhile, or null. */
-    synchronized @Nullable StoredSnapshot await(Duration most) throws IOException, InterruptedException {
+    synchronized @Nullable Item await(Duration most) throws IOException, InterruptedException {
         long ticket = ++drawn;
         long objectsBefore = objects;
         wake.run();
@@ -42,7 +43,7 @@ final class StoreWaiters {
         return drawn > Math.max(served, refused) ? drawn : 0;
     }
 
-    synchronized void stored(StoredSnapshot object) {
+    synchronized void stored(Item object) {
         newest = object;
         objects++;
     }

@@ -109,8 +109,10 @@ final class Uploader {
         } else if (!archive.idle(timeline, clusterId, batch.revision(), batch.seen())) {
             return false;
         }
-        if (item != null) wakeups.flushes().stored(context.saved(item, began));
-        return item != null;
+        if (item == null) return false;
+        context.saved(item, began);
+        wakeups.flushes().stored(item);
+        return true;
     }
 
     private boolean worthRecording(Batch idle) {

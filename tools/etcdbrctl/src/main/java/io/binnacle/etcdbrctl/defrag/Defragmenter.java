@@ -15,6 +15,7 @@ import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
 import io.binnacle.etcdbrctl.schedule.Schedule;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class Defragmenter {
      * @param responsible whether a round that is due is this process's job; a round that has begun is finished
      * @param afterwards runs after each complete round
      */
-    public Worker start(BooleanSupplier responsible, Worker.Step afterwards) {
+    public Worker start(BooleanSupplier responsible, Scheduler.Work afterwards) {
         return new Worker("defragmenter", monitor, () -> {
             Instant due = schedule.next(Instant.now());
             for (Instant now = Instant.now(); now.isBefore(due); now = Instant.now()) {

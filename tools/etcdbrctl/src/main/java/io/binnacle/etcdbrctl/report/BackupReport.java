@@ -1,9 +1,9 @@
 package io.binnacle.etcdbrctl.report;
 
+import io.binnacle.archive.journal.Item;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.Readiness;
-import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +52,12 @@ public final class BackupReport implements BackupListener {
             case BackupEvent.BaseNeeded base when base.unexpected() -> monitor.failed(Failure.GAP, event.message());
             case BackupEvent.Warning _ -> monitor.log().warn(event.message());
             case BackupEvent.Saved saved
-            when saved.object().full() -> {
+            when saved.object().name().base() -> {
                 monitor.log().info(event.message());
                 // Scripts that were written for etcd-backup-restore look for these words.
                 monitor.log()
                         .info("Successfully saved full snapshot at: " + location.replaceFirst("/?$", "/")
-                                + saved.object().name());
+                                + saved.object().path());
             }
             case BackupEvent.Observed _, BackupEvent.Fresh _, BackupEvent.Surveyed _, BackupEvent.Audited _ ->
                 monitor.log().debug(event.message());
@@ -90,15 +90,15 @@ public final class BackupReport implements BackupListener {
         }
     }
 
-    private void saved(StoredSnapshot object, long nanos) {
+    private void saved(Item object, long nanos) {
         newest(object);
         metrics.took(Metric.SNAPSHOT_DURATION_SECONDS, nanos, true, kindOf(object));
         metrics.add(Metric.SNAPSHOT_RAW_BYTES_TOTAL, object.rawBytes(), kindOf(object));
         metrics.add(Metric.SNAPSHOT_STORED_BYTES_TOTAL, object.storedBytes(), kindOf(object));
         metrics.add(Metric.SNAPSTORE_SIZE_BYTES, object.storedBytes());
-        if (object.full()) {
+        if (object.name().base()) {
             metrics.set(Metric.SNAPSTORE_LATEST_DELTAS_TOTAL, 0);
-        } else if (object.lastRevision() > baseRevision) {
+        } else if (object.last() > baseRevision) {
             metrics.add(Metric.SNAPSTORE_LATEST_DELTAS_TOTAL, 1);
         }
     }
@@ -109,7 +109,7 @@ public final class BackupReport implements BackupListener {
         if (!survey.deltas().isEmpty()) newest(survey.deltas().getLast());
         metrics.set(Metric.SNAPSTORE_LATEST_DELTAS_TOTAL, survey.deltas().size());
         metrics.set(Metric.SNAPSTORE_SIZE_BYTES, survey.storedBytes());
-        metrics.storedAtLeastUpTo(survey.base().created());
+        metrics.storedAtLeastUpTo(survey.base().name().created());
         // A new pass counts whoever made it, but an old one must not hide that later attempts have failed.
         Instant passed = survey.verified();
         if (passed != null && !passed.equals(verified)) {
@@ -119,11 +119,11 @@ public final class BackupReport implements BackupListener {
         }
     }
 
-    private void newest(StoredSnapshot object) {
-        if (object.full()) baseRevision = object.lastRevision();
-        storedRevision = Math.max(storedRevision, object.lastRevision());
-        metrics.set(Metric.SNAPSHOT_LATEST_REVISION, object.lastRevision(), kindOf(object));
-        metrics.set(Metric.SNAPSHOT_LATEST_TIMESTAMP, object.created().getEpochSecond(), kindOf(object));
+    private void newest(Item object) {
+        if (object.name().base()) baseRevision = object.last();
+        storedRevision = Math.max(storedRevision, object.last());
+        metrics.set(Metric.SNAPSHOT_LATEST_REVISION, object.last(), kindOf(object));
+        metrics.set(Metric.SNAPSHOT_LATEST_TIMESTAMP, object.name().created().getEpochSecond(), kindOf(object));
     }
 
     private void failed(BackupEvent.Failed failed) {
@@ -136,8 +136,8 @@ public final class BackupReport implements BackupListener {
         }
     }
 
-    private static String kindOf(StoredSnapshot object) {
-        return object.full() ? FULL : DELTA;
+    private static String kindOf(Item object) {
+        return object.name().base() ? FULL : DELTA;
     }
 
     private static Failure classOf(BackupEvent.Duty duty) {

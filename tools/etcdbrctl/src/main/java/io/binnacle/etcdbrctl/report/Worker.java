@@ -1,16 +1,12 @@
 package io.binnacle.etcdbrctl.report;
 
 import io.binnacle.base.Threads;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 import io.binnacle.toolkit.cli.Log;
 import java.time.Duration;
 
 /** A thread that works until it is closed. If a bug ends it, the command ends too. */
 public final class Worker implements AutoCloseable {
-    /** One piece of work, including the wait before or after it. */
-    @FunctionalInterface
-    public interface Step {
-        void run() throws InterruptedException;
-    }
 
     private static final Duration STOP_TIME_MAX = Duration.ofMinutes(1);
 
@@ -18,8 +14,8 @@ public final class Worker implements AutoCloseable {
     private final Log log;
     private volatile boolean closed;
 
-    /** Starts a thread that repeats a step. */
-    public Worker(String name, Monitor monitor, Step step) {
+    /** Starts a thread that repeats a step, which includes the wait before or after its work. */
+    public Worker(String name, Monitor monitor, Scheduler.Work step) {
         log = monitor.log();
         thread = Threads.platform(name, monitor::crashed).daemon().start(() -> {
             try {

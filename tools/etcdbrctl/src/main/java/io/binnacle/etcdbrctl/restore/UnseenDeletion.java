@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.format.Change;
 import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.archive.history.Scope;
@@ -40,7 +41,7 @@ final class UnseenDeletion {
         listed = new DeletedKeys(keys -> later.changes().stream()
                 .filter(change -> change.pair().modRevision() >= first && DeletedKeys.ends(kind(change)))
                 .forEach(change -> keys.accept(change.pair().key())));
-        for (LaterChanges.Change change : later.changes()) {
+        for (Change change : later.changes()) {
             KeyValue pair = change.pair();
             boolean isObject = decoder.key(pair.key()) != null;
             listed.follow(kind(change), pair, isObject);
@@ -52,7 +53,7 @@ final class UnseenDeletion {
     private long namespaceMark() {
         long mark = 0;
         boolean marked = false;
-        for (LaterChanges.Change change : later.changes()) {
+        for (Change change : later.changes()) {
             if (!isTheNamespace(change.pair())) continue;
             boolean marks = kind(change) == ChangeLogEntry.Kind.TERMINATING;
             if (marks && !marked) mark = change.pair().modRevision();
@@ -61,7 +62,7 @@ final class UnseenDeletion {
         return mark;
     }
 
-    private ChangeLogEntry.Kind kind(LaterChanges.Change change) {
+    private ChangeLogEntry.Kind kind(Change change) {
         if (change.delete()) return ChangeLogEntry.Kind.DELETED;
         return isMarked(change.pair()) ? ChangeLogEntry.Kind.TERMINATING : ChangeLogEntry.Kind.UPDATED;
     }

@@ -1,13 +1,13 @@
 package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.archive.journal.Item;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
-import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
 import io.binnacle.etcdbrctl.kubernetes.MemberLease;
 import io.binnacle.etcdbrctl.kubernetes.SnapshotLeases;
@@ -42,13 +42,13 @@ final class LeaseRenewal implements BackupListener {
     private final @Nullable MemberLease member;
     private final boolean peerTls;
     private final long heartbeatNanos;
-    private final AtomicReference<@Nullable StoredSnapshot> base = new AtomicReference<>();
+    private final AtomicReference<@Nullable Item> base = new AtomicReference<>();
     private final AtomicReference<BackupEvent.@Nullable Fresh> fresh = new AtomicReference<>();
     private final BlockingQueue<BackupEvent> news = new ArrayBlockingQueue<>(1);
 
     // Owned by the renewing thread.
     private long heartbeatDue = System.nanoTime();
-    private @Nullable StoredSnapshot renewedBase;
+    private @Nullable Item renewedBase;
 
     LeaseRenewal(Invocation call, EtcdConfig config, Monitor monitor) throws CommandFailure, IOException {
         this.monitor = monitor;
@@ -87,10 +87,10 @@ final class LeaseRenewal implements BackupListener {
     }
 
     private void renew(SnapshotLeases leases) throws InterruptedException {
-        StoredSnapshot full = base.get();
+        Item full = base.get();
         if (full != null
                 && !full.equals(renewedBase)
-                && renewed(() -> leases.renewFull(full.lastRevision(), full.created()))) {
+                && renewed(() -> leases.renewFull(full.last(), full.name().created()))) {
             renewedBase = full;
         }
         BackupEvent.Fresh delta = fresh.getAndSet(null); // the next period brings another

@@ -4,17 +4,14 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Item;
-import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.web.Request;
 import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -92,19 +89,16 @@ final class SnapshotPaths {
     }
 
     private static JsonObject listed(ObjectName name, String location) {
-        return json(
-                name,
-                name.created(),
-                location + name.folder().substring(0, name.folder().indexOf('/') + 1));
+        return json(name, location + name.folder().substring(0, name.folder().indexOf('/') + 1));
     }
 
-    private static @Nullable JsonObject json(@Nullable StoredSnapshot stored) {
-        return stored == null ? null : json(Check.present(ObjectName.parse(stored.name())), stored.created(), "");
+    private static @Nullable JsonObject json(@Nullable Item stored) {
+        return stored == null ? null : json(stored.name(), "");
     }
 
-    private static JsonObject json(ObjectName name, Instant created, String prefix) {
+    private static JsonObject json(ObjectName name, String prefix) {
         return new JsonObject()
-                .put("createdOn", created.toString())
+                .put("createdOn", name.created().toString())
                 .put("immutabilityExpriyTime", "0001-01-01T00:00:00Z") // clients expect this spelling
                 .put("versionID", (JsonObject) null)
                 .put("kind", name.kind())

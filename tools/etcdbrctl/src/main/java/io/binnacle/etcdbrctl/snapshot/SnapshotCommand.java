@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.snapshot;
 
+import io.binnacle.archive.journal.Item;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -10,7 +11,6 @@ import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.BackupSettings;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
 import io.binnacle.etcdbrctl.report.BackupReport;
@@ -107,11 +107,11 @@ public final class SnapshotCommand {
         }
     }
 
-    private static void print(Invocation call, StoredSnapshot object) {
+    private static void print(Invocation call, Item object) {
         JsonObject line = new JsonObject()
-                .put("name", object.name())
-                .put("startRevision", object.startRevision())
-                .put("lastRevision", object.lastRevision())
+                .put("name", object.path())
+                .put("startRevision", object.first())
+                .put("lastRevision", object.last())
                 .put("storedBytes", object.storedBytes());
         call.out().line(line.toString()).flush();
     }

@@ -3,10 +3,12 @@ package io.binnacle.etcdbrctl.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.archive.format.Codec;
+import io.binnacle.archive.format.ObjectName;
+import io.binnacle.archive.journal.Item;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
-import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.yaml.YamlValue;
 import java.io.IOException;
@@ -109,12 +111,10 @@ class MetricsTest {
     void theEventsOfABackupShowAsLagSizeAndErrors() throws CommandFailure {
         try (Monitor monitor = Monitor.open(Invocations.of(Monitor.flags(), Map.of()))) {
             BackupReport report = new BackupReport(monitor, "memory", true);
-            report.on(new BackupEvent.Surveyed(
-                    new StoredSnapshot("base", true, 0, 10, Instant.EPOCH, 900, 300),
-                    List.of(),
-                    500,
-                    Instant.ofEpochSecond(7)));
-            report.on(new BackupEvent.Saved(new StoredSnapshot("delta", false, 11, 14, Instant.EPOCH, 90, 30), 1));
+            Item base = Item.listed(ObjectName.ofBase(10, Instant.EPOCH, Codec.GZIP, false), 300);
+            Item delta = Item.listed(ObjectName.ofDelta(11, 14, Instant.EPOCH, Codec.GZIP), 30);
+            report.on(new BackupEvent.Surveyed(base, List.of(), 500, Instant.ofEpochSecond(7)));
+            report.on(new BackupEvent.Saved(delta, 1));
             report.on(new BackupEvent.Observed(20, 14));
             report.on(new BackupEvent.Failed(BackupEvent.Duty.VERIFY, "the hashes differ", 1));
 

@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.archive.format.Change;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
@@ -17,15 +18,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What happened to some keys after the newest backup, by the running cluster's own history.
  *
- * @param changes in order; empty if there is a fault
+ * @param changes in order, and not dated; empty if there is a fault
  * @param fault why they cannot be had, or empty
  */
 public record LaterChanges(List<Change> changes, String fault) {
     private static final long HEAP_BYTES_MAX = 32 << 20;
     private static final int CHANGE_BYTES = 200;
-
-    /** A put, or a deletion, which has only its key and its revision. */
-    public record Change(boolean delete, KeyValue pair) {}
 
     /**
      * Reads the changes after a revision. It watches all keys, since only then an event tells that the present is
@@ -63,7 +61,7 @@ public record LaterChanges(List<Change> changes, String fault) {
                 KeyValue pair = KeyValue.decode(Bytes.of(event.getKv().toByteArray()));
                 reached = pair.modRevision();
                 if (reached < span.first() || !keys.contains(pair.key())) continue;
-                changes.add(new Change(event.getType() == Event.EventType.DELETE, pair));
+                changes.add(new Change(event.getType() == Event.EventType.DELETE, pair, 0));
                 heapBytes += CHANGE_BYTES + pair.key().length() + pair.value().length();
             }
             if (heapBytes > HEAP_BYTES_MAX) return unknown("they are too many");
