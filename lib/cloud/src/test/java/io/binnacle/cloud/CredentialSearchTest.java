@@ -81,6 +81,9 @@ final class CredentialSearchTest {
         HOME=home AWS_PROFILE=other                                            | endpoint         | https://own.example
         HOME=home AWS_PROFILE=other                                            | s3ForcePathStyle | true
         AWS_SHARED_CREDENTIALS_FILE=home/.aws/credentials AWS_PROFILE=other    | accessKeyID      | other
+        AWS_ACCESS_KEY=v                                                       | accessKeyID      | v
+        AWS_ACCESS_KEY=old AWS_ACCESS_KEY_ID=v                                 | accessKeyID      | v
+        AWS_ACCESS_KEY=k AWS_SECRET_KEY=v                                      | secretAccessKey  | v
         """)
     void amazonsSettingsAreObeyed(String variables, String name, String value) throws IOException {
         assertThat(find(Provider.S3, "", variables).get(name, "none")).isEqualTo(value);
@@ -97,8 +100,9 @@ final class CredentialSearchTest {
         ABS | AZURE_STORAGE_ACCOUNT=b AZURE_STORAGE_CONNECTION_STRING=AccountName=a;AccountKey=k | storageKey | none
         ABS | AZURE_STORAGE_ACCOUNT_NAME=a AZURE_STORAGE_ACCOUNT_KEY=k            | storageKey      | k
         ABS | AZURE_STORAGE_KEY=k AZURE_STORAGE_SERVICE_ENDPOINT=http://host/a    | serviceEndpoint | http://host/a
+        SWIFT | OS_AUTH_URL=u OS_PROJECT_NAME=p OS_TENANT_ID=v                    | tenantID        | v
         """)
-    void googlesAndAzuresSettingsAreObeyed(Provider provider, String variables, String name, String value)
+    void theOtherProvidersSettingsAreObeyed(Provider provider, String variables, String name, String value)
             throws IOException {
         assertThat(find(provider, "", variables).get(name, "none")).isEqualTo(value);
     }
@@ -133,17 +137,6 @@ final class CredentialSearchTest {
         assertThatThrownBy(() -> find(Provider.S3, "", variable + "=broken"))
                 .hasMessageEndingWith(place)
                 .hasMessageNotContaining("hush");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "S3, AWS_ACCESS_KEY=v, accessKeyID",
-        "S3, AWS_ACCESS_KEY=old AWS_ACCESS_KEY_ID=v, accessKeyID",
-        "S3, AWS_ACCESS_KEY=k AWS_SECRET_KEY=v, secretAccessKey",
-        "SWIFT, OS_AUTH_URL=u OS_PROJECT_NAME=p OS_TENANT_ID=v, tenantID"
-    })
-    void olderSpellingsOfVariablesAreRead(Provider provider, String variables, String name) throws IOException {
-        assertThat(find(provider, "", variables).get(name)).isEqualTo("v");
     }
 
     @Test

@@ -16,8 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,17 +29,12 @@ final class QuirksTest {
     private static final byte[] UNVERSIONED = reply(200, "<VersioningConfiguration/>");
     private static final String SIZE_AND_TIME = "<Size>1</Size><LastModified>2026-01-01T00:00:00Z</LastModified>";
 
-    private StoreSetup setup;
+    @AutoClose
+    private final StoreSetup setup;
 
-    @BeforeEach
-    void start(@TempDir Path folder) throws IOException {
+    QuirksTest(@TempDir Path folder) throws IOException {
         setup = new StoreSetup(folder);
         setup.credentials("AWS", "accessKeyID=a", "secretAccessKey=s", "region=r");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        setup.close();
     }
 
     private ObjectStore s3(Gateway gateway) throws IOException {

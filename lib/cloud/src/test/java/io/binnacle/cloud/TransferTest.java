@@ -30,8 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,17 +40,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What all providers share: timeouts, retries, resumed reads and proxies. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class TransferTest {
-    private StoreSetup setup;
+    @AutoClose
+    private final StoreSetup setup;
 
-    @BeforeEach
-    void start(@TempDir Path folder) {
+    TransferTest(@TempDir Path folder) {
         setup = new StoreSetup(folder);
         setup.variables.putAll(Map.of("AZURE_STORAGE_ACCOUNT", "account", "AZURE_STORAGE_KEY", "AAAA"));
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        setup.close();
     }
 
     private ObjectStore open(Gateway gateway) throws IOException {

@@ -18,10 +18,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Names, deltas and encryption at their edges. */
 class FormatTest {
@@ -36,28 +38,19 @@ class FormatTest {
                 .expand();
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', NONE", ".final, NONE", ".gz.bak, GZIP", ".Z.final, LZW", ".enc.zst.final, ZSTD", ".xz,"})
+    void onlyTheFirstSuffixAndAClosingFinalCount(String suffix, @Nullable Codec codec) {
+        String path = "v1/Backup-7/Full-00000000-1234567890-7" + suffix;
+        ObjectName name = Check.present(ObjectName.parse(path));
+        assertThat(name.codec()).isEqualTo(codec);
+        assertThat(name.path()).isEqualTo(path);
+    }
+
     @Test
-    void onlyTheFirstSuffixAndAClosingFinalCount() {
-        String stem = "v1/Backup-7/Full-00000000-1234567890-7";
-        Map.of(
-                        "",
-                        Codec.NONE,
-                        ".final",
-                        Codec.NONE,
-                        ".gz.bak",
-                        Codec.GZIP,
-                        ".Z.final",
-                        Codec.LZW,
-                        ".enc.zst.final",
-                        Codec.ZSTD)
-                .forEach((suffix, codec) -> {
-                    assertThat(Check.present(ObjectName.parse(stem + suffix)).codec())
-                            .isEqualTo(codec);
-                    assertThat(Check.present(ObjectName.parse(stem + suffix)).path())
-                            .isEqualTo(stem + suffix);
-                });
-        assertThat(Check.present(ObjectName.parse(stem + ".xz")).codec()).isNull();
-        assertThat(ObjectName.parse(stem + ".gz/0000000001")).isNull();
+    void neitherAChunkNorTooLargeARevisionNamesAnObject() {
+        assertThat(ObjectName.parse("v1/Backup-7/Full-00000000-1234567890-7.gz/0000000001"))
+                .isNull();
         assertThat(ObjectName.parse("v2/Full-00000000-9999999999999999999-7")).isNull();
     }
 

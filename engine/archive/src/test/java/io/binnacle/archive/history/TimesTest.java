@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,20 +59,19 @@ final class TimesTest {
         assertThat(times.parse("23:59 UTC")).isEqualTo("2026-12-25T23:59:00Z");
     }
 
-    @Test
-    void aDistanceCountsBackFromNow() throws Times.Unclear {
-        Map<String, String> distances = Map.of(
-                "now", "PT0S",
-                "10m ago", "PT10M",
-                "10m", "PT10M",
-                "-90s", "PT90S",
-                "2d ago", "P2D",
-                "1h30m ago", "PT90M",
-                "1.5 hours ago", "PT90M",
-                "1 week 2 days ago", "P9D");
-        for (Map.Entry<String, String> distance : distances.entrySet()) {
-            assertThat(times.parse(distance.getKey())).isEqualTo(NOW.minus(Duration.parse(distance.getValue())));
-        }
+    @ParameterizedTest
+    @CsvSource({
+        "now, PT0S",
+        "10m ago, PT10M",
+        "10m, PT10M",
+        "-90s, PT90S",
+        "2d ago, P2D",
+        "1h30m ago, PT90M",
+        "1.5 hours ago, PT90M",
+        "1 week 2 days ago, P9D"
+    })
+    void aDistanceCountsBackFromNow(String text, Duration distance) throws Times.Unclear {
+        assertThat(times.parse(text)).isEqualTo(NOW.minus(distance));
     }
 
     @Test

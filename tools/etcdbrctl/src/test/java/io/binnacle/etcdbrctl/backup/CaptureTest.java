@@ -8,11 +8,9 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DeltaWriter;
 import io.binnacle.base.Bytes;
-import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
-import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
-import io.binnacle.command.Program;
+import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.schedule.SystemScheduler;
 import io.binnacle.etcdbrctl.snapshot.BackupFlags;
@@ -20,7 +18,6 @@ import io.binnacle.etcdbrctl.source.GrpcSource;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.objects.FolderStore;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,10 +45,11 @@ class CaptureTest {
     }
 
     private Capture capture(long deltaBytesMax) throws CommandFailure, IOException {
-        Invocation call = Program.parse(
-                new Command("test", "").flags(BackupFlags.flags()),
-                List.of("--delta-snapshot-period=24h", "--delta-snapshot-memory-limit=" + deltaBytesMax),
-                Console.detached(Map.of(), temp, OutputStream.nullOutputStream()));
+        Invocation call = Invocations.of(
+                BackupFlags.flags(),
+                Map.of(),
+                "--delta-snapshot-period=24h",
+                "--delta-snapshot-memory-limit=" + deltaBytesMax);
         Archive archive = new Archive(new FolderStore(temp), Archive.Settings.plain());
         return new Capture(
                 new Context(

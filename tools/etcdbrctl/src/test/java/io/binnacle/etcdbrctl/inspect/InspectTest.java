@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands, run in process on folders. */
 class InspectTest {
@@ -232,26 +234,18 @@ class InspectTest {
         assertThat(run(1, "copy --source-store-folder a --store-folder c").err).contains(last.path() + " is missing");
     }
 
-    @Test
-    void badOptionsAreRefusedWithTheirName() {
-        Map.of(
-                        "prune --keep-window=-1h",
-                        "--keep-window must not be negative",
-                        "prune --keep-daily 1 --garbage-collection-policy LimitBased",
-                        "not both",
-                        "list --compression-policy xz",
-                        "xz: Compression Policy",
-                        "list --encryption-key-file=",
-                        "--encryption-key-file is empty",
-                        "list --encryption-key-file none",
-                        "no such file",
-                        "list --timeline 9",
-                        "no timeline 9",
-                        "prune --ignore-journal",
-                        "journal is ignored",
-                        "copy --source-store-folder a",
-                        "are both")
-                .forEach((line, message) ->
-                        assertThat(run(1, line + " --store-folder a").err).contains(message));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        prune --keep-window=-1h                                     | --keep-window must not be negative
+        prune --keep-daily 1 --garbage-collection-policy LimitBased | not both
+        list --compression-policy xz                                | xz: Compression Policy
+        list --encryption-key-file=                                 | --encryption-key-file is empty
+        list --encryption-key-file none                             | no such file
+        list --timeline 9                                           | no timeline 9
+        prune --ignore-journal                                      | journal is ignored
+        copy --source-store-folder a                                | are both
+        """)
+    void badOptionsAreRefusedWithTheirName(String line, String message) {
+        assertThat(run(1, line + " --store-folder a").err).contains(message);
     }
 }

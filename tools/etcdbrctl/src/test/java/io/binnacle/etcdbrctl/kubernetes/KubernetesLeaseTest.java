@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,9 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 class KubernetesLeaseTest {
     private final Path folder;
     private final SelfSigned client;
-    private final WebServer api;
+
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private final BlockingQueue<Response> responses = new LinkedBlockingQueue<>();
+
+    @AutoClose
+    private final WebServer api;
 
     KubernetesLeaseTest(@TempDir Path folder) throws Exception {
         this.folder = folder;
@@ -46,11 +49,6 @@ class KubernetesLeaseTest {
                 Map.of("/apis/coordination.k8s.io/v1/namespaces/test/leases/full", lease),
                 Invocations.NO_LOG);
         Files.writeString(folder.resolve("token"), "first\n");
-    }
-
-    @AfterEach
-    void stop() {
-        api.close();
     }
 
     private KubernetesLease inPod(String name) throws CommandFailure {

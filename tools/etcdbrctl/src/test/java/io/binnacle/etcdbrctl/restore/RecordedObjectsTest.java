@@ -11,7 +11,6 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.kubernetes.Author;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Decoder;
-import io.binnacle.kubernetes.Diff;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.kubernetes.Synopsis;
@@ -109,18 +108,6 @@ final class RecordedObjectsTest extends StoredValueCases {
             default -> {}
         }
         return object;
-    }
-
-    @Test
-    void aValueThatWasOnlyEncryptedAnewHasNoDiff() {
-        List<Long> rotated = revisions("/registry/secrets/shop/rotated");
-
-        assertThat(rotated)
-                .extracting(revision -> decode(revision).encryption())
-                .containsExactly("k8s:enc:secretbox:v1:secretbox-1", "k8s:enc:aescbc:v1:aescbc-1");
-        assertThat(Diff.of(decode(rotated.getFirst()), decode(rotated.getLast()), WHOLE_YAML)
-                        .hunks())
-                .isEmpty();
     }
 
     @Test

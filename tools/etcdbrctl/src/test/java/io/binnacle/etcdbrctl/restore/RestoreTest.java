@@ -20,10 +20,7 @@ import io.binnacle.objects.StoredObject;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.DatabaseFacts;
-import io.binnacle.restore.Once;
-import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.RestorePoint;
-import io.binnacle.toolkit.restore.RestoreProgress;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalReading;
 import java.io.ByteArrayOutputStream;
@@ -43,7 +40,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -62,7 +58,6 @@ final class RestoreTest {
     }
 
     private final Site site;
-    private final List<String> warnings = new ArrayList<>();
 
     RestoreTest(@TempDir Path temp) throws IOException {
         site = Site.withPodBackups(temp);
@@ -70,26 +65,6 @@ final class RestoreTest {
 
     private void assertRestored(long revision) throws IOException {
         site.assertRestored("d", revision, PodBackups.hashKv(revision, 0, site.root));
-    }
-
-    private Restore restore(ObjectStore store, Consumer<RestoreProgress> listener) {
-        RestoreSettings settings = new RestoreSettings(
-                site.root.resolve("d"),
-                null,
-                "a",
-                "a=http://127.0.0.1:1",
-                "token",
-                "http://127.0.0.1:1",
-                null,
-                2,
-                false,
-                0,
-                new RestoreSettings.Bump.By(0),
-                new LeasePolicy(false, 60),
-                Once.NONE,
-                RestoreSettings.Claim.DESCENDS);
-        return new Restore(
-                new Archive(store, Archive.Settings.plain()), settings, new RestoreProgress(listener), warnings::add);
     }
 
     @Test
@@ -104,13 +79,13 @@ final class RestoreTest {
         }
         killAt(store, "\"phase\":\"writing\"");
         killAt(store, "\"phase\":\"installing\"");
-        assertThat(restore(store, _ -> {}).latest()).isPresent();
+        assertThat(site.restore(store, null, 0, _ -> {}).latest()).isPresent();
         assertRestored(136);
         assertThat(new SystemDisk().list(site.root.resolve("d"))).containsExactly("member");
     }
 
     private void killAt(ObjectStore store, String sign) {
-        Restore restore = restore(store, progress -> {
+        Restore restore = site.restore(store, null, 0, progress -> {
             if (progress.json().contains(sign)) throw new Killed();
         });
         assertThatThrownBy(restore::latest).isInstanceOf(Killed.class);
@@ -229,9 +204,9 @@ final class RestoreTest {
     void readOnlyCredentialsSuffice() throws IOException {
         FaultyStore store = new FaultyStore(site.store());
         store.inject(FaultyStore.Fault.READ_ONLY);
-        restore(store, _ -> {}).latest();
+        site.restore(store, null, 0, _ -> {}).latest();
         assertRestored(136);
-        assertThat(warnings.toString()).contains("without protection", "not recorded");
+        assertThat(site.warnings.toString()).contains("without protection", "not recorded");
     }
 
     @Test

@@ -16,17 +16,13 @@ import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
-import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.restore.Database;
-import io.binnacle.restore.Once;
-import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.RestoreProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,14 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReusedFileTest {
     private static final int LAST = 1000;
 
-    private final Path data;
+    private final Site site;
     private final Path replay;
     private final FaultyStore store;
 
     ReusedFileTest(@TempDir Path temp) throws IOException {
-        data = temp.resolve("data");
+        site = new Site(temp);
         replay = temp.resolve("replay");
-        store = new FaultyStore(new FolderStore(temp.resolve("store")));
+        store = new FaultyStore(site.store());
         Path base = temp.resolve("base");
         try (BoltFile file = BoltFile.open(SystemDisk.unsynced(), base, BoltOptions.defaults())) {
             BoltWriter writer = file.begin();
@@ -60,39 +56,23 @@ final class ReusedFileTest {
         history.delta(archive, LAST, LAST);
     }
 
-    private Restore restore(long bump, Consumer<RestoreProgress> listener) {
-        RestoreSettings settings = new RestoreSettings(
-                data,
-                null,
-                "a",
-                "a=http://127.0.0.1:1",
-                "token",
-                "http://127.0.0.1:1",
-                replay,
-                2,
-                false,
-                0,
-                new RestoreSettings.Bump.By(bump),
-                new LeasePolicy(false, 60),
-                Once.NONE,
-                RestoreSettings.Claim.DESCENDS);
-        return new Restore(
-                new Archive(store, Archive.Settings.plain()), settings, new RestoreProgress(listener), _ -> {});
-    }
-
     @Test
     void aRestoreThatIsKilledAfterChangingTheFileGoesOnFromTheReplayAndLeavesTheMemberItsOnlyName() throws IOException {
-        Restore killed = restore(5000, progress -> {
+        Restore killed = site.restore(store, replay, 5000, progress -> {
             if (progress.phase() == RestoreProgress.Phase.INSTALLING) throw new CancellationException();
         });
         assertThatThrownBy(killed::latest).isInstanceOf(CancellationException.class);
-        Path staged = data.resolve(DataLayout.RESTORE_WORK).resolve(DataLayout.DATABASE);
+        Path staged = site.database("d/" + DataLayout.RESTORE_WORK);
         assertThat(Files.getAttribute(staged, "unix:nlink")).isEqualTo(2);
 
         store.inject(FaultyStore.Fault.AWAY, name -> name.contains("Full-") || name.contains("Incr-"), 100);
-        assertThat(restore(0, _ -> {}).latest().orElseThrow().startRevision()).isEqualTo(LAST);
+        assertThat(site.restore(store, replay, 0, _ -> {})
+                        .latest()
+                        .orElseThrow()
+                        .startRevision())
+                .isEqualTo(LAST);
 
-        Path installed = data.resolve(DataLayout.DATABASE);
+        Path installed = site.database("d");
         assertThat(Files.getAttribute(installed, "unix:nlink")).isEqualTo(1);
         assertThat(replay).isEmptyDirectory();
         try (Database database = Database.open(installed)) {

@@ -12,6 +12,9 @@ import io.binnacle.etcdbrctl.fixture.PodBackups;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.restore.Database;
+import io.binnacle.restore.Once;
+import io.binnacle.toolkit.restore.LeasePolicy;
+import io.binnacle.toolkit.restore.RestoreProgress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +23,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A working directory with a store of backups, in which the program runs in process. */
 final class Site {
@@ -42,6 +47,9 @@ final class Site {
 
     final Path root;
     final Path container;
+
+    /** Those of {@link #restore}. */
+    final List<String> warnings = new ArrayList<>();
 
     /** A site whose store is empty. */
     Site(Path root) throws IOException {
@@ -68,6 +76,27 @@ final class Site {
 
     Archive archive() {
         return new Archive(store(), Archive.Settings.plain());
+    }
+
+    /** Prepares the restore of a sole member into the data directory {@code d}. */
+    Restore restore(ObjectStore store, @Nullable Path replayDir, long bump, Consumer<RestoreProgress> listener) {
+        RestoreSettings settings = new RestoreSettings(
+                root.resolve("d"),
+                null,
+                "a",
+                "a=http://127.0.0.1:1",
+                "token",
+                "http://127.0.0.1:1",
+                replayDir,
+                2,
+                false,
+                0,
+                new RestoreSettings.Bump.By(bump),
+                new LeasePolicy(false, 60),
+                Once.NONE,
+                RestoreSettings.Claim.DESCENDS);
+        return new Restore(
+                new Archive(store, Archive.Settings.plain()), settings, new RestoreProgress(listener), warnings::add);
     }
 
     /** Runs a command line whose words are separated by spaces. */

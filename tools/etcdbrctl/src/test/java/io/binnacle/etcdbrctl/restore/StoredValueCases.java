@@ -56,6 +56,22 @@ abstract class StoredValueCases {
     }
 
     @Test
+    void aSecretThatWasOnlyEncryptedAnewHasNoDiff() {
+        List<Decoded> rotated = values().stream()
+                .filter(pair -> pair.key().toUtf8().equals("/registry/secrets/shop/rotated"))
+                .map(decoder()::decode)
+                .toList();
+        assertThat(rotated)
+                .map(Decoded::encryption)
+                .containsExactly("k8s:enc:secretbox:v1:secretbox-1", "k8s:enc:aescbc:v1:aescbc-1");
+        assertThat(rotated.getFirst().text(View.YAML)).contains("kind: Secret");
+        for (View view : List.of(View.YAML, WHOLE_YAML)) {
+            assertThat(Diff.of(rotated.getFirst(), rotated.getLast(), view).hunks())
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void everyObjectSurvivesTheEncoder() {
         for (KeyValue pair : values()) {
             Decoded decoded = decoder().decode(pair).revealed();
