@@ -98,9 +98,11 @@ public final class DataDirectory {
 
     /** Begins the new member's files with a copy of another's database, and tells the size of each piece. */
     public void stageCopy(Path database, LongConsumer progress) throws IOException {
+        Path copy = stageDatabase();
         try (DiskFile from = disk.open(database, Disk.Open.READ);
-                DiskFile to = disk.open(stageDatabase(), Disk.Open.CREATE_NEW);
-                WriteBehind syncs = new WriteBehind(to::datasync, WriteBehind.LARGE_STEP_BYTES)) {
+                DiskFile to = disk.open(copy, Disk.Open.CREATE_NEW);
+                DiskFile synced = disk.open(copy, Disk.Open.WRITE); // a handle's writes and syncs must not overlap
+                WriteBehind syncs = new WriteBehind(synced::datasync, WriteBehind.LARGE_STEP_BYTES)) {
             ByteBuffer piece = ByteBuffer.allocate(COPY_BYTES);
             for (long at = 0; from.read(at, piece.clear()) > 0; at += piece.limit()) {
                 to.write(at, piece.flip());
