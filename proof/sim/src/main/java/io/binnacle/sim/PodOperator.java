@@ -1,13 +1,12 @@
 package io.binnacle.sim;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.startup.Remedy;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Caller;
 import io.binnacle.sim.world.Host;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -85,16 +84,15 @@ final class PodOperator {
             Matcher remove = REMOVE.matcher(said);
             if (remove.find()) {
                 var request = MemberRemoveRequest.newBuilder().setID(Long.parseUnsignedLong(remove.group(1), 16));
-                run(through, "MemberRemove", request.build(), MemberRemoveResponse.parser());
+                run(through, Rpc.memberRemove(), request.build());
             }
             var request = MemberAddRequest.newBuilder().setIsLearner(true).addPeerURLs(add.group(1));
-            run(through, "MemberAdd", request.build(), MemberAddResponse.parser());
+            run(through, Rpc.memberAdd(), request.build());
         }
     }
 
-    private <T extends Message> void run(Host host, String method, Message request, Parser<T> parser) {
-        String path = "/etcdserverpb.Cluster/" + method;
-        new Rpc(set.world).unary(host, set.link(host), path, request, parser, StatefulSet.SECOND, _ -> {});
+    private <Q extends Message, T extends Message> void run(Host host, Method<Q, T> method, Q request) {
+        new Caller(set.world).unary(host, set.link(host), method, request, StatefulSet.SECOND, _ -> {});
         set.pass(StatefulSet.SECOND);
     }
 }

@@ -3,6 +3,7 @@ package io.binnacle.sim;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.base.Check;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.serving.audit.AuditLog;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.actions.AutopilotSettings;
@@ -279,7 +280,7 @@ final class Simulation implements Cluster.Owner {
             unheard.remove(host);
         };
         var all = HashKVRequest.getDefaultInstance();
-        cluster.ask(host, "Maintenance/HashKV", all, HashKVResponse.parser(), heard, _ -> askHash(host, unheard));
+        cluster.ask(host, Rpc.hashKv(), all, heard, _ -> askHash(host, unheard));
     }
 
     private boolean settled() {

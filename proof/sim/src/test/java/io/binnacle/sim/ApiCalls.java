@@ -6,17 +6,13 @@ import static io.binnacle.sim.Script.utf8;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
@@ -28,7 +24,8 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +45,16 @@ record ApiCalls(Script script) {
     }
 
     Script.Pending<PutResponse> sendPut(Host host, String key, String value, long timeoutNanos) {
-        return script.send(host, "KV/Put", putOf(key, value), PutResponse.parser(), timeoutNanos);
+        return script.send(host, Rpc.put(), putOf(key, value), timeoutNanos);
     }
 
     /** Makes a single attempt, which may fail. */
-    Rpc.Answer<PutResponse> tryPut(Host host, String key, String value) {
-        return script.ask(host, "KV/Put", putOf(key, value), PutResponse.parser());
+    Answer<PutResponse> tryPut(Host host, String key, String value) {
+        return script.ask(host, Rpc.put(), putOf(key, value));
     }
 
     RangeResponse range(Host host, RangeRequest.Builder range) {
-        return script.must(host, "KV/Range", range.build(), RangeResponse.parser());
+        return script.must(host, Rpc.range(), range.build());
     }
 
     String value(Host host, String key) {
@@ -67,84 +64,86 @@ record ApiCalls(Script script) {
     /** Deletes a range, or one key if the end is empty, and returns the revision. */
     long delete(Host host, String key, String end) {
         var request = DeleteRangeRequest.newBuilder().setKey(utf8(key)).setRangeEnd(utf8(end));
-        return script.must(host, "KV/DeleteRange", request.build(), DeleteRangeResponse.parser())
-                .getHeader()
-                .getRevision();
+        return script.must(host, Rpc.delete(), request.build()).getHeader().getRevision();
     }
 
     /** Returns the lease's id, which the member chooses if it is given as 0. */
     long grant(Host host, long id, long seconds) {
         var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds);
-        return script.must(host, "Lease/LeaseGrant", request.build(), LeaseGrantResponse.parser())
-                .getID();
+        return script.must(host, Rpc.leaseGrant(), request.build()).getID();
+    }
+
+    static LeaseKeepAliveRequest renewal(long id) {
+        return LeaseKeepAliveRequest.newBuilder().setID(id).build();
     }
 
     /** Returns the lease's new time to live, in seconds. */
     long keepAlive(Host host, long id) {
-        var request = LeaseKeepAliveRequest.newBuilder().setID(id);
-        return script.must(host, "Lease/LeaseKeepAlive", request.build(), LeaseKeepAliveResponse.parser())
-                .getTTL();
+        return script.must(host, Rpc.leaseKeepAlive(), renewal(id)).getTTL();
     }
 
     LeaseRevokeResponse revoke(Host host, long id) {
         var request = LeaseRevokeRequest.newBuilder().setID(id);
-        return script.must(host, "Lease/LeaseRevoke", request.build(), LeaseRevokeResponse.parser());
+        return script.must(host, Rpc.leaseRevoke(), request.build());
     }
 
-    /** Adds a member at the address of the host with this number, and returns its id. */
-    long addMember(Host through, int number, boolean learner) {
-        var request = MemberAddRequest.newBuilder()
+    /** The addition of a member at the address of the host with this number. */
+    static MemberAddRequest addition(int number, boolean learner) {
+        return MemberAddRequest.newBuilder()
                 .addPeerURLs(Setups.peerUrl(number))
-                .setIsLearner(learner);
-        return script.must(through, "Cluster/MemberAdd", request.build(), MemberAddResponse.parser())
+                .setIsLearner(learner)
+                .build();
+    }
+
+    /** Returns the new member's id. */
+    long addMember(Host through, int number, boolean learner) {
+        return script.must(through, Rpc.memberAdd(), addition(number, learner))
                 .getMember()
                 .getID();
     }
 
     void removeMember(Host through, long id) {
         var request = MemberRemoveRequest.newBuilder().setID(id);
-        script.must(through, "Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser());
+        script.must(through, Rpc.memberRemove(), request.build());
     }
 
     /** The response of a call that must have succeeded. */
-    static <T> T response(Rpc.@Nullable Answer<T> answer) {
-        if (answer instanceof Rpc.Answered<T>(T response)) return response;
+    static <T> T response(@Nullable Answer<T> answer) {
+        if (answer instanceof Answer.Answered<T>(T response)) return response;
         throw new AssertionError("answered with " + answer);
     }
 
     /** Waits for the outcome of a call. */
-    <T> Rpc.Answer<T> await(Script.Pending<T> call) {
+    <T> Answer<T> await(Script.Pending<T> call) {
         script.until("the call is answered", () -> call.answer != null);
         return call.get();
     }
 
     Script.Pending<RangeResponse> sendGet(Host host, String key, long timeoutNanos) {
-        return script.send(host, "KV/Range", rangeOf(key, "").build(), RangeResponse.parser(), timeoutNanos);
+        return script.send(host, Rpc.range(), rangeOf(key, "").build(), timeoutNanos);
     }
 
     static RequestOp putOp(String key, String value) {
         return RequestOp.newBuilder().setRequestPut(putOf(key, value)).build();
     }
 
-    Rpc.Answer<TxnResponse> tryTxn(Host host, TxnRequest.Builder txn) {
-        return script.ask(host, "KV/Txn", txn.build(), TxnResponse.parser());
+    Answer<TxnResponse> tryTxn(Host host, TxnRequest.Builder txn) {
+        return script.ask(host, Rpc.txn(), txn.build());
     }
 
-    Rpc.Answer<LeaseTimeToLiveResponse> tryTimeToLive(Host host, long id) {
+    Answer<LeaseTimeToLiveResponse> tryTimeToLive(Host host, long id) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(id);
-        return script.ask(host, "Lease/LeaseTimeToLive", request.build(), LeaseTimeToLiveResponse.parser());
+        return script.ask(host, Rpc.leaseTimeToLive(), request.build());
     }
 
     Script.Pending<MemberRemoveResponse> sendRemove(Host through, Host removed) {
         var request = MemberRemoveRequest.newBuilder().setID(script.id(removed));
-        return script.send(
-                through, "Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser(), 30 * SECOND);
+        return script.send(through, Rpc.memberRemove(), request.build(), 30 * SECOND);
     }
 
     Script.Pending<MemberUpdateResponse> sendUpdate(Host through, long id, String peerUrl) {
         var request = MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(peerUrl);
-        return script.send(
-                through, "Cluster/MemberUpdate", request.build(), MemberUpdateResponse.parser(), 30 * SECOND);
+        return script.send(through, Rpc.memberUpdate(), request.build(), 30 * SECOND);
     }
 
     static AlarmRequest.Builder raising(AlarmType alarm, long member) {

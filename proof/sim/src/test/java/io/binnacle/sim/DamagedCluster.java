@@ -4,11 +4,11 @@ import static io.binnacle.sim.ApiCalls.rangeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.actions.Mode;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -90,9 +90,9 @@ final class DamagedCluster {
 
     void assertRefuses(Host host) {
         RangeRequest one = rangeOf("k0", "").setSerializable(true).build();
-        assertThat(script.ask(host, "KV/Range", one, RangeResponse.parser()))
+        assertThat(script.ask(host, Rpc.range(), one))
                 .as("the answer of a damaged member")
-                .isNotInstanceOf(Rpc.Answered.class);
+                .isNotInstanceOf(Answer.Answered.class);
     }
 
     void assertUntouched(List<Host> hosts) {

@@ -3,14 +3,11 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.base.Seed;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.state.config.MemberSetup;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.client.Backup;
-import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -41,10 +38,10 @@ class DisasterTest {
         Script script = new Script(Seed.value(), 1, 10_000);
         Host host = script.host(1);
         script.run(SECOND); // its database then lists it
-        var twin = MemberAddRequest.newBuilder().addPeerURLs(Setups.peerUrl(1)).build();
+        var twin = ApiCalls.addition(1, false);
         for (int round = 0; round < 5; round++) {
-            assertThat(script.ask(host, "Cluster/MemberAdd", twin, MemberAddResponse.parser()))
-                    .isInstanceOf(Rpc.Failed.class)
+            assertThat(script.ask(host, Rpc.memberAdd(), twin))
+                    .isInstanceOf(Answer.Failed.class)
                     .asString()
                     .contains("Peer URLs already exists");
             script.put(host, "k", "v" + round);
@@ -121,9 +118,7 @@ class DisasterTest {
         script.start(stranger, new MemberSetup.Cluster(address, Map.of("m4", address), "other", false, 1, false));
         script.until("the stranger serves", stranger::votes);
         follower.resume();
-        var renewal = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-        var pending =
-                script.send(follower, "Lease/LeaseKeepAlive", renewal, LeaseKeepAliveResponse.parser(), 20 * SECOND);
+        var pending = script.send(follower, Rpc.leaseKeepAlive(), ApiCalls.renewal(lease), 20 * SECOND);
         script.run(SECOND / 2);
 
         assertThat(pending.answer)

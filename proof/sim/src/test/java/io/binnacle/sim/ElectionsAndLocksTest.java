@@ -14,6 +14,7 @@ import io.binnacle.api.v3electionpb.ResignRequest;
 import io.binnacle.api.v3electionpb.ResignResponse;
 import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.LockResponse;
+import io.binnacle.client.etcd.Method;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -32,7 +33,7 @@ class ElectionsAndLocksTest {
     }
 
     private <T extends Message> Script.Pending<T> call(String path, Message request, Parser<T> parser) {
-        Script.Pending<T> waiting = script.send(host, path, request, parser, 60 * SECOND);
+        Script.Pending<T> waiting = script.send(host, new Method<>(path, parser, false), request, 60 * SECOND);
         script.run(SECOND / 10);
         return waiting;
     }
@@ -115,8 +116,8 @@ class ElectionsAndLocksTest {
     void anObserverThatReadsSlowlyHearsTheLatestProclamationThoughThoseBeforeItAreCompacted() {
         String text = "x".repeat(1000);
         script.put(host, "e/1", "0000" + text);
-        String path = "/v3electionpb.Election/Observe";
-        var observer = new Hearing<>(script, host, 2, path, Metadata.EMPTY, LeaderResponse.parser());
+        var observe = new Method<>("/v3electionpb.Election/Observe", LeaderResponse.parser(), false);
+        var observer = new Hearing<>(script, host, 2, observe, Metadata.EMPTY);
         observer.busyNanos = 10 * SECOND;
         observer.send(LeaderRequest.newBuilder().setName(Script.utf8("e")));
         script.until("the leader is known", () -> !observer.heard.isEmpty());

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.client.etcd.Method;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.ClientCall;
@@ -14,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One stream in a scripted test, with all the responses it received. */
-class Hearing<T> implements Replies {
+class Hearing<T extends Message> implements Replies {
 
     final List<T> heard = new ArrayList<>();
     /** How long each message keeps the client busy. */
@@ -26,9 +27,9 @@ class Hearing<T> implements Replies {
     @Nullable
     Status end;
 
-    Hearing(Script script, Host host, int client, String path, Metadata headers, Parser<T> parser) {
-        this.parser = parser;
-        call = Check.present(host.call(script.link(client, host), path, headers, Long.MAX_VALUE, this));
+    Hearing(Script script, Host host, int client, Method<?, T> method, Metadata headers) {
+        this.parser = method.replies();
+        call = Check.present(host.call(script.link(client, host), method.path(), headers, Long.MAX_VALUE, this));
     }
 
     final void send(Message.Builder request) {

@@ -9,16 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.io.sim.DiskFault;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.world.Host;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -113,12 +112,7 @@ class KnownInconsistenciesTest {
             script.compact(script.leader(), script.put(script.leader(), "last", "round " + round));
             Host victim = script.follower();
             failPower(victim, round * 3);
-            script.send(
-                    victim,
-                    "Maintenance/Defragment",
-                    DefragmentRequest.getDefaultInstance(),
-                    DefragmentResponse.parser(),
-                    5 * SECOND);
+            script.send(victim, Rpc.defragment(), DefragmentRequest.getDefaultInstance(), 5 * SECOND);
             for (int put = 0; put < 30; put++) script.put(script.leader(), "during", "round " + round);
             script.core.powerCycle(victim);
             script.converged();
@@ -181,7 +175,7 @@ class KnownInconsistenciesTest {
             var range = RequestOp.newBuilder().setRequestRange(rangeOf("k", "").setRevision(unreadable));
             var txn = TxnRequest.newBuilder().addSuccess(putOp("written", "v")).addSuccess(range);
             for (Host host : script.hosts) {
-                assertThat(script.api.tryTxn(host, txn)).isInstanceOf(Rpc.Failed.class);
+                assertThat(script.api.tryTxn(host, txn)).isInstanceOf(Answer.Failed.class);
             }
         }
         script.core.powerCycle(script.follower());
@@ -209,7 +203,7 @@ class KnownInconsistenciesTest {
 
             for (int time = 0; time < 20; time++) {
                 if (script.api.tryTimeToLive(follower, seed)
-                        instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var times)) {
+                        instanceof Answer.Answered<LeaseTimeToLiveResponse>(var times)) {
                     assertThat(times.getTTL()).as("seed %d", seed).isPositive();
                 }
                 script.run(SECOND / 20);
@@ -254,7 +248,7 @@ class KnownInconsistenciesTest {
 
             var late = script.api.await(script.api.sendGet(paused, "k", 9 * SECOND));
 
-            if (late instanceof Rpc.Answered<RangeResponse>(RangeResponse response)) {
+            if (late instanceof Answer.Answered<RangeResponse>(RangeResponse response)) {
                 assertThat(response.getKvs(0).getValue().toStringUtf8())
                         .as("seed %d", seed)
                         .isEqualTo("new");
@@ -350,13 +344,12 @@ class KnownInconsistenciesTest {
                 .addSuccess(RequestOp.newBuilder().setRequestTxn(alone))
                 .addSuccess(get(true));
         for (var txn : List.of(alone.toBuilder(), partlyLinearizable, nested)) {
-            assertThat(script.api.tryTxn(away, txn)).as("%s", txn).isInstanceOf(Rpc.Failed.class);
+            assertThat(script.api.tryTxn(away, txn)).as("%s", txn).isInstanceOf(Answer.Failed.class);
         }
         assertThat(script.api.tryTxn(away, alone.toBuilder().addSuccess(get(true))))
                 .as("what it knows is asked for")
-                .isInstanceOf(Rpc.Answered.class);
+                .isInstanceOf(Answer.Answered.class);
         script.isolate(away, false);
-        assertThat(script.must(away, "KV/Txn", alone, TxnResponse.parser()).getSucceeded())
-                .isFalse();
+        assertThat(script.must(away, Rpc.txn(), alone).getSucceeded()).isFalse();
     }
 }

@@ -8,15 +8,14 @@ import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.LeaseCheckpoint;
 import io.binnacle.api.etcdserverpb.LeaseCheckpointRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Check;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.state.commands.Outcome;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import java.util.List;
@@ -33,8 +32,7 @@ class KnownLeaseFaultsTest {
 
     private static long timeToLive(Script script, Host host, long id) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-        return script.must(host, "Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser())
-                .getTTL();
+        return script.must(host, Rpc.leaseTimeToLive(), request).getTTL();
     }
 
     /**
@@ -83,7 +81,7 @@ class KnownLeaseFaultsTest {
         var left = script.api.tryTimeToLive(stuck, 7);
 
         assertThat(stuck.life()).isSameAs(life);
-        if (left instanceof Rpc.Answered<LeaseTimeToLiveResponse>(var response)) {
+        if (left instanceof Answer.Answered<LeaseTimeToLiveResponse>(var response)) {
             assertThat(response.getGrantedTTL()).isZero();
         }
     }
@@ -96,7 +94,7 @@ class KnownLeaseFaultsTest {
         Host leader = script.leader();
         script.isolate(leader, true);
 
-        assertThat(script.api.tryTimeToLive(leader, 7)).isInstanceOf(Rpc.Failed.class);
+        assertThat(script.api.tryTimeToLive(leader, 7)).isInstanceOf(Answer.Failed.class);
     }
 
     /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */
@@ -105,9 +103,9 @@ class KnownLeaseFaultsTest {
         Script script = new Script(56, 3, 10_000);
         Host leader = script.leader();
         script.isolate(leader, true);
-        LeaseKeepAliveRequest keep = LeaseKeepAliveRequest.newBuilder().setID(7).build();
-        assertThat(script.ask(leader, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser()))
-                .isInstanceOf(Rpc.Failed.class);
+
+        assertThat(script.ask(leader, Rpc.leaseKeepAlive(), ApiCalls.renewal(7)))
+                .isInstanceOf(Answer.Failed.class);
     }
 
     @Test

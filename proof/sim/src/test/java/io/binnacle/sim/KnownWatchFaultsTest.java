@@ -6,10 +6,10 @@ import static io.binnacle.sim.Watching.since;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
@@ -233,7 +233,7 @@ class KnownWatchFaultsTest {
             txn.addSuccess(putOp(key, "v"));
         }
         for (int times = 0; times < 20; times++) {
-            script.must(script.leader(), "KV/Txn", txn.build(), TxnResponse.parser());
+            script.must(script.leader(), Rpc.txn(), txn.build());
         }
         for (Watching watching : all) {
             script.until("all is heard", () -> watching.events().size() >= 60);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.sim.world.Bounds;
@@ -38,8 +38,7 @@ final class LargeEntryTest {
                 .setKey(Script.utf8("k"))
                 .setRangeEnd(Script.utf8("l"))
                 .build();
-        Script.Pending<DeleteRangeResponse> deletion =
-                script.send(leader, "KV/DeleteRange", all, DeleteRangeResponse.parser(), 30 * Script.SECOND);
+        Script.Pending<DeleteRangeResponse> deletion = script.send(leader, Rpc.delete(), all, 30 * Script.SECOND);
 
         write(script, leader, deletion);
         long deleted = ApiCalls.response(script.api.await(deletion)).getDeleted();
@@ -59,7 +58,7 @@ final class LargeEntryTest {
             for (int end = key + 100; key < end; key++) {
                 txn.addSuccess(ApiCalls.putOp("k" + key, ""));
             }
-            script.must(leader, "KV/Txn", txn.build(), TxnResponse.parser());
+            script.must(leader, Rpc.txn(), txn.build());
         }
     }
 

@@ -8,12 +8,13 @@ import io.binnacle.api.etcdserverpb.MemberPromoteResponse;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.check.QuorumCheck;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -145,16 +146,16 @@ class LearnersTest {
         script.isolate(voter, true);
         assertThat(script.api.tryPut(leader, "k", ""))
                 .as("a put without a quorum")
-                .isInstanceOf(Rpc.Failed.class);
+                .isInstanceOf(Answer.Failed.class);
     }
 
     private Script.Pending<MemberPromoteResponse> promote(Host through) {
         var request = MemberPromoteRequest.newBuilder().setID(ID).build();
-        return script.send(through, "Cluster/MemberPromote", request, MemberPromoteResponse.parser(), 30 * SECOND);
+        return script.send(through, Rpc.memberPromote(), request, 30 * SECOND);
     }
 
     /** A leader finds a learner ready, and the promotion has to wait. Whoever leads when its turn comes judges anew. */
-    private Rpc.Answer<MemberPromoteResponse> promoteAcrossAnElection(Consumer<Host> meanwhile) throws Exception {
+    private Answer<MemberPromoteResponse> promoteAcrossAnElection(Consumer<Host> meanwhile) throws Exception {
         Host learner = join();
         script.run(SECOND);
         Host old = script.leader();
@@ -184,7 +185,7 @@ class LearnersTest {
             };
         });
 
-        assertThat(answer).isInstanceOf(Rpc.Failed.class).asString().contains("in sync with leader");
+        assertThat(answer).isInstanceOf(Answer.Failed.class).asString().contains("in sync with leader");
         assertThat(script.member(script.leader()).membership().voters()).isEqualTo(3);
     }
 
@@ -207,7 +208,7 @@ class LearnersTest {
 
     @Test
     void aLearnerThatIsStillReadyIsPromoted() throws Exception {
-        assertThat(promoteAcrossAnElection(_ -> {})).isInstanceOf(Rpc.Answered.class);
+        assertThat(promoteAcrossAnElection(_ -> {})).isInstanceOf(Answer.Answered.class);
         assertThat(script.member(script.leader()).membership().voters()).isEqualTo(4);
     }
 }

@@ -4,9 +4,8 @@ import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.base.Seed;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.state.commands.Completion;
@@ -14,8 +13,7 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.raft.confchange.ConfChangeType;
-import io.binnacle.sim.client.Rpc;
-import io.binnacle.sim.fault.Setups;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -241,8 +239,8 @@ class MemberChangesTest {
     }
 
     private void add(Host through, int number) {
-        var request = MemberAddRequest.newBuilder().addPeerURLs(Setups.peerUrl(number));
-        calls.add(script.send(through, "Cluster/MemberAdd", request.build(), MemberAddResponse.parser(), 30 * SECOND));
+
+        calls.add(script.send(through, Rpc.memberAdd(), ApiCalls.addition(number, false), 30 * SECOND));
     }
 
     /** The messages of the calls that have failed. All must be answered in this time. */
@@ -250,7 +248,7 @@ class MemberChangesTest {
         script.run(nanos);
         List<String> failures = new ArrayList<>();
         for (Script.Pending<?> call : calls) {
-            if (call.get() instanceof Rpc.Failed<?> failed)
+            if (call.get() instanceof Answer.Failed<?> failed)
                 failures.add(failed.status().message());
         }
         return failures;

@@ -4,8 +4,8 @@ import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.base.Seed;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.cluster.LeadershipHandover;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
@@ -51,7 +51,7 @@ class PlannedStopTest {
         sent++;
         open.merge(host, 1, Integer::sum);
         Metadata headers = Metadata.of("hasleader", "true");
-        new Hearing<>(script, host, 1, "/etcdserverpb.KV/Put", headers, PutResponse.parser()) {
+        new Hearing<>(script, host, 1, Rpc.put(), headers) {
             @Override
             public void ended(Status status) {
                 open.merge(host, -1, Integer::sum);

@@ -8,8 +8,8 @@ import io.binnacle.member.state.actions.Mode;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.config.Pod;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.client.Backup;
-import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
@@ -92,7 +92,7 @@ final class Pods extends StatefulSet {
         String key = "/app/" + now();
         var put = script.api.sendPut(serving.get(random.nextInt(serving.size())), key, "", SECOND / 2);
         world.after(SECOND / 2, () -> {
-            if (put.answer instanceof Rpc.Answered<PutResponse>(var done)) {
+            if (put.answer instanceof Answer.Answered<PutResponse>(var done)) {
                 acknowledged.put(key, done.getHeader().getRevision());
             }
         });

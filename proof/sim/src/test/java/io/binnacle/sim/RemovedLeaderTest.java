@@ -9,7 +9,7 @@ import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.world.Host;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,11 +109,11 @@ class RemovedLeaderTest {
             script.isolate(leaves, true);
             var written = script.api.sendPut(stays, "k", "new", 3 * SECOND);
             while (written.answer == null) script.run(100_000);
-            assertThat(written.get()).isInstanceOf(Rpc.Answered.class);
+            assertThat(written.get()).isInstanceOf(Answer.Answered.class);
 
             assertThat(script.api.await(script.api.sendGet(leaves, "k", 3 * SECOND)))
                     .as("seed %d", seed)
-                    .isInstanceOf(Rpc.Failed.class);
+                    .isInstanceOf(Answer.Failed.class);
         }
     }
 

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.state.config.MemberSetup;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -60,7 +60,7 @@ class RepairTest {
 
         long deadline = script.world.now() + 10 * SECOND;
         while (!isReplaced(victim) || isFenced(victim)) {
-            assertThat(script.api.tryPut(leader, "load", "")).isInstanceOf(Rpc.Answered.class);
+            assertThat(script.api.tryPut(leader, "load", "")).isInstanceOf(Answer.Answered.class);
             assertThat(script.world.now()).as("the time of the repair").isLessThan(deadline);
             script.run(SECOND / 50);
         }
@@ -142,9 +142,7 @@ class RepairTest {
                         .setValue(Script.utf8(DamagedCluster.VALUE)))
                 .addSuccess(ApiCalls.putOp("other", ""))
                 .build();
-        long revision = script.must(script.leader(), "KV/Txn", txn, TxnResponse.parser())
-                .getHeader()
-                .getRevision();
+        long revision = script.must(script.leader(), Rpc.txn(), txn).getHeader().getRevision();
         script.compact(script.leader(), revision);
         script.run(SECOND / 10);
         assertThat(script.published(victim).kv().revision()).isEqualTo(ahead ? revision + 1 : revision - 1);

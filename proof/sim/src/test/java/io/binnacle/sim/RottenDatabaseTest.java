@@ -7,10 +7,11 @@ import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltException;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.replication.startup.StartError;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -146,9 +147,8 @@ class RottenDatabaseTest {
     private static @Nullable Integer hash(Script script, Host host) {
         script.until("it serves or ends", () -> host.life() == null || script.isReady(host));
         if (host.life() == null) return null;
-        Rpc.Answer<HashKVResponse> answer =
-                script.ask(host, "Maintenance/HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.parser());
-        return answer instanceof Rpc.Answered<HashKVResponse>(HashKVResponse response) ? response.getHash() : null;
+        Answer<HashKVResponse> answer = script.ask(host, Rpc.hashKv(), HashKVRequest.getDefaultInstance());
+        return answer instanceof Answer.Answered<HashKVResponse>(HashKVResponse response) ? response.getHash() : null;
     }
 
     private static boolean saysWhy(@Nullable Throwable death) {

@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.base.Check;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.member.replication.consensus.LocalMember;
@@ -25,7 +24,8 @@ import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.Loyalty;
 import io.binnacle.sim.check.StateCheck;
 import io.binnacle.sim.check.WireInvariants;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
+import io.binnacle.sim.client.Caller;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.ClientLink;
@@ -358,37 +358,37 @@ final class Script implements LifeWatcher {
     }
 
     /** Sends a request and waits for any outcome. */
-    <T extends Message> Rpc.Answer<T> ask(Host host, String method, Message request, Parser<T> parser) {
-        Pending<T> pending = send(host, method, request, parser, 8 * SECOND);
-        until("there is an answer to " + method, () -> pending.answer != null);
+    <Q extends Message, T extends Message> Answer<T> ask(Host host, Method<Q, T> method, Q request) {
+        Pending<T> pending = send(host, method, request, 8 * SECOND);
+        until("there is an answer to " + method.path(), () -> pending.answer != null);
         return pending.get();
     }
 
     /** Retries a request until it succeeds. */
-    <T extends Message> T must(Host host, String method, Message request, Parser<T> parser) {
-        Rpc.Answer<T> last = null;
+    <Q extends Message, T extends Message> T must(Host host, Method<Q, T> method, Q request) {
+        Answer<T> last = null;
         for (int attempt = 0; attempt < 20; attempt++) {
-            last = ask(host, method, request, parser);
-            if (last instanceof Rpc.Answered<T>(T response)) return response;
+            last = ask(host, method, request);
+            if (last instanceof Answer.Answered<T>(T response)) return response;
             run(SECOND / 4);
         }
-        throw new AssertionError(method + " on host " + host.number() + ": " + last);
+        throw new AssertionError(method.path() + " on host " + host.number() + ": " + last);
     }
 
-    /** Sends a request, to a whole path or to a method of {@code etcdserverpb} such as {@code KV/Put}. */
-    <T extends Message> Pending<T> send(
-            Host host, String method, Message request, Parser<T> parser, long timeoutNanos) {
+    /** Sends a request, and does not wait. */
+    <Q extends Message, T extends Message> Pending<T> send(
+            Host host, Method<Q, T> method, Q request, long timeoutNanos) {
         Pending<T> pending = new Pending<>();
-        String path = method.startsWith("/") ? method : "/etcdserverpb." + method;
-        new Rpc(world).unary(host, link(1, host), path, request, parser, timeoutNanos, got -> pending.answer = got);
+        new Caller(world).unary(host, link(1, host), method, request, timeoutNanos, got -> pending.answer = got);
         return pending;
     }
 
     /** A response that may not have arrived yet. */
     static final class Pending<T> {
-        Rpc.@Nullable Answer<T> answer;
+        @Nullable
+        Answer<T> answer;
 
-        Rpc.Answer<T> get() {
+        Answer<T> get() {
             if (answer == null) throw new AssertionError("no answer yet");
             return answer;
         }
@@ -401,7 +401,7 @@ final class Script implements LifeWatcher {
     long put(Host host, String key, String value, long lease) {
         PutRequest request =
                 ApiCalls.putOf(key, value).toBuilder().setLease(lease).build();
-        return must(host, "KV/Put", request, PutResponse.parser()).getHeader().getRevision();
+        return must(host, Rpc.put(), request).getHeader().getRevision();
     }
 
     void puts(Host host, String key, int count) {
@@ -417,7 +417,7 @@ final class Script implements LifeWatcher {
                 .setRevision(revision)
                 .setPhysical(true)
                 .build();
-        must(host, "KV/Compact", request, CompactionResponse.parser());
+        must(host, Rpc.compact(), request);
     }
 
     Watching watch(Host host, int client, WatchCreateRequest... creates) {
@@ -435,8 +435,7 @@ final class Script implements LifeWatcher {
                 "all have applied the same", each -> each.published().appliedIndex() == core.applied(hosts.getFirst()));
         List<String> hashes = new ArrayList<>();
         for (Host host : hosts) {
-            HashKVResponse hash =
-                    must(host, "Maintenance/HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.parser());
+            HashKVResponse hash = must(host, Rpc.hashKv(), HashKVRequest.getDefaultInstance());
             hashes.add("revision " + hash.getHashRevision() + " hash " + hash.getHash() + " auth "
                     + published(host).auth().revision());
         }

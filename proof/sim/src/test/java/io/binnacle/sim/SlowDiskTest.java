@@ -13,7 +13,7 @@ import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.actions.Mode;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ class SlowDiskTest {
 
         assertThat(script.member(leader).health().isDiskStalled()).isTrue();
         assertThat(script.leader()).isEqualTo(leader);
-        assertThat(script.api.tryPut(leader, "k", "v")).isInstanceOf(Rpc.Answered.class);
+        assertThat(script.api.tryPut(leader, "k", "v")).isInstanceOf(Answer.Answered.class);
         assertThat(script.core.actions(leader)).isEmpty();
     }
 
@@ -148,7 +148,7 @@ class SlowDiskTest {
         write(follower, 5 * SECOND);
 
         assertThat(script.core.actions(leader)).containsExactly("hand-over");
-        assertThat(script.api.tryPut(leader, "k", "v")).isInstanceOf(Rpc.Answered.class);
+        assertThat(script.api.tryPut(leader, "k", "v")).isInstanceOf(Answer.Answered.class);
     }
 
     @Test
@@ -379,7 +379,7 @@ class SlowDiskTest {
 
         assertThat(script.leader()).isNotEqualTo(leader);
         assertThat(script.api.tryPut(leader, "k", "v"))
-                .isInstanceOf(Rpc.Failed.class)
+                .isInstanceOf(Answer.Failed.class)
                 .asString()
                 .contains("UNAVAILABLE", "the disk of this member has stalled");
         assertThat(stalled.health().isDiskDead()).isFalse();

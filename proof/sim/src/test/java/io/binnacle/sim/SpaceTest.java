@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
-import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
@@ -13,12 +12,13 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.status.Space;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.consensus.ClientCheckpoint;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.actions.Mode;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ final class SpaceTest {
                 .isEqualTo(NO_SPACE + ": the prefix /registry/events/ is full");
 
         assertThat(member().published().alarms().raised()).isEmpty();
-        assertThat(script.api.tryTxn(host, nested(EVENTS + "new"))).isInstanceOf(Rpc.Failed.class);
+        assertThat(script.api.tryTxn(host, nested(EVENTS + "new"))).isInstanceOf(Answer.Failed.class);
         assertThat(put(EVENTS + "ns0/0", LARGE + 100)).as("marked for deletion").isEmpty();
         assertThat(put("/registry/pods/a/new", 2_000)).isEmpty();
         assertThat(put("compact_rev_key", 10)).isEmpty();
@@ -230,7 +230,7 @@ final class SpaceTest {
         learner.stop();
         for (long id : new long[] {member().id(), other}) {
             AlarmRequest raise = ApiCalls.raising(AlarmType.NOSPACE, id).build();
-            script.must(host, "Maintenance/Alarm", raise, AlarmResponse.parser());
+            script.must(host, Rpc.alarm(), raise);
         }
         script.run(20 * SECOND);
         assertThat(member().published().alarms().raised()).hasSize(2);
@@ -257,7 +257,7 @@ final class SpaceTest {
 
         assertThat(revision).as("the place of the lease").isLessThan(100);
         script.until("all are answered", () -> flood.stream().allMatch(each -> each.answer != null));
-        assertThat(flood).allMatch(each -> each.answer instanceof Rpc.Answered);
+        assertThat(flood).allMatch(each -> each.answer instanceof Answer.Answered);
     }
 
     @Test
@@ -273,7 +273,7 @@ final class SpaceTest {
             flood.add(script.api.sendPut(host, "k", "x", timeout));
         }
         script.run(16 * SECOND);
-        assertThat(flood).allMatch(each -> each.answer instanceof Rpc.Failed);
+        assertThat(flood).allMatch(each -> each.answer instanceof Answer.Failed);
 
         script.isolate(second, false);
         script.leader();
@@ -372,7 +372,7 @@ final class SpaceTest {
 
     /** Returns the error, or an empty text. */
     private String put(String key, int bytes) {
-        return script.api.tryPut(host, key, "x".repeat(bytes)) instanceof Rpc.Failed<PutResponse>(var status)
+        return script.api.tryPut(host, key, "x".repeat(bytes)) instanceof Answer.Failed<PutResponse>(var status)
                 ? status.message()
                 : "";
     }

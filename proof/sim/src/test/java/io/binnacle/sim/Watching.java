@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.function.Predicate;
 final class Watching extends Hearing<WatchResponse> {
 
     Watching(Script script, Host host, int client, Metadata headers, WatchCreateRequest... creates) {
-        super(script, host, client, "/etcdserverpb.Watch/Watch", headers, WatchResponse.parser());
+        super(script, host, client, Rpc.watch(), headers);
         for (WatchCreateRequest create : creates) send(WatchRequest.newBuilder().setCreateRequest(create));
         script.until(
                 "all watchers are made",

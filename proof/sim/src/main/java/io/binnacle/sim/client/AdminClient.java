@@ -1,9 +1,9 @@
 package io.binnacle.sim.client;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.sim.world.Host;
 import java.util.function.Consumer;
 
@@ -47,7 +47,7 @@ final class AdminClient extends Client {
                 .build();
         Operation operation = new Operation(number, request, world.now());
         records.add(operation);
-        call(host, "KV/Compact", request, CompactionResponse.parser(), answer -> {
+        call(host, Rpc.compact(), request, answer -> {
             if (operation.ended(answer, world.now())) records.completed(ClientKind.UPKEEP);
             next();
         });
@@ -63,7 +63,7 @@ final class AdminClient extends Client {
     private void hash(Host host, long revision) {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         Operation operation = new Operation(number, request, world.now());
-        call(host, "Maintenance/HashKV", request, HashKVResponse.parser(), answer -> {
+        call(host, Rpc.hashKv(), request, answer -> {
             if (operation.ended(answer, world.now())) records.completed(ClientKind.UPKEEP);
             if (operation.outcome() == Operation.Outcome.REFUSED) records.add(operation);
             if (operation.response() instanceof HashKVResponse hash && !world.isCorrupted())

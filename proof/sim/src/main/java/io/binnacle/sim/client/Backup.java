@@ -10,6 +10,7 @@ import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltWriter;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
@@ -50,7 +51,6 @@ import java.util.function.ToLongFunction;
  */
 public record Backup(Bytes database, HashKVResponse hash) {
 
-    private static final String METHOD = "/etcdserverpb.Maintenance/Snapshot";
     private static final long TIMEOUT_NANOS = 6_000_000_000L;
     private static final int DIGEST_BYTES = 32;
     private static final int SECTOR_BYTES = 512;
@@ -66,7 +66,8 @@ public record Backup(Bytes database, HashKVResponse hash) {
                     Replies.parse(message, SnapshotResponse.parser()).getBlob().toByteArray());
             return random.nextInt(10) == 0 ? random.nextLong(30_000_000L) : 0;
         };
-        new Rpc(world).stream(host, link, METHOD, SnapshotRequest.getDefaultInstance(), TIMEOUT_NANOS, each, status -> {
+        var request = SnapshotRequest.getDefaultInstance();
+        new Caller(world).stream(host, link, Rpc.snapshot().path(), request, TIMEOUT_NANOS, each, status -> {
             if (status.ok()) {
                 then.accept(of(bytes.toByteArray()));
             } else {

@@ -5,7 +5,6 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.v3electionpb.CampaignRequest;
 import io.binnacle.api.v3electionpb.CampaignResponse;
@@ -15,6 +14,8 @@ import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.LockResponse;
 import io.binnacle.api.v3lockpb.UnlockRequest;
 import io.binnacle.api.v3lockpb.UnlockResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import java.util.List;
 
 /**
@@ -70,18 +71,22 @@ final class ClaimClient extends LeaseHolder {
         return SECOND + random.nextLong(8 * SECOND);
     }
 
+    private static <T extends Message> Method<Message, T> method(String path, Parser<T> parser) {
+        return new Method<>(path, parser, false);
+    }
+
     private void lock(long lease) {
         ByteString key = enter(LOCK, lease, ByteString.EMPTY);
         LockRequest request =
                 LockRequest.newBuilder().setName(LOCK).setLease(lease).build();
-        send("/v3lockpb.Lock/Lock", request, LockResponse.parser(), patience(), locked -> {
+        send(method("/v3lockpb.Lock/Lock", LockResponse.parser()), request, patience(), locked -> {
             if (locked == null) {
                 letGo(lease);
                 return;
             }
             var unlock = UnlockRequest.newBuilder().setKey(locked.getKey()).build();
             Claim claim = new Claim("lock", key, lease, locked.getHeader().getRevision(), world.now());
-            hold(claim, "/v3lockpb.Lock/Unlock", unlock, UnlockResponse.parser());
+            hold(claim, method("/v3lockpb.Lock/Unlock", UnlockResponse.parser()), unlock);
         });
     }
 
@@ -93,18 +98,18 @@ final class ClaimClient extends LeaseHolder {
                 .setLease(lease)
                 .setValue(value)
                 .build();
-        send("/v3electionpb.Election/Campaign", request, CampaignResponse.parser(), patience(), won -> {
+        send(method("/v3electionpb.Election/Campaign", CampaignResponse.parser()), request, patience(), won -> {
             if (won == null) {
                 letGo(lease);
                 return;
             }
             var resign = ResignRequest.newBuilder().setLeader(won.getLeader()).build();
             Claim claim = new Claim("lead", key, lease, 0, world.now());
-            hold(claim, "/v3electionpb.Election/Resign", resign, ResignResponse.parser());
+            hold(claim, method("/v3electionpb.Election/Resign", ResignResponse.parser()), resign);
         });
     }
 
-    private <T extends Message> void hold(Claim claim, String path, Message release, Parser<T> parser) {
+    private <Q extends Message, T extends Message> void hold(Claim claim, Method<Q, T> method, Q release) {
         int place = records.claims().size();
         records.claims().add(claim);
         world.after(1 + random.nextLong(2 * SECOND), () -> {
@@ -115,7 +120,7 @@ final class ClaimClient extends LeaseHolder {
             }
             records.claims().set(place, claim.released(world.now()));
             if (random.nextBoolean()) {
-                send(path, release, parser, TIMEOUT_NANOS, _ -> letGo(claim.lease()));
+                send(method, release, TIMEOUT_NANOS, _ -> letGo(claim.lease()));
             } else {
                 letGo(claim.lease());
             }
@@ -127,7 +132,7 @@ final class ClaimClient extends LeaseHolder {
         records.leases().add(new LeaseFact.EndAsked(lease, world.now()));
         LeaseRevokeRequest request =
                 LeaseRevokeRequest.newBuilder().setID(lease).build();
-        send("/etcdserverpb.Lease/LeaseRevoke", request, LeaseRevokeResponse.parser(), TIMEOUT_NANOS, revoked -> {
+        send(Rpc.leaseRevoke(), request, TIMEOUT_NANOS, revoked -> {
             if (revoked == null) {
                 look(lease);
             } else {

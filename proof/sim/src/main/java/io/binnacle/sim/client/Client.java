@@ -1,9 +1,10 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
@@ -59,35 +60,34 @@ abstract class Client {
         return addresses.hosts().get(random.nextInt(addresses.hosts().size()));
     }
 
-    /** Calls a method by its whole path, with a timeout of its own. */
-    final <T extends Message> void callPath(
-            Host host, String path, Message request, Parser<T> parser, long nanos, Consumer<Rpc.Answer<T>> then) {
-        new Rpc(world).unary(host, addresses.link(number, host), path, request, parser, nanos, then);
+    /** Calls a method with a timeout of its own. */
+    final <Q extends Message, T extends Message> void call(
+            Host host, Method<Q, T> method, Q request, long nanos, Consumer<Answer<T>> then) {
+        new Caller(world).unary(host, addresses.link(number, host), method, request, nanos, then);
     }
 
-    /** Calls a method of {@code etcdserverpb}, such as {@code KV/Put}. */
-    final <T extends Message> void call(
-            Host host, String method, Message request, Parser<T> parser, Consumer<Rpc.Answer<T>> then) {
-        callPath(host, "/etcdserverpb." + method, request, parser, timeoutNanos, then);
+    final <Q extends Message, T extends Message> void call(
+            Host host, Method<Q, T> method, Q request, Consumer<Answer<T>> then) {
+        call(host, method, request, timeoutNanos, then);
     }
 
     /** Like {@link #call}, where the reason of a failure does not matter. */
-    final <T extends Message> void ask(Host host, String method, Message request, Parser<T> parser, Heard<T> then) {
-        call(host, method, request, parser, answer -> {
-            then.of(answer instanceof Rpc.Answered<T>(T response) ? response : null);
+    final <Q extends Message, T extends Message> void ask(Host host, Method<Q, T> method, Q request, Heard<T> then) {
+        call(host, method, request, answer -> {
+            then.of(answer instanceof Answer.Answered<T>(T response) ? response : null);
         });
     }
 
     final void defragment(Host host, Heard<DefragmentResponse> then) {
-        ask(host, "Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser(), then);
+        ask(host, Rpc.defragment(), DefragmentRequest.getDefaultInstance(), then);
     }
 
     /** Calls a method of the KV service, and records it as an operation that the history must explain. */
-    final <T extends Message> void operate(
-            Host host, String method, Message request, Parser<T> parser, Consumer<Operation> then) {
+    final <Q extends Message, T extends Message> void operate(
+            Host host, Method<Q, T> method, Q request, Consumer<Operation> then) {
         Operation operation = new Operation(number, request, world.now());
         records.add(operation);
-        call(host, "KV/" + method, request, parser, answer -> {
+        call(host, method, request, answer -> {
             if (operation.ended(answer, world.now())) records.completed(operation);
             then.accept(operation);
         });

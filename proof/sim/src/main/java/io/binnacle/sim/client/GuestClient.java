@@ -2,11 +2,10 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.sim.world.User;
 
 /** Reads and writes keys that require a permission, whether or not its user currently has it. */
@@ -28,16 +27,16 @@ final class GuestClient extends Client {
     private void act() {
         ByteString key = ByteString.copyFromUtf8(RightsPeriod.KEYS + random.nextInt(3));
         if (random.nextInt(3) == 0) {
-            ask("Range", RangeRequest.newBuilder().setKey(key).build(), RangeResponse.parser());
+            ask(Rpc.range(), RangeRequest.newBuilder().setKey(key).build());
         } else {
             ByteString value = ByteString.copyFromUtf8("g" + number + "-" + values++);
-            ask("Put", PutRequest.newBuilder().setKey(key).setValue(value).build(), PutResponse.parser());
+            ask(Rpc.put(), PutRequest.newBuilder().setKey(key).setValue(value).build());
         }
     }
 
-    private <T extends Message> void ask(String method, Message request, Parser<T> parser) {
+    private <Q extends Message, T extends Message> void ask(Method<Q, T> method, Q request) {
         addresses.link(number, current()).user(User.GUEST);
-        operate(current(), method, request, parser, operation -> {
+        operate(current(), method, request, operation -> {
             if (operation.outcome() != Operation.Outcome.DONE && random.nextInt(4) == 0) at++;
             next();
         });

@@ -2,13 +2,11 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
@@ -42,22 +40,18 @@ public final class Insistent {
         if (over) return;
         switch (asked++ % 3) {
             case 0 ->
-                ask(
-                        "KV/DeleteRange",
-                        DeleteRangeRequest.newBuilder().setKey(NO_KEY).build(),
-                        DeleteRangeResponse.parser());
-            case 1 -> ask("KV/Range", RangeRequest.newBuilder().setKey(NO_KEY).build(), RangeResponse.parser());
+                ask(Rpc.delete(), DeleteRangeRequest.newBuilder().setKey(NO_KEY).build());
+            case 1 -> ask(Rpc.range(), RangeRequest.newBuilder().setKey(NO_KEY).build());
             default ->
                 ask(
-                        "Lease/LeaseTimeToLive",
-                        LeaseTimeToLiveRequest.newBuilder().setID(1).build(),
-                        LeaseTimeToLiveResponse.parser());
+                        Rpc.leaseTimeToLive(),
+                        LeaseTimeToLiveRequest.newBuilder().setID(1).build());
         }
     }
 
-    private <T extends Message> void ask(String method, Message request, Parser<T> parser) {
-        new Rpc(world).unary(host, link, "/etcdserverpb." + method, request, parser, TIMEOUT_NANOS, answer -> {
-            if (answer instanceof Rpc.Answered<T>) {
+    private <Q extends Message, T extends Message> void ask(Method<Q, T> method, Q request) {
+        new Caller(world).unary(host, link, method, request, TIMEOUT_NANOS, answer -> {
+            if (answer instanceof Answer.Answered<T>) {
                 heard();
             } else {
                 asked--; // retry the same request

@@ -1,13 +1,10 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.RangeStreamResponse;
-import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Status;
 
 /** Reads and writes keys, one operation at a time. Stays with a host as long as it responds. */
@@ -45,30 +42,30 @@ final class KvClient extends Client {
         int reads = dice - mixture.puts();
         int deletes = reads - mixture.reads();
         if (reads < 0) {
-            send("Put", requests.put(), PutResponse.parser());
+            send(Rpc.put(), requests.put());
         } else if (deletes < 0 && reads % 4 > 0) {
-            send("Range", requests.range(false), RangeResponse.parser());
+            send(Rpc.range(), requests.range(false));
         } else if (deletes < 0) {
-            send("RangeStream", requests.range(true), RangeStreamResponse.parser());
+            send(Rpc.rangeStream(), requests.range(true));
         } else if (deletes < mixture.deletes()) {
-            send("DeleteRange", requests.delete(), DeleteRangeResponse.parser());
+            send(Rpc.delete(), requests.delete());
         } else {
-            send("Txn", requests.txn(lastModRevision), TxnResponse.parser());
+            send(Rpc.txn(), requests.txn(lastModRevision));
         }
     }
 
     /** Sends a request and records the contents of the response. */
-    private <T extends Message> void send(String method, Message request, Parser<T> parser) {
+    private <Q extends Message, T extends Message> void send(Method<Q, T> method, Q request) {
         Operation operation = new Operation(number, request, world.now());
-        if (method.equals("RangeStream") && request instanceof RangeRequest range && range.getRevision() == 0) {
+        if (method.equals(Rpc.rangeStream()) && request instanceof RangeRequest range && range.getRevision() == 0) {
             operation.streamedFrom(range.getSerializable() ? 1 : records.seenRevision());
         }
         records.add(operation);
         long timeout = random.nextLong(TIMEOUT_NANOS_MIN, TIMEOUT_NANOS_MAX);
-        callPath(current(), "/etcdserverpb.KV/" + method, request, parser, timeout, answer -> {
+        call(current(), method, request, timeout, answer -> {
             if (operation.ended(answer, world.now())) records.completed(operation);
-            boolean learner =
-                    answer instanceof Rpc.Failed<T>(Status why) && why.message().endsWith("for learner");
+            boolean learner = answer instanceof Answer.Failed<T>(Status why)
+                    && why.message().endsWith("for learner");
             if (learner || operation.outcome() == Operation.Outcome.UNKNOWN) at++;
             if (operation.response() instanceof RangeResponse range && range.getKvsCount() > 0) {
                 lastModRevision = range.getKvsList().getLast().getModRevision();

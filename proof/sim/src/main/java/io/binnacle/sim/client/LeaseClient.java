@@ -2,6 +2,7 @@ package io.binnacle.sim.client;
 
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Code;
 
 /** Acquires leases, keeps them alive for a while, lets them expire or revokes them, and polls until they are gone. */
@@ -43,17 +44,17 @@ final class LeaseClient extends LeaseHolder {
     private void revoke(long id) {
         records.leases().add(new LeaseFact.EndAsked(id, world.now()));
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-        call(current(), "Lease/LeaseRevoke", request, LeaseRevokeResponse.parser(), answer -> {
+        call(current(), Rpc.leaseRevoke(), request, answer -> {
             switch (answer) {
-                case Rpc.Answered<LeaseRevokeResponse>(var revoked) -> {
+                case Answer.Answered<LeaseRevokeResponse>(var revoked) -> {
                     records.completed(ClientKind.LEASES);
                     long revision = revoked.getHeader().getRevision();
                     records.leases().add(new LeaseFact.Revoked(id, world.now(), revision));
                     gone(id, "revoke");
                 }
-                case Rpc.Failed<LeaseRevokeResponse>(var status)
+                case Answer.Failed<LeaseRevokeResponse>(var status)
                 when status.code() == Code.NOT_FOUND -> gone(id, "a refused revoke");
-                case Rpc.Failed<LeaseRevokeResponse> _ -> {
+                case Answer.Failed<LeaseRevokeResponse> _ -> {
                     at++;
                     look(id);
                 }

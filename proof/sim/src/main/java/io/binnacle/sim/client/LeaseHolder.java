@@ -1,13 +1,13 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import java.util.function.BiConsumer;
 
 /** A client that holds one lease at a time, and logs what it learns of it. It stays with a host that responds. */
@@ -28,9 +28,9 @@ abstract class LeaseHolder extends Client {
     abstract void next();
 
     /** Sends a request. On failure the callback gets null and the next request goes to another host. */
-    final <T extends Message> void send(String path, Message request, Parser<T> parser, long nanos, Heard<T> then) {
-        callPath(current(), path, request, parser, nanos, answer -> {
-            if (answer instanceof Rpc.Answered<T>(T response)) {
+    final <Q extends Message, T extends Message> void send(Method<Q, T> method, Q request, long nanos, Heard<T> then) {
+        call(current(), method, request, nanos, answer -> {
+            if (answer instanceof Answer.Answered<T>(T response)) {
                 records.completed(ClientKind.LEASES);
                 then.of(response);
             } else {
@@ -46,7 +46,7 @@ abstract class LeaseHolder extends Client {
         long sent = world.now();
         long ttlSeconds = 2L + random.nextInt(ttlSecondsMax - 1);
         var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(ttlSeconds);
-        send("/etcdserverpb.Lease/LeaseGrant", request.build(), LeaseGrantResponse.parser(), TIMEOUT_NANOS, granted -> {
+        send(Rpc.leaseGrant(), request.build(), TIMEOUT_NANOS, granted -> {
             records.leases().add(new LeaseFact.Begun(id, world.now()));
             if (granted == null) {
                 next();
@@ -61,7 +61,7 @@ abstract class LeaseHolder extends Client {
     final void renew(long id, long timeoutNanos, Heard<LeaseKeepAliveResponse> then) {
         long sent = world.now();
         var request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
-        send("/etcdserverpb.Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.parser(), timeoutNanos, kept -> {
+        send(Rpc.leaseKeepAlive(), request, timeoutNanos, kept -> {
             records.leases().add(new LeaseFact.Begun(id, world.now()));
             if (kept == null) records.leases().add(new LeaseFact.Begun(id, sent + FORWARDING_NANOS_MAX));
             if (kept != null && kept.getTTL() > 0)
@@ -73,7 +73,7 @@ abstract class LeaseHolder extends Client {
     /** Asks for the lease's time to live, and runs {@code otherwise} unless the lease is gone. */
     final void askIfGone(long id, Heard<LeaseTimeToLiveResponse> otherwise) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-        send("/etcdserverpb.Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser(), TIMEOUT_NANOS, left -> {
+        send(Rpc.leaseTimeToLive(), request, TIMEOUT_NANOS, left -> {
             // an expired lease that still exists has a negative TTL
             if (left != null && left.getGrantedTTL() == 0) {
                 gone(id, "time-to-live");

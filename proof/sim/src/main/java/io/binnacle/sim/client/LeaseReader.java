@@ -1,10 +1,9 @@
 package io.binnacle.sim.client;
 
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
-import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
 import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.client.etcd.Rpc;
 
 /** Asks members for the list of leases, then for the keys attached to one of them. */
 final class LeaseReader extends Client {
@@ -22,7 +21,7 @@ final class LeaseReader extends Client {
 
     private void list() {
         var request = LeaseLeasesRequest.getDefaultInstance();
-        ask(anybody(), "Lease/LeaseLeases", request, LeaseLeasesResponse.parser(), listed -> {
+        ask(anybody(), Rpc.leaseLeases(), request, listed -> {
             if (listed != null && listed.getLeasesCount() > 0) {
                 records.completed(ClientKind.LEASES);
                 keys(listed.getLeases(random.nextInt(listed.getLeasesCount())));
@@ -37,7 +36,7 @@ final class LeaseReader extends Client {
                 .setID(lease.getID())
                 .setKeys(true)
                 .build();
-        ask(anybody(), "Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser(), keys -> {
+        ask(anybody(), Rpc.leaseTimeToLive(), request, keys -> {
             if (keys != null) {
                 records.completed(ClientKind.LEASES);
                 records.leaseKeys().add(keys);

@@ -44,10 +44,10 @@ public final class Operation {
     }
 
     /** Records the end of its call, and returns whether that has brought a response. */
-    <T extends Message> boolean ended(Rpc.Answer<T> answer, long nanos) {
+    <T extends Message> boolean ended(Answer<T> answer, long nanos) {
         switch (answer) {
-            case Rpc.Answered<T>(T answered) -> done(answered, nanos);
-            case Rpc.Failed<T>(Status why) -> failed(why, nanos);
+            case Answer.Answered<T>(T answered) -> done(answered, nanos);
+            case Answer.Failed<T>(Status why) -> failed(why, nanos);
         }
         return outcome == Outcome.DONE;
     }

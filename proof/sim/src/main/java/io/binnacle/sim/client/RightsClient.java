@@ -2,23 +2,17 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.authpb.UserAddOptions;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthEnableResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionResponse;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 
 /** An administrator that enables auth, then repeatedly grants and revokes one user's permission. */
 final class RightsClient extends Client {
@@ -44,17 +38,17 @@ final class RightsClient extends Client {
 
     private void addGuestRole() {
         var request = AuthRoleAddRequest.newBuilder().setName(ROLE).build();
-        must("RoleAdd", request, AuthRoleAddResponse.parser(), () -> role("guest", ROLE, this::enable));
+        must(Rpc.roleAdd(), request, () -> role("guest", ROLE, this::enable));
     }
 
     private void enable() {
-        must("AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser(), this::grant);
+        must(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance(), this::grant);
     }
 
     private void add(String user, Runnable then) {
         UserAddOptions options = UserAddOptions.newBuilder().setNoPassword(true).build();
         var request = AuthUserAddRequest.newBuilder().setName(user).setOptions(options);
-        must("UserAdd", request.build(), AuthUserAddResponse.parser(), then);
+        must(Rpc.userAdd(), request.build(), then);
     }
 
     private void role(String user, String role, Runnable then) {
@@ -62,20 +56,20 @@ final class RightsClient extends Client {
                 .setUser(user)
                 .setRole(role)
                 .build();
-        must("UserGrantRole", request, AuthUserGrantRoleResponse.parser(), then);
+        must(Rpc.userGrant(), request, then);
     }
 
     /** Continues once the change has taken effect, even through an attempt whose response was lost. */
-    private <T extends Message> void must(String method, Message request, Parser<T> parser, Runnable then) {
-        call(anybody(), "Auth/" + method, request, parser, answer -> {
-            if (!(answer instanceof Rpc.Failed<T>(var why))
+    private <Q extends Message, T extends Message> void must(Method<Q, T> method, Q request, Runnable then) {
+        call(anybody(), method, request, answer -> {
+            if (!(answer instanceof Answer.Failed<T>(var why))
                     || why.message().contains("already")
                     || why.message().contains("not granted to the role")) {
                 then.run();
                 return;
             }
             doubtUntilNanos = world.now() + LATE_NANOS_MAX;
-            world.after(SECOND / 5, () -> must(method, request, parser, then));
+            world.after(SECOND / 5, () -> must(method, request, then));
         });
     }
 
@@ -85,17 +79,17 @@ final class RightsClient extends Client {
                 .setPermType(Permission.Type.READWRITE)
                 .setKey(FROM)
                 .setRangeEnd(TO);
-        change("RoleGrantPermission", request, AuthRoleGrantPermissionResponse.parser(), true);
+        change(Rpc.roleGrant(), request.build(), true);
     }
 
     private void revoke() {
         var request = AuthRoleRevokePermissionRequest.newBuilder().setRole(ROLE);
         request.setKey(FROM).setRangeEnd(TO);
-        change("RoleRevokePermission", request, AuthRoleRevokePermissionResponse.parser(), false);
+        change(Rpc.roleRevoke(), request.build(), false);
     }
 
-    private <T extends Message> void change(String method, Message.Builder request, Parser<T> parser, boolean gives) {
-        if (!records.stopping()) must(method, request.build(), parser, () -> lasts(gives));
+    private <Q extends Message, T extends Message> void change(Method<Q, T> method, Q request, boolean gives) {
+        if (!records.stopping()) must(method, request, () -> lasts(gives));
     }
 
     /** Leaves the permission unchanged for a while. A read finds the revision at which that period starts. */
@@ -103,7 +97,7 @@ final class RightsClient extends Client {
         long from = world.now();
         RangeRequest read =
                 RangeRequest.newBuilder().setKey(FROM).setCountOnly(true).build();
-        ask(anybody(), "KV/Range", read, RangeResponse.parser(), found -> {
+        ask(anybody(), Rpc.range(), read, found -> {
             if (found == null) {
                 if (!records.stopping()) world.after(SECOND / 10, () -> lasts(had));
                 return;

@@ -5,11 +5,9 @@ import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayDeque;
@@ -55,7 +53,7 @@ final class SpaceClient extends Client {
                 .setKey(FROM.concat(ByteString.copyFromUtf8(String.valueOf(random.nextInt(30)))))
                 .setValue(ByteString.copyFromUtf8(value))
                 .build();
-        operate(anybody(), "Put", put, PutResponse.parser(), done -> {
+        operate(anybody(), Rpc.put(), put, done -> {
             if (done.outcome() == Operation.Outcome.DONE) rounds = 0;
             if (!done.lacksSpace()) {
                 next();
@@ -67,7 +65,7 @@ final class SpaceClient extends Client {
     }
 
     private void alarms(Consumer<AlarmResponse> then) {
-        ask(anybody(), "Maintenance/Alarm", AlarmRequest.getDefaultInstance(), AlarmResponse.parser(), alarms -> {
+        ask(anybody(), Rpc.alarm(), AlarmRequest.getDefaultInstance(), alarms -> {
             if (alarms == null) {
                 later(() -> alarms(then));
             } else {
@@ -93,7 +91,7 @@ final class SpaceClient extends Client {
     private void delete(long knownNanos) {
         DeleteRangeRequest request =
                 DeleteRangeRequest.newBuilder().setKey(FROM).setRangeEnd(TO).build();
-        operate(anybody(), "DeleteRange", request, DeleteRangeResponse.parser(), deleted -> {
+        operate(anybody(), Rpc.delete(), request, deleted -> {
             if (deleted.outcome() == Operation.Outcome.DONE) {
                 later(() -> compact(knownNanos, Records.revision(deleted)));
             } else {
@@ -112,7 +110,7 @@ final class SpaceClient extends Client {
                 .setRevision(revision)
                 .setPhysical(true)
                 .build();
-        operate(anybody(), "Compact", request, CompactionResponse.parser(), compacted -> {
+        operate(anybody(), Rpc.compact(), request, compacted -> {
             // rejected if others have compacted further
             boolean done = compacted.outcome() != Operation.Outcome.UNKNOWN;
             later(
@@ -144,7 +142,7 @@ final class SpaceClient extends Client {
                 .setAlarm(alarm.getAlarm())
                 .setMemberID(alarm.getMemberID())
                 .build();
-        ask(anybody(), "Maintenance/Alarm", request, AlarmResponse.parser(), disarmed -> {
+        ask(anybody(), Rpc.alarm(), request, disarmed -> {
             if (disarmed == null) {
                 stray = true;
             } else {

@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.Bytes;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.ClientCall;
@@ -49,8 +50,7 @@ final class WatchClient extends Client {
         at++;
         Metadata headers = random.nextInt(3) == 0 ? Metadata.of("hasleader", "true") : Metadata.EMPTY;
         Stream stream = new Stream(host);
-        stream.call =
-                host.call(addresses.link(number, host), "/etcdserverpb.Watch/Watch", headers, Long.MAX_VALUE, stream);
+        stream.call = host.call(addresses.link(number, host), Rpc.watch().path(), headers, Long.MAX_VALUE, stream);
         if (stream.call == null) return; // the stream is notified of the failure
         logs.forEach(stream::create);
         if (!records.stopping()) world.after(1 + random.nextLong(LIFE_NANOS_MAX), stream::leave);
@@ -172,7 +172,7 @@ final class WatchClient extends Client {
         @Override
         public void ended(Status status) {
             if (over) return;
-            Endings.judge(world, host, "/etcdserverpb.Watch/Watch", status);
+            Endings.judge(world, host, Rpc.watch().path(), status);
             if (status.ok()) {
                 throw new Violation("watch", "host " + host.number() + " has ended a stream for no reason");
             }

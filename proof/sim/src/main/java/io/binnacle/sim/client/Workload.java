@@ -2,8 +2,8 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,8 +93,7 @@ public final class Workload {
     /** Makes one put as a new client, and passes on its revision, or 0 if that is not known. */
     public void put(PutRequest request, LongConsumer then) {
         Client client = new Client(this, "one-put", 4 * Client.SECOND) {};
-        client.operate(
-                client.anybody(), "Put", request, PutResponse.parser(), put -> then.accept(Records.revision(put)));
+        client.operate(client.anybody(), Rpc.put(), request, put -> then.accept(Records.revision(put)));
     }
 
     /** How many clients of a kind run. Most lean workloads do without the kind, and the others have half. */

@@ -1,11 +1,12 @@
 package io.binnacle.sim.fault;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
+import io.binnacle.client.etcd.Method;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Addresses;
+import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.client.Backup;
-import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.client.Caller;
 import io.binnacle.sim.client.Workload;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.ClientLink;
@@ -185,14 +186,13 @@ public final class Cluster {
         return links.client(client, host);
     }
 
-    /** Calls a method of {@code etcdserverpb}, such as {@code KV/Range}, as an operator. Nothing records the call. */
-    public <T extends Message> void ask(
-            Host host, String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<Status> otherwise) {
-        String path = "/etcdserverpb." + method;
-        new Rpc(world).unary(host, link(OPERATOR, host), path, request, parser, TIMEOUT_NANOS, answer -> {
+    /** Calls a method as an operator. Nothing records the call. */
+    public <Q extends Message, T extends Message> void ask(
+            Host host, Method<Q, T> method, Q request, Consumer<T> then, Consumer<Status> otherwise) {
+        new Caller(world).unary(host, link(OPERATOR, host), method, request, TIMEOUT_NANOS, answer -> {
             switch (answer) {
-                case Rpc.Answered<T>(T response) -> then.accept(response);
-                case Rpc.Failed<T>(Status why) -> otherwise.accept(why);
+                case Answer.Answered<T>(T response) -> then.accept(response);
+                case Answer.Failed<T>(Status why) -> otherwise.accept(why);
             }
         });
     }

@@ -6,6 +6,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Check;
 import io.binnacle.base.json.Json;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.client.Workload;
 import io.binnacle.sim.world.Host;
@@ -111,7 +112,7 @@ final class FlippedValue {
             var read = RangeRequest.newBuilder().setKey(canary.getKey()).setSerializable(true);
             Consumer<Boolean> then = right -> world.after(SECOND / 2, () -> inspect(right ? sound + 1 : 0));
             Consumer<RangeResponse> found = answer -> then.accept(isSound(host, answer));
-            cluster.ask(host, "KV/Range", read.build(), RangeResponse.parser(), found, _ -> then.accept(false));
+            cluster.ask(host, Rpc.range(), read.build(), found, _ -> then.accept(false));
         }
     }
 

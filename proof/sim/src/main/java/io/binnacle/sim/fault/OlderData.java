@@ -2,7 +2,7 @@ package io.binnacle.sim.fault;
 
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
-import io.binnacle.api.etcdserverpb.DowngradeResponse;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.state.commands.SemVer;
 import io.binnacle.sim.world.Host;
@@ -68,13 +68,7 @@ final class OlderData {
                 .setAction(action)
                 .setVersion(OLDER.toString())
                 .build();
-        cluster.ask(
-                cluster.anybody(random),
-                "Maintenance/Downgrade",
-                request,
-                DowngradeResponse.parser(),
-                _ -> then.run(),
-                _ -> then.run());
+        cluster.ask(cluster.anybody(random), Rpc.downgrade(), request, _ -> then.run(), _ -> then.run());
     }
 
     private boolean all(Predicate<LocalMember> holds) {

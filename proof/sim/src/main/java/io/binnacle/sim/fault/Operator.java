@@ -1,18 +1,14 @@
 package io.binnacle.sim.fault;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
-import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
-import io.binnacle.api.etcdserverpb.MemberPromoteResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
-import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -55,7 +51,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
             then.run();
         });
         MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(id).build();
-        ask("MemberRemove", request, MemberRemoveResponse.parser(), answer -> removed.run(), why -> {
+        ask(Rpc.memberRemove(), request, answer -> removed.run(), why -> {
             if (why.message().contains("member not found")) {
                 removed.run();
             } else {
@@ -109,9 +105,8 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
                 .setIsLearner(learner)
                 .build();
         ask(
-                "MemberAdd",
+                Rpc.memberAdd(),
                 request,
-                MemberAddResponse.parser(),
                 added -> join(host, added.getMember().getID(), added.getMembersList(), then),
                 why -> later(() -> look(host, learner, then)));
     }
@@ -121,9 +116,8 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
         MemberListRequest request =
                 MemberListRequest.newBuilder().setLinearizable(false).build();
         ask(
-                "MemberList",
+                Rpc.memberList(),
                 request,
-                MemberListResponse.parser(),
                 list -> {
                     if (!joinIfListed(host, list.getMembersList(), then)) add(host, learner, then);
                 },
@@ -188,17 +182,16 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
     private void promote(Host host, long id, Runnable then) {
         MemberPromoteRequest request =
                 MemberPromoteRequest.newBuilder().setID(id).build();
-        cluster.ask(
-                host, "Cluster/MemberPromote", request, MemberPromoteResponse.parser(), promoted -> then.run(), why -> {
-                    Host leader = cluster.leader();
-                    if (why.message().endsWith("can only promote a learner member")) {
-                        then.run();
-                    } else if (why.message().endsWith("not leader") && leader != null) {
-                        later(() -> promote(leader, id, then));
-                    } else {
-                        later(() -> promote(id, then));
-                    }
-                });
+        cluster.ask(host, Rpc.memberPromote(), request, promoted -> then.run(), why -> {
+            Host leader = cluster.leader();
+            if (why.message().endsWith("can only promote a learner member")) {
+                then.run();
+            } else if (why.message().endsWith("not leader") && leader != null) {
+                later(() -> promote(leader, id, then));
+            } else {
+                later(() -> promote(id, then));
+            }
+        });
     }
 
     /** Updates a member's peer URLs. */
@@ -207,20 +200,15 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
                 .setID(id)
                 .addAllPeerURLs(peerUrls)
                 .build();
-        ask(
-                "MemberUpdate",
-                request,
-                MemberUpdateResponse.parser(),
-                moved -> then.run(),
-                why -> later(() -> move(id, peerUrls, then)));
+        ask(Rpc.memberUpdate(), request, moved -> then.run(), why -> later(() -> move(id, peerUrls, then)));
     }
 
     private void later(Runnable step) {
         world.after(SECOND / 2, step);
     }
 
-    private <T extends Message> void ask(
-            String method, Message request, Parser<T> parser, Consumer<T> then, Consumer<Status> otherwise) {
-        cluster.ask(cluster.anybody(random), "Cluster/" + method, request, parser, then, otherwise);
+    private <Q extends Message, T extends Message> void ask(
+            Method<Q, T> method, Q request, Consumer<T> then, Consumer<Status> otherwise) {
+        cluster.ask(cluster.anybody(random), method, request, then, otherwise);
     }
 }

@@ -1,8 +1,8 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.base.Bytes;
+import io.binnacle.client.etcd.Method;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
@@ -20,39 +20,25 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /** Makes single-request calls with a client-side timeout. Multiple response messages are merged into one. */
-public record Rpc(World world) {
-
-    /** The outcome of a call. */
-    public sealed interface Answer<T> {}
-
-    /** The call returned a response. */
-    public record Answered<T>(T response) implements Answer<T> {}
-
-    /** The call ended without a response. */
-    public record Failed<T>(Status status) implements Answer<T> {}
+public record Caller(World world) {
 
     /** Calls a method. The callback runs exactly once, at the latest when the timeout expires. */
-    public <T extends Message> void unary(
-            Host host,
-            ClientLink link,
-            String path,
-            Message request,
-            Parser<T> parser,
-            long timeoutNanos,
-            Consumer<Answer<T>> then) {
+    public <Q extends Message, T extends Message> void unary(
+            Host host, ClientLink link, Method<Q, T> method, Q request, long timeoutNanos, Consumer<Answer<T>> then) {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         List<T> merged = new ArrayList<>();
         ToLongFunction<Bytes> each = message -> {
             whole.writeBytes(message.toByteArray()); // concatenated messages parse as one merged message
-            merged.add(Replies.parse(Bytes.of(whole.toByteArray()), parser));
+            merged.add(Replies.parse(Bytes.of(whole.toByteArray()), method.replies()));
             return 0;
         };
-        stream(host, link, path, request, timeoutNanos, each, status -> {
+        stream(host, link, method.path(), request, timeoutNanos, each, status -> {
             if (status.ok() && merged.isEmpty()) {
                 throw new Violation(
-                        "answers", "host " + host.number() + " completed " + path + " with OK but sent no response");
+                        "answers",
+                        "host " + host.number() + " completed " + method.path() + " with OK but sent no response");
             }
-            then.accept(status.ok() ? new Answered<>(merged.getLast()) : new Failed<>(status));
+            then.accept(status.ok() ? new Answer.Answered<>(merged.getLast()) : new Answer.Failed<>(status));
         });
     }
 
