@@ -170,9 +170,9 @@ final class Simulation implements Cluster.Owner {
             judgeLeftovers();
         }
         Records records = workload.records();
-        world.note(records.claims().size() + " locks and leads, "
-                + records.rights().size() + " changes of rights, full "
-                + records.spaces().times().size() + " times");
+        world.note(records.claims.size() + " locks and leads, "
+                + records.rights.size() + " changes of rights, full "
+                + records.spaces.times().size() + " times");
     }
 
     /** Founds the cluster and injects faults. Returns once they have ended, and any disaster is over. */
@@ -227,7 +227,7 @@ final class Simulation implements Cluster.Owner {
             long deadline = endNanos + CALM_NANOS * setups.electionFactor();
             while (records.completedCount(kind) - count < answersMin(kind)) {
                 // A full database and an open incident have their own bound, which is a separate violation.
-                if (records.spaces().isFull() || faults.operating())
+                if (records.spaces.isFull() || faults.operating())
                     deadline = Math.max(deadline, Math.min(world.now() + CALM_NANOS, endNanos + SETTLE_NANOS_MAX));
                 if (world.now() > deadline) {
                     throw new Violation(
@@ -255,7 +255,7 @@ final class Simulation implements Cluster.Owner {
     private void judgeLeftovers() {
         for (Host host : hosts) {
             for (int client = 1; client <= workload.clients(); client++) {
-                cluster.link(client, host).cut(true);
+                cluster.link(client, host).isCut = true;
                 Check.present(host.life()).breakCalls(cluster.link(client, host), STEP_NANOS);
             }
         }
@@ -285,7 +285,7 @@ final class Simulation implements Cluster.Owner {
 
     private boolean settled() {
         if (faults.operating()) return false;
-        if (workload.records().leasesLive() || workload.records().spaces().isFull()) return false;
+        if (workload.records().leasesLive() || workload.records().spaces.isFull()) return false;
         long applied = -1;
         long newest = -1;
         for (Host host : hosts) {
@@ -301,8 +301,8 @@ final class Simulation implements Cluster.Owner {
 
     @Override
     public void prepare(Host host) {
-        host.compaction(timeline.compaction());
-        host.autopilot(autopilot);
+        host.compaction = timeline.compaction();
+        host.autopilot = autopilot;
         faults.know(host);
     }
 
@@ -385,7 +385,7 @@ final class Simulation implements Cluster.Owner {
         timeline.look(life);
         if (!endToEnd) timeline.steps().turned(life);
         if (life.member().autopilot().count(Action.DISARM) > 0)
-            workload.records().spaces().doubt();
+            workload.records().spaces.doubt();
         // A new voter may cost the quorum until it runs, and a leader with a limit on proposals may drop a revocation.
         boolean drops = life.bounds.member().raft().uncommittedBytesMax() != RaftLimits.UNLIMITED;
         if (faults.operating() || (drops && life.host() == cluster.leader()))

@@ -31,7 +31,7 @@ class AutoCompactorTest {
 
     private void found(CompactionPolicy policy, int members) throws Exception {
         script.found(members, host -> {
-            host.compaction(policy);
+            host.compaction = policy;
             host.raisesAlarms(false);
         });
     }

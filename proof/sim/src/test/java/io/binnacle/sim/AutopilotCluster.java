@@ -21,7 +21,7 @@ final class AutopilotCluster {
     final Script script;
 
     AutopilotCluster(int members) throws IOException {
-        script = new Script(Seed.value(), members, 10_000, host -> host.autopilot(FULL));
+        script = new Script(Seed.value(), members, 10_000, host -> host.autopilot = FULL);
         script.put(script.host(1), "k", "kept");
         script.lead(script.host(1));
         script.run(SECOND);
@@ -39,7 +39,7 @@ final class AutopilotCluster {
     /** A new machine among the script's hosts, with no process. */
     Host newHost() throws IOException {
         Host host = script.newHost();
-        host.autopilot(FULL);
+        host.autopilot = FULL;
         return host;
     }
 

@@ -40,8 +40,9 @@ class ClusterDutiesTest {
     private void found(boolean checksKeys, boolean checksCompactions) throws Exception {
         script.net.overrides.response = (urls, path) -> path.equals("/version") ? versions.get(urls.getFirst()) : null;
         script.found(3, host -> {
-            host.raisesAlarms(checksKeys, checksCompactions);
-            host.autopilot(AutopilotCluster.OFF);
+            host.checksKeys = checksKeys;
+            host.checksCompactions = checksCompactions;
+            host.autopilot = AutopilotCluster.OFF;
         });
     }
 

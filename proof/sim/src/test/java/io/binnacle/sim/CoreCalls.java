@@ -259,7 +259,7 @@ final class CoreCalls {
     /** Stops a member gracefully, and starts it with another autopilot. Waits until all serve. */
     void restart(Host host, AutopilotSettings autopilot) throws Exception {
         host.stop();
-        host.autopilot(autopilot);
+        host.autopilot = autopilot;
         script.start(host);
         script.awaitReady();
     }

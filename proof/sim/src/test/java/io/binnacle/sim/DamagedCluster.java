@@ -36,7 +36,7 @@ final class DamagedCluster {
 
     DamagedCluster(long seed, int members, long snapshotCount, Consumer<Host> more) throws IOException {
         script = new Script(seed, members, snapshotCount, host -> {
-            host.autopilot(new AutopilotSettings(Mode.SELF, Script.SECOND));
+            host.autopilot = new AutopilotSettings(Mode.SELF, Script.SECOND);
             host.raisesAlarms(false);
             more.accept(host);
         });

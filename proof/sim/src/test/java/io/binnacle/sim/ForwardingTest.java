@@ -93,7 +93,7 @@ class ForwardingTest {
     }
 
     private Host found(int members, int inboxBytes) throws IOException {
-        script.found(members, host -> host.bounds(Bounds.of(inboxBytes, 1 << 30, 1 << 30)));
+        script.found(members, host -> host.bounds = Bounds.of(inboxBytes, 1 << 30, 1 << 30));
         script.run(SECOND);
         return script.leader();
     }

@@ -52,7 +52,7 @@ class KeptLogTest {
 
     @Test
     void aTransferThatTheLogOutgrowsIsAbortedAndRepeated() throws Exception {
-        script.found(3, host -> host.bounds(Bounds.of(1 << 20, 10_000, 1 << 30)));
+        script.found(3, host -> host.bounds = Bounds.of(1 << 20, 10_000, 1 << 30));
         Host leader = script.leader();
         Host away = leaveBehind();
 
@@ -239,7 +239,7 @@ class KeptLogTest {
     @CsvSource({"100, true", "1000000, false"})
     void aFollowerReopensOnTheSnapshotOnlyIfTwoIndexesDoNotFit(long indexBytes, boolean reopens) throws Exception {
         script.keepLog(50, 20, 40_000);
-        script.found(3, host -> host.bounds(Bounds.of(1 << 20, 1 << 30, indexBytes)));
+        script.found(3, host -> host.bounds = Bounds.of(1 << 20, 1 << 30, indexBytes));
         Host leader = script.leader();
         Host away = script.follower();
         script.core.putAll(leader, 10, "before");

@@ -28,7 +28,7 @@ final class LargeEntryTest {
 
     @Test
     void aLargeDeletionEndsNoLeadWhileOthersWriteSinglyMeanwhile() throws Exception {
-        Script script = new Script(11, 3, 10_000, host -> host.bounds(host.number() == 1 ? SLOW : Bounds.WIDE));
+        Script script = new Script(11, 3, 10_000, host -> host.bounds = host.number() == 1 ? SLOW : Bounds.WIDE);
         Host leader = script.hosts.getFirst();
         fill(script, script.leader());
         script.lead(leader);

@@ -45,8 +45,8 @@ final class Pods extends StatefulSet {
     Host newHost() {
         try {
             Host host = script.newHost();
-            host.bounds(Bounds.WIDE);
-            host.autopilot(new AutopilotSettings(Mode.FULL, AutopilotSettings.DEFAULT.patienceNanos()));
+            host.bounds = Bounds.WIDE;
+            host.autopilot = new AutopilotSettings(Mode.FULL, AutopilotSettings.DEFAULT.patienceNanos());
             return host;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

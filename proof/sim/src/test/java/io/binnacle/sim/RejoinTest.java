@@ -108,12 +108,12 @@ class RejoinTest {
         long old = script.id(c);
         c.kill(false);
         c.replaceDisk(image);
-        c.autopilot(AutopilotSettings.DEFAULT);
+        c.autopilot = AutopilotSettings.DEFAULT;
         script.start(c);
         assertThat(script.end(c)).contains("binnacle member replace " + Member.hex(old));
         cluster.assertNothingChanges();
 
-        c.autopilot(AutopilotCluster.FULL);
+        c.autopilot = AutopilotCluster.FULL;
         script.start(c);
 
         cluster.awaitInPlaceOf(c, old);

@@ -51,7 +51,7 @@ class RemovedLeaderTest {
         for (int after = 0; after < 16; after++) {
             Script script = new Script(after, 2, 10_000);
             script.run(6 * SECOND);
-            script.net.slow(20 * MILLI);
+            script.net.slowNanosMax = 20 * MILLI;
             Host leaves = script.leader();
             Host stays = script.follower();
             script.api.sendRemove(leaves, leaves);

@@ -103,7 +103,7 @@ class ReopeningTest {
         script.run(10 * SECOND); // all have agreed
         Host host = script.follower();
         long bytes = (long) (indexes * script.published(host).kv().index().heapBytes());
-        host.bounds(Bounds.of(1 << 20, 1 << 30, bytes));
+        host.bounds = Bounds.of(1 << 20, 1 << 30, bytes);
         host.stop();
         script.start(host);
         script.awaitReady();

@@ -334,7 +334,7 @@ class RepairTest {
     /** Damages the last member. To its peers, a member whose autopilot is off answers as etcd does. */
     private DamagedCluster besideEtcd(int etcdMembers) throws IOException {
         start(3, NO_SNAPSHOTS, host -> {
-            if (host.number() <= etcdMembers) host.autopilot(OFF);
+            if (host.number() <= etcdMembers) host.autopilot = OFF;
         });
         cluster.flipValues(script.hosts.getLast(), 0);
         script.run(MANY_ROUNDS);
@@ -367,7 +367,7 @@ class RepairTest {
             start(members, 5);
             victim = leader;
             victim.stop();
-            if (members > 1) victim.autopilot(OFF);
+            if (members > 1) victim.autopilot = OFF;
             cluster.breakPage(victim);
 
             script.start(victim);

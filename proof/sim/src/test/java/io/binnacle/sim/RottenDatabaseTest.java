@@ -48,7 +48,7 @@ class RottenDatabaseTest {
         // goes on until both outcomes have occurred, wherever the seeds begin
         for (long seed = first; seed - first < (ended == 0 || named == 0 ? SEEDS_MAX : count); seed++) {
             Script script =
-                    new Script(seed, 3, received ? KEYS / 4 : 10_000, host -> host.autopilot(AutopilotCluster.OFF));
+                    new Script(seed, 3, received ? KEYS / 4 : 10_000, host -> host.autopilot = AutopilotCluster.OFF);
             Host victim = script.follower();
             long id = script.id(victim);
             String context =

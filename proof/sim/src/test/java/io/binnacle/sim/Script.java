@@ -138,7 +138,7 @@ final class Script implements LifeWatcher {
 
     /** Starts the founding members, and waits until they serve. */
     void found(int members, Consumer<Host> preparation) throws IOException {
-        for (int made = 0; made < members; made++) newHost().bounds(Bounds.WIDE);
+        for (int made = 0; made < members; made++) newHost().bounds = Bounds.WIDE;
         hosts.forEach(preparation);
         hosts.forEach(this::start);
         awaitReady();

@@ -28,7 +28,7 @@ class SlowDiskTest {
 
     private static final long SLOW = 200 * MILLI;
 
-    private final Script script = new Script(Seed.value(), 3, 10_000, host -> host.autopilot(AutopilotCluster.FULL));
+    private final Script script = new Script(Seed.value(), 3, 10_000, host -> host.autopilot = AutopilotCluster.FULL);
     private final Host leader = script.leader();
     private final Host follower = script.follower();
 

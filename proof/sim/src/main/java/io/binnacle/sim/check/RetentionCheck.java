@@ -67,10 +67,10 @@ final class RetentionCheck {
                 CompactionRequest.newBuilder().setRevision(compacted).build();
         long seenNanos = Check.present(firstSeenNanos.ceilingEntry(compacted)).getValue();
         long allowedNanos = seenNanos + (autopilotCompacts ? 0 : (long) (periodNanos / (1 + Faults.driftMax())));
-        for (Operation operation : records.operations().reversed()) {
+        for (Operation operation : records.operations.reversed()) {
             if (!(operation.request() instanceof CompactionRequest asked) || asked.getRevision() != compacted) continue;
             // A member may have chosen the same revision, and then the client is refused.
-            if (world.now() >= allowedNanos) records.add(new Operation(0, request, operation.calledNanos()));
+            if (world.now() >= allowedNanos) records.operations.add(new Operation(0, request, operation.calledNanos()));
             return;
         }
         if (world.now() < allowedNanos) {
@@ -79,6 +79,6 @@ final class RetentionCheck {
                     "revision " + compacted + " was compacted at the age of " + (world.now() - seenNanos) + " ns, but "
                             + periodNanos + " ns are to be kept");
         }
-        records.add(new Operation(0, request, allowedNanos));
+        records.operations.add(new Operation(0, request, allowedNanos));
     }
 }

@@ -86,9 +86,9 @@ public final class Timeline {
     public Timeline fork(Workload next, long floor, long ceiling) {
         workload.records().stop();
         KvHistory history = check(false, _ -> {});
-        for (Operation asked : workload.records().operations()) {
+        for (Operation asked : workload.records().operations) {
             if (asked.outcome() == Operation.Outcome.UNKNOWN || asked.request() instanceof CompactionRequest) {
-                next.records().add(new Operation(asked.client(), asked.request(), asked.calledNanos()));
+                next.records().operations.add(new Operation(asked.client(), asked.request(), asked.calledNanos()));
             }
         }
         return new Timeline(world, next, autopilot, autopilotCompacts, new Lineage(history, floor, ceiling));
@@ -108,23 +108,23 @@ public final class Timeline {
         boolean mayMiss = !retention.onlyClientsCompact() || lineage.ceiling() > 1;
         KvHistory history = lineage.history(workload.auditors().getFirst(), mayMiss, whole ? 1 : revision);
         long[] watched = watchedNanos(records, history);
-        for (WatchLog log : records.watches()) WatchCheck.check(history, log, whole);
-        KvCheck.Findings findings = KvCheck.check(history, lineage.inherited(history), records.operations(), watched);
+        for (WatchLog log : records.watches) WatchCheck.check(history, log, whole);
+        KvCheck.Findings findings = KvCheck.check(history, lineage.inherited(history), records.operations, watched);
         List<LeaseFact> leases = allOfLeases(records, findings, watched);
         LeaseCheck.check(leases, Faults.driftMax());
         moreOfLeases.accept(leases);
-        LeaseKeys.check(history, records.operations(), findings, leases, whole);
-        LeaseKeys.checkTold(history, records.leaseKeys());
-        RightsCheck.check(history, records.operations(), records.rights());
-        SpaceCheck.check(records.operations(), records.spaces());
-        ClaimCheck.check(history, records.claims(), leases, Faults.driftMax());
+        LeaseKeys.check(history, records.operations, findings, leases, whole);
+        LeaseKeys.checkTold(history, records.leaseKeys);
+        RightsCheck.check(history, records.operations, records.rights);
+        SpaceCheck.check(records.operations, records.spaces);
+        ClaimCheck.check(history, records.claims, leases, Faults.driftMax());
         return history;
     }
 
     private static long[] watchedNanos(Records records, KvHistory history) {
         long[] watched = new long[(int) history.revision() + 1];
         Arrays.fill(watched, Long.MAX_VALUE);
-        for (WatchLog log : records.watches()) {
+        for (WatchLog log : records.watches) {
             for (WatchLog.Heard heard : log.heard()) {
                 if (!(heard instanceof WatchLog.Events events)) continue;
                 int revision = (int) events.events().getLast().getKv().getModRevision();
@@ -136,7 +136,7 @@ public final class Timeline {
 
     /** Adds to the lease log the refusals, and the deletions of keys, that reveal a lease's end early. */
     private static List<LeaseFact> allOfLeases(Records records, KvCheck.Findings findings, long[] watched) {
-        List<LeaseFact> all = new ArrayList<>(records.leases());
+        List<LeaseFact> all = new ArrayList<>(records.leases);
         all.addAll(findings.refused());
         for (KvCheck.LeaseEnd end : findings.leaseEnds()) {
             long nanos = watched[(int) end.revision()];

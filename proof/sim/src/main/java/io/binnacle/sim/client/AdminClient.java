@@ -46,7 +46,7 @@ final class AdminClient extends Client {
                 .setPhysical(random.nextInt(4) == 0)
                 .build();
         Operation operation = new Operation(number, request, world.now());
-        records.add(operation);
+        records.operations.add(operation);
         call(host, Rpc.compact(), request, answer -> {
             if (operation.ended(answer, world.now())) records.completed(ClientKind.UPKEEP);
             next();
@@ -65,7 +65,7 @@ final class AdminClient extends Client {
         Operation operation = new Operation(number, request, world.now());
         call(host, Rpc.hashKv(), request, answer -> {
             if (operation.ended(answer, world.now())) records.completed(ClientKind.UPKEEP);
-            if (operation.outcome() == Operation.Outcome.REFUSED) records.add(operation);
+            if (operation.outcome() == Operation.Outcome.REFUSED) records.operations.add(operation);
             if (operation.response() instanceof HashKVResponse hash && !world.isCorrupted())
                 workload.hashes().add(host.number(), hash);
             next();

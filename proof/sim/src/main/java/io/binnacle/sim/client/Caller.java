@@ -51,7 +51,7 @@ public record Caller(World world) {
             long timeoutNanos,
             ToLongFunction<Bytes> each,
             Consumer<Status> then) {
-        boolean mayLackPermission = link.user() == User.GUEST;
+        boolean mayLackPermission = link.user == User.GUEST;
         var replies = new Replies() {
             private boolean over;
 

@@ -63,7 +63,7 @@ final class ClaimClient extends LeaseHolder {
         ByteString key = name.concat(ByteString.copyFromUtf8("/" + Long.toHexString(lease)));
         var put = PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
         for (var change : List.of(put, DeleteRangeRequest.newBuilder().setKey(key)))
-            records.add(new Operation(number, change.build(), world.now()));
+            records.operations.add(new Operation(number, change.build(), world.now()));
         return key;
     }
 
@@ -110,15 +110,15 @@ final class ClaimClient extends LeaseHolder {
     }
 
     private <Q extends Message, T extends Message> void hold(Claim claim, Method<Q, T> method, Q release) {
-        int place = records.claims().size();
-        records.claims().add(claim);
+        int place = records.claims.size();
+        records.claims.add(claim);
         world.after(1 + random.nextLong(2 * SECOND), () -> {
             if (random.nextInt(4) == 0) {
                 renewed = 0;
                 look(claim.lease()); // holds the claim until expiry
                 return;
             }
-            records.claims().set(place, claim.released(world.now()));
+            records.claims.set(place, claim.released(world.now()));
             if (random.nextBoolean()) {
                 send(method, release, TIMEOUT_NANOS, _ -> letGo(claim.lease()));
             } else {
@@ -129,7 +129,7 @@ final class ClaimClient extends LeaseHolder {
 
     private void letGo(long lease) {
         renewed = 0;
-        records.leases().add(new LeaseFact.EndAsked(lease, world.now()));
+        records.leases.add(new LeaseFact.EndAsked(lease, world.now()));
         LeaseRevokeRequest request =
                 LeaseRevokeRequest.newBuilder().setID(lease).build();
         send(Rpc.leaseRevoke(), request, TIMEOUT_NANOS, revoked -> {

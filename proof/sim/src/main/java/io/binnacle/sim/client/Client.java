@@ -86,7 +86,7 @@ abstract class Client {
     final <Q extends Message, T extends Message> void operate(
             Host host, Method<Q, T> method, Q request, Consumer<Operation> then) {
         Operation operation = new Operation(number, request, world.now());
-        records.add(operation);
+        records.operations.add(operation);
         call(host, method, request, answer -> {
             if (operation.ended(answer, world.now())) records.completed(operation);
             then.accept(operation);

@@ -35,7 +35,7 @@ final class GuestClient extends Client {
     }
 
     private <Q extends Message, T extends Message> void ask(Method<Q, T> method, Q request) {
-        addresses.link(number, current()).user(User.GUEST);
+        addresses.link(number, current()).user = User.GUEST;
         operate(current(), method, request, operation -> {
             if (operation.outcome() != Operation.Outcome.DONE && random.nextInt(4) == 0) at++;
             next();

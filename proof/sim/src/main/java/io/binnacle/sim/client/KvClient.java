@@ -60,7 +60,7 @@ final class KvClient extends Client {
         if (method.equals(Rpc.rangeStream()) && request instanceof RangeRequest range && range.getRevision() == 0) {
             operation.streamedFrom(range.getSerializable() ? 1 : records.seenRevision());
         }
-        records.add(operation);
+        records.operations.add(operation);
         long timeout = random.nextLong(TIMEOUT_NANOS_MIN, TIMEOUT_NANOS_MAX);
         call(current(), method, request, timeout, answer -> {
             if (operation.ended(answer, world.now())) records.completed(operation);

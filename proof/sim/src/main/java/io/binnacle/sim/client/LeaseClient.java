@@ -42,14 +42,14 @@ final class LeaseClient extends LeaseHolder {
     }
 
     private void revoke(long id) {
-        records.leases().add(new LeaseFact.EndAsked(id, world.now()));
+        records.leases.add(new LeaseFact.EndAsked(id, world.now()));
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
         call(current(), Rpc.leaseRevoke(), request, answer -> {
             switch (answer) {
                 case Answer.Answered<LeaseRevokeResponse>(var revoked) -> {
                     records.completed(ClientKind.LEASES);
                     long revision = revoked.getHeader().getRevision();
-                    records.leases().add(new LeaseFact.Revoked(id, world.now(), revision));
+                    records.leases.add(new LeaseFact.Revoked(id, world.now(), revision));
                     gone(id, "revoke");
                 }
                 case Answer.Failed<LeaseRevokeResponse>(var status)
@@ -66,7 +66,7 @@ final class LeaseClient extends LeaseHolder {
     private void look(long id) {
         long sent = world.now();
         askIfGone(id, left -> {
-            if (left != null) records.leases().add(new LeaseFact.There(id, sent));
+            if (left != null) records.leases.add(new LeaseFact.There(id, sent));
             world.after(200_000_000L + random.nextLong(800_000_000L), () -> look(id));
         });
     }

@@ -47,12 +47,12 @@ abstract class LeaseHolder extends Client {
         long ttlSeconds = 2L + random.nextInt(ttlSecondsMax - 1);
         var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(ttlSeconds);
         send(Rpc.leaseGrant(), request.build(), TIMEOUT_NANOS, granted -> {
-            records.leases().add(new LeaseFact.Begun(id, world.now()));
+            records.leases.add(new LeaseFact.Begun(id, world.now()));
             if (granted == null) {
                 next();
                 return;
             }
-            records.leases().add(new LeaseFact.Promised(id, sent, granted.getTTL()));
+            records.leases.add(new LeaseFact.Promised(id, sent, granted.getTTL()));
             records.leaseLives(id, true);
             then.accept(id, granted.getTTL());
         });
@@ -62,10 +62,9 @@ abstract class LeaseHolder extends Client {
         long sent = world.now();
         var request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
         send(Rpc.leaseKeepAlive(), request, timeoutNanos, kept -> {
-            records.leases().add(new LeaseFact.Begun(id, world.now()));
-            if (kept == null) records.leases().add(new LeaseFact.Begun(id, sent + FORWARDING_NANOS_MAX));
-            if (kept != null && kept.getTTL() > 0)
-                records.leases().add(new LeaseFact.Promised(id, sent, kept.getTTL()));
+            records.leases.add(new LeaseFact.Begun(id, world.now()));
+            if (kept == null) records.leases.add(new LeaseFact.Begun(id, sent + FORWARDING_NANOS_MAX));
+            if (kept != null && kept.getTTL() > 0) records.leases.add(new LeaseFact.Promised(id, sent, kept.getTTL()));
             then.of(kept);
         });
     }
@@ -85,7 +84,7 @@ abstract class LeaseHolder extends Client {
 
     final void gone(long id, String how) {
         records.leaseLives(id, false);
-        records.leases().add(new LeaseFact.Gone(id, world.now(), how));
+        records.leases.add(new LeaseFact.Gone(id, world.now(), how));
         next();
     }
 }

@@ -39,7 +39,7 @@ final class LeaseReader extends Client {
         ask(anybody(), Rpc.leaseTimeToLive(), request, keys -> {
             if (keys != null) {
                 records.completed(ClientKind.LEASES);
-                records.leaseKeys().add(keys);
+                records.leaseKeys.add(keys);
             }
             next();
         });

@@ -15,53 +15,32 @@ import java.util.SplittableRandom;
 /** The records of all clients. */
 public final class Records {
 
-    private final List<Operation> operations = new ArrayList<>();
-    private final List<WatchLog> watches = new ArrayList<>();
-    private final List<LeaseFact> leases = new ArrayList<>();
-    private final List<LeaseTimeToLiveResponse> leaseKeys = new ArrayList<>();
-    private final List<Claim> claims = new ArrayList<>();
-    private final List<RightsPeriod> rights = new ArrayList<>();
-    private final SpaceLog spaces = new SpaceLog();
+    /** Operations on keys, in the order in which they were sent. */
+    public final List<Operation> operations = new ArrayList<>();
+
+    /** The responses that watchers received. */
+    public final List<WatchLog> watches = new ArrayList<>();
+
+    /** The observations of leases, in the order they were made. */
+    public final List<LeaseFact> leases = new ArrayList<>();
+
+    /** Member responses that list the keys of leases. */
+    public final List<LeaseTimeToLiveResponse> leaseKeys = new ArrayList<>();
+
+    /** The lock holders and election leaders. */
+    public final List<Claim> claims = new ArrayList<>();
+
+    /** The periods in which a user had write permission. */
+    public final List<RightsPeriod> rights = new ArrayList<>();
+
+    /** The periods in which the database was full. */
+    public final SpaceLog spaces = new SpaceLog();
+
     private final List<Long> liveLeases = new ArrayList<>();
     private long seenRevision = 1;
     private final Map<ClientKind, Integer> completed = new EnumMap<>(ClientKind.class);
     private boolean calm;
     private boolean stopping;
-
-    /** Operations on keys, in the order in which they were sent. */
-    public List<Operation> operations() {
-        return operations;
-    }
-
-    /** The responses that watchers received. */
-    public List<WatchLog> watches() {
-        return watches;
-    }
-
-    /** The observations of leases, in the order they were made. */
-    public List<LeaseFact> leases() {
-        return leases;
-    }
-
-    /** Member responses that list the keys of leases. */
-    public List<LeaseTimeToLiveResponse> leaseKeys() {
-        return leaseKeys;
-    }
-
-    /** The lock holders and election leaders. */
-    public List<Claim> claims() {
-        return claims;
-    }
-
-    /** The periods in which a user had write permission. */
-    public List<RightsPeriod> rights() {
-        return rights;
-    }
-
-    /** The periods in which the database was full. */
-    public SpaceLog spaces() {
-        return spaces;
-    }
 
     /** The number of operations of any kind that got a response. */
     public int completedCount() {
@@ -91,11 +70,6 @@ public final class Records {
     /** Stops clients from starting new operations. */
     public void stop() {
         stopping = true;
-    }
-
-    /** Records an operation on keys. */
-    public void add(Operation operation) {
-        operations.add(operation);
     }
 
     void completed(ClientKind kind) {

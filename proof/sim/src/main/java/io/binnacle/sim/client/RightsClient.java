@@ -105,7 +105,7 @@ final class RightsClient extends Client {
             long revision = found.getHeader().getRevision();
             world.after(SECOND / 5 + random.nextLong(3 * SECOND), () -> {
                 var period = new RightsPeriod(had, from, world.now(), revision, records.seenRevision());
-                if (from > doubtUntilNanos) records.rights().add(period);
+                if (from > doubtUntilNanos) records.rights.add(period);
                 Runnable next = had ? this::revoke : this::grant;
                 next.run();
             });

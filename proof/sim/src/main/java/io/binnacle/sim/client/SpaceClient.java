@@ -59,7 +59,7 @@ final class SpaceClient extends Client {
                 next();
                 return;
             }
-            records.spaces().full(true);
+            records.spaces.full(true);
             later(() -> alarms(this::makeRoom));
         });
     }
@@ -77,7 +77,7 @@ final class SpaceClient extends Client {
     private void makeRoom(AlarmResponse alarms) {
         // the member is behind, or the alarm was lost
         if (alarms.getAlarmsCount() == 0) {
-            records.spaces().full(false);
+            records.spaces.full(false);
             next();
             return;
         }
@@ -123,7 +123,7 @@ final class SpaceClient extends Client {
     private void defragment(long knownNanos, ArrayDeque<Host> remaining) {
         Host host = remaining.poll();
         if (host == null) {
-            if (!stray) records.spaces().add(new SpaceLog.Full(knownNanos, world.now()));
+            if (!stray) records.spaces.add(new SpaceLog.Full(knownNanos, world.now()));
             // All current alarms. A member that raises a new one is still out of space.
             alarms(raised -> disarm(new ArrayDeque<>(raised.getAlarmsList())));
             return;

@@ -63,7 +63,7 @@ public final class Workload {
         for (int auditor = 0; auditor < AUDITORS; auditor++) {
             WatchLog log = new WatchLog("audit-" + auditor, everything.build());
             auditors.add(log);
-            records.watches().add(log);
+            records.watches.add(log);
             new WatchClient(this, List.of(log), 0, true).open();
         }
         for (int client = 0; client < (lean ? LEAN_KV_CLIENTS : KV_CLIENTS); client++)
@@ -77,7 +77,7 @@ public final class Workload {
         for (int left = some(WATCH_CLIENTS, random); left > 0; left--) {
             List<WatchLog> logs = new ArrayList<>();
             for (int at = 0; at < WATCHERS; at++) logs.add(watcher(clients + "." + at, keys, random));
-            records.watches().addAll(logs);
+            records.watches.addAll(logs);
             long slow = left == 1 ? 600_000_000L : 0;
             WatchClient watching = new WatchClient(this, logs, slow, random.nextInt(3) == 0);
             world.after(1 + random.nextLong(10_000_000_000L), watching::open);

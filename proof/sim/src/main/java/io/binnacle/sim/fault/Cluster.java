@@ -221,7 +221,7 @@ public final class Cluster {
     /** Starts a process with the host's present flags. */
     public void start(Host host) {
         world.note("start host " + host.number());
-        if (lean) host.bounds(Bounds.tight(random));
+        if (lean) host.bounds = Bounds.tight(random);
         host.start(setups.of(host));
     }
 

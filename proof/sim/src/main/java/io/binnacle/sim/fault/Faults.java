@@ -168,7 +168,7 @@ public final class Faults {
             host.resume();
             host.clock().drift(1);
             for (int client = 1; client <= cluster.workload().clients(); client++) {
-                cluster.link(client, host).cut(false);
+                cluster.link(client, host).isCut = false;
             }
             restart(host);
         }
@@ -376,10 +376,10 @@ public final class Faults {
 
     private boolean cutClient(Host host) {
         ClientLink link = cluster.link(1 + random.nextInt(cluster.workload().clients()), host);
-        if (link.isCut()) return false;
-        link.cut(true);
+        if (link.isCut) return false;
+        link.isCut = true;
         if (host.life() != null) host.life().breakCalls(link, SECOND);
-        unlessOver(SECOND / 2 + random.nextLong(4 * SECOND), () -> link.cut(false));
+        unlessOver(SECOND / 2 + random.nextLong(4 * SECOND), () -> link.isCut = false);
         return true;
     }
 

@@ -128,7 +128,7 @@ final class FlippedValue {
         Json guard = AmnesiaFault.guardFile(victim.image());
         boolean owesRepair =
                 victim.repairs() && guard != null && guard.get("agreed").isTrue();
-        boolean owesAlarm = !victim.repairs() && victim.raisesAlarms() && !isNamed(Check.present(victim.life()));
+        boolean owesAlarm = !victim.repairs() && victim.checksKeys && !isNamed(Check.present(victim.life()));
         boolean undecided =
                 Check.present(victim.life()).member().published().alarms().blames(0);
         if (suspects.size() == 1 && !undecided && (owesRepair || owesAlarm)) {

@@ -16,19 +16,19 @@ record NetworkFaults(Cluster cluster, PeerNet net, SplittableRandom random, Cons
     private static final long DELAY_NANOS_MAX = 500_000_000L;
 
     boolean lose() {
-        return forAWhile(() -> net.loss(0.02 + 0.3 * random.nextDouble()), () -> net.loss(0));
+        return forAWhile(() -> net.loss = 0.02 + 0.3 * random.nextDouble(), () -> net.loss = 0);
     }
 
     boolean delay() {
-        return forAWhile(() -> net.slow(1 + random.nextLong(DELAY_NANOS_MAX)), () -> net.slow(0));
+        return forAWhile(() -> net.slowNanosMax = 1 + random.nextLong(DELAY_NANOS_MAX), () -> net.slowNanosMax = 0);
     }
 
     boolean duplicate() {
-        return forAWhile(() -> net.doubling(random.nextDouble()), () -> net.doubling(0));
+        return forAWhile(() -> net.doubling = random.nextDouble(), () -> net.doubling = 0);
     }
 
     boolean reorder() {
-        return forAWhile(() -> net.reordering(random.nextDouble()), () -> net.reordering(0));
+        return forAWhile(() -> net.reordering = random.nextDouble(), () -> net.reordering = 0);
     }
 
     /** Cuts a host off from any one other. */

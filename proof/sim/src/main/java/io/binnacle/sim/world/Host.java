@@ -36,7 +36,6 @@ public final class Host {
     private @Nullable Life life;
     private @Nullable RejoiningProcess rejoining;
 
-    private AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
     private long pausedUntilNanos;
     private int lives;
 
@@ -49,13 +48,20 @@ public final class Host {
     /** False for a clone of another machine: while it asks to rejoin, the address in its flags does not lead to it. */
     public boolean hasItsAddress = true;
 
-    CompactionPolicy compaction = new CompactionPolicy.Off();
-    boolean checksKeys = true;
-    boolean checksCompactions = true;
+    /** The autopilot of later processes. */
+    public AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
 
-    /** Null if each process draws its own. */
-    @Nullable
-    Bounds bounds;
+    /** The auto-compaction of later processes. */
+    public CompactionPolicy compaction = new CompactionPolicy.Off();
+
+    /** Whether later processes run etcd's check of all keys. */
+    public boolean checksKeys = true;
+
+    /** Whether later processes run etcd's check of compactions. */
+    public boolean checksCompactions = true;
+
+    /** The limits of later processes; null if each draws its own. */
+    public @Nullable Bounds bounds;
 
     private boolean joined;
 
@@ -109,21 +115,6 @@ public final class Host {
         return lives;
     }
 
-    /** Sets the limits for all processes subsequently started on this host. */
-    public void bounds(Bounds ofAll) {
-        bounds = ofAll;
-    }
-
-    /** Sets the auto-compaction of all processes subsequently started on this host. */
-    public void compaction(CompactionPolicy ofAll) {
-        compaction = ofAll;
-    }
-
-    /** Sets the autopilot of all processes subsequently started on this host. */
-    public void autopilot(AutopilotSettings ofAll) {
-        autopilot = ofAll;
-    }
-
     /** What its process says that it waits for; empty if it says nothing. */
     public String waitsFor() {
         if (rejoining != null) return rejoining.waitsFor();
@@ -135,20 +126,10 @@ public final class Host {
         return autopilot.mode() != Mode.OFF;
     }
 
-    /** Sets whether processes subsequently started on this host run etcd's hash checks, as they do at first. */
-    public void raisesAlarms(boolean ofAll) {
-        raisesAlarms(ofAll, ofAll);
-    }
-
-    /** Whether its processes compare the hashes of all keys. */
-    public boolean raisesAlarms() {
-        return checksKeys;
-    }
-
-    /** Switches etcd's check of all keys and its check of compactions separately. */
-    public void raisesAlarms(boolean forKeys, boolean forCompactions) {
-        checksKeys = forKeys;
-        checksCompactions = forCompactions;
+    /** Sets whether later processes run both of etcd's hash checks, as they do at first. */
+    public void raisesAlarms(boolean both) {
+        checksKeys = both;
+        checksCompactions = both;
     }
 
     /** Whether its member joined an existing cluster, and so may have been a learner. */
@@ -288,9 +269,9 @@ public final class Host {
     /** Starts a call to this host's process. The call may fail immediately. */
     public @Nullable ClientCall call(
             ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
-        if (life != null && !link.isCut()) return life.call(link, path, headers, timeoutNanos, replies);
-        Status gone = new Status(Code.UNAVAILABLE, link.isCut() ? "connection timed out" : "connection refused");
-        world.after(link.delayNanos() + (link.isCut() ? 500_000_000L : 0), () -> replies.ended(gone));
+        if (life != null && !link.isCut) return life.call(link, path, headers, timeoutNanos, replies);
+        Status gone = new Status(Code.UNAVAILABLE, link.isCut ? "connection timed out" : "connection refused");
+        world.after(link.delayNanos() + (link.isCut ? 500_000_000L : 0), () -> replies.ended(gone));
         return null;
     }
 }

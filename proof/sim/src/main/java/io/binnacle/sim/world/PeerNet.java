@@ -73,6 +73,18 @@ public final class PeerNet {
     /** What a scripted test has changed. */
     public final NetOverrides overrides = new NetOverrides();
 
+    /** The fraction of messages that are dropped. */
+    public double loss;
+
+    /** The fraction of messages that are duplicated. */
+    public double doubling;
+
+    /** The fraction of messages that later ones may overtake. */
+    public double reordering;
+
+    /** The maximum extra delay per message. */
+    public long slowNanosMax;
+
     /** The processes that have no member yet. */
     final List<RejoiningProcess> rejoinings = new ArrayList<>();
 
@@ -84,10 +96,6 @@ public final class PeerNet {
     private final SplittableRandom random;
     private final Map<Long, Port> ports = new TreeMap<>();
     private final Map<Ends, Way> ways = new LinkedHashMap<>();
-    private double loss;
-    private double doubling;
-    private double reordering;
-    private long slowNanosMax;
 
     /** Creates a network with no faults. */
     public PeerNet(World world, LifeWatcher watcher) {
@@ -96,31 +104,11 @@ public final class PeerNet {
         this.random = world.stream("network");
     }
 
-    /** Sets the fraction of messages that are dropped. */
-    public void loss(double part) {
-        loss = part;
-    }
-
-    /** Sets the fraction of messages that are duplicated. */
-    public void doubling(double part) {
-        doubling = part;
-    }
-
-    /** Sets the fraction of messages that later ones may overtake. */
-    public void reordering(double part) {
-        reordering = part;
-    }
-
     /** Drops, duplicates and reorders this fraction of the messages each. */
     public void unreliable(double part) {
         loss = part;
         doubling = part;
         reordering = part;
-    }
-
-    /** Sets the maximum extra delay per message. */
-    public void slow(long nanosMax) {
-        slowNanosMax = nanosMax;
     }
 
     /** Cuts or restores the link from one host to another. */

@@ -183,7 +183,7 @@ final class SimCall implements Call {
     private void toClient(Runnable task) {
         toClientNanos = Math.max(toClientNanos, world.now() + link.delayNanos());
         world.at(toClientNanos, () -> {
-            broken |= link.isCut();
+            broken |= link.isCut;
             if (!broken && !clientEnded) task.run();
         });
     }
@@ -214,7 +214,7 @@ final class SimCall implements Call {
 
     @Override
     public String remoteAddress() {
-        return "10.0.1." + link.client() + ":40000";
+        return "10.0.1." + link.client + ":40000";
     }
 
     @Override
@@ -224,7 +224,7 @@ final class SimCall implements Call {
 
     @Override
     public List<X509Certificate> peerCertificates() {
-        return link.user().chain();
+        return link.user.chain();
     }
 
     @Override
