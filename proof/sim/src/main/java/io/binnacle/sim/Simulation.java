@@ -60,6 +60,9 @@ final class Simulation implements Cluster.Owner {
     /** Members on copies wait up to a minute for those that are absent, and may do so twice. */
     private static final long RECOVERY_NANOS_MAX = 180 * SECOND;
 
+    /** Longer than any timeout of a request. */
+    private static final long LEFTOVER_NANOS_MAX = 30 * SECOND;
+
     private static final long QUOTA_BYTES = 400 << 10;
     private static final long PATIENCE_NANOS = 4 * SECOND;
     private static final long STEP_NANOS = SECOND / 10;
@@ -188,12 +191,8 @@ final class Simulation implements Cluster.Owner {
 
     /** Lets time pass until a condition holds. */
     private void await(BooleanSupplier condition, long nanosMax, Supplier<String> otherwise) {
-        long deadline = world.now() + nanosMax;
-        while (!condition.getAsBoolean()) {
-            if (world.now() > deadline) {
-                throw new Violation("liveness", otherwise.get() + ": " + WholeState.describe(hosts));
-            }
-            world.runUntil(world.now() + STEP_NANOS);
+        if (!world.runUntil(condition, STEP_NANOS, world.now() + nanosMax)) {
+            throw new Violation("liveness", otherwise.get() + ": " + WholeState.describe(hosts));
         }
     }
 
@@ -259,7 +258,14 @@ final class Simulation implements Cluster.Owner {
                 Check.present(host.life()).breakCalls(cluster.link(client, host), STEP_NANOS);
             }
         }
-        for (Host host : hosts) Leftovers.check(world, host);
+        for (Host host : hosts) {
+            Life life = Check.present(host.life());
+            // Its periodic duties hold things too, but only briefly.
+            if (!world.runUntil(() -> life.held().isEmpty(), 70_000_000L, world.now() + LEFTOVER_NANOS_MAX)) {
+                throw new Violation(
+                        "leftovers", "host " + host.number() + " has no clients but still holds " + life.held());
+            }
+        }
     }
 
     /** Waits until all members have reached and reported the same state. */

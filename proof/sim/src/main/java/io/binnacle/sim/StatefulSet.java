@@ -5,7 +5,6 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.io.RestoreIds;
-import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.safety.autopilot.membership.MembershipRoute;
 import io.binnacle.member.safety.autopilot.membership.Scale;
@@ -150,10 +149,6 @@ abstract class StatefulSet {
         return hosts.indexOf(host);
     }
 
-    private static LocalMember member(Host host) {
-        return Check.present(host.life()).member();
-    }
-
     private Template template(String in) {
         return new Template(scheme, in, password, restoreId, hasMoment && !restoreId.isEmpty(), mayFound, image);
     }
@@ -205,7 +200,7 @@ abstract class StatefulSet {
 
     private @Nullable Host hostOf(long id) {
         for (Host host : hosts) {
-            if (host.life() != null && member(host).id() == id) return host;
+            if (host.life() != null && host.member().id() == id) return host;
         }
         return null;
     }
@@ -213,7 +208,7 @@ abstract class StatefulSet {
     /** A member dials the URL that it lists, and needs a certificate if that has TLS. */
     private boolean dials(Host from, Host to) {
         List<String> listed =
-                member(from).raft().admission().peers().get(member(to).id());
+                from.member().raft().admission().peers().get(to.member().id());
         return resolves(to) && (listed == null || listed.contains(url(to))) && (hasTls(from) || !hasTls(to));
     }
 
@@ -315,9 +310,7 @@ abstract class StatefulSet {
     }
 
     private void until(String what, BooleanSupplier condition) {
-        for (long deadline = now() + SETTLE_NANOS_MAX; !condition.getAsBoolean(); pass(STEP_NANOS)) {
-            expect(now() < deadline, what);
-        }
+        expect(world.runUntil(condition, STEP_NANOS, now() + SETTLE_NANOS_MAX), what);
     }
 
     /** Fails with what the pods say, unless the condition holds. */
@@ -336,7 +329,7 @@ abstract class StatefulSet {
         }
         expect(copies.stream().allMatch(copy -> copy.life() == null), "no copy runs");
         if (clusterId == 0 && !ready().isEmpty())
-            clusterId = member(ready().getFirst()).clusterId();
+            clusterId = ready().getFirst().member().clusterId();
         expect(maySplit || serving().equals(ready()), "only one cluster serves");
         net.overrides.certified = serving().stream().allMatch(this::hasTls);
     }
@@ -349,7 +342,7 @@ abstract class StatefulSet {
     /** The ready pods of that cluster. */
     List<Host> serving() {
         return ready().stream()
-                .filter(host -> member(host).clusterId() == clusterId)
+                .filter(host -> host.member().clusterId() == clusterId)
                 .toList();
     }
 
@@ -392,7 +385,7 @@ abstract class StatefulSet {
     }
 
     private boolean isReady(Host host) {
-        return host.votes() && member(host).raft().leadership().leader() != 0;
+        return host.votes() && host.member().raft().leadership().leader() != 0;
     }
 
     /** Waits for the voters to be the pods, and returns whether they are. {@code meanwhile} runs every second. */
@@ -410,7 +403,7 @@ abstract class StatefulSet {
     private boolean isInPlace(Host host) {
         if (!isReady(host) || !resolves(host) || controller.isTerminating(ordinal(host))) return false;
         if (rolls && !template(namespace).equals(controller.pods().get(ordinal(host)))) return false;
-        return serving().contains(host) && member(host).membership().members().size() == replicas;
+        return serving().contains(host) && host.member().membership().members().size() == replicas;
     }
 
     /** Fails unless it settles. */

@@ -5,6 +5,7 @@ import io.binnacle.backend.BackendConfig;
 import io.binnacle.backend.BackendView;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
@@ -55,16 +56,12 @@ final class WholeState {
     /** Compares the members' states once compactions and commits have finished. */
     static void judgeAll(World world, List<Host> hosts) {
         long deadline = world.now() + 60 * SECOND;
-        for (String difference = difference(hosts); difference != null; difference = difference(hosts)) {
-            if (world.now() > deadline) throw new Violation(NAME, difference);
-            world.runUntil(world.now() + SECOND);
+        if (!world.runUntil(() -> difference(hosts) == null, SECOND, deadline)) {
+            throw new Violation(NAME, Check.present(difference(hosts)));
         }
         for (Host host : hosts) {
-            while (!isDurable(host)) {
-                if (world.now() > deadline) {
-                    throw new Violation(NAME, "host " + host.number() + " does not commit what it has applied");
-                }
-                world.runUntil(world.now() + SECOND / 10);
+            if (!world.runUntil(() -> isDurable(host), SECOND / 10, deadline)) {
+                throw new Violation(NAME, "host " + host.number() + " does not commit what it has applied");
             }
             judge(host);
         }

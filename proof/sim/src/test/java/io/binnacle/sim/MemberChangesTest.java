@@ -221,10 +221,7 @@ class MemberChangesTest {
     void aLeaderThatHasJustConnectedTakesWhatAFollowerHasAllowed() throws Exception {
         Host leader = found(5);
         Host asked = script.others(leader).getFirst();
-        for (Host each : script.others(leader, asked)) {
-            script.net.cut(leader, each, false); // reconnects
-            script.net.cut(each, leader, false);
-        }
+        script.net.separate(leader, script.others(leader, asked), false); // reconnects
         add(asked, 6);
 
         assertThat(failuresWithin(SECOND)).isEmpty();

@@ -242,7 +242,7 @@ final class Script implements LifeWatcher {
     }
 
     void awaitReady() {
-        until("all members serve", () -> hosts.stream().allMatch(host -> host.life() != null && isReady(host)));
+        until("all members serve", () -> hosts.stream().allMatch(Host::isReady));
     }
 
     void awaitReady(Host host) {
@@ -339,13 +339,12 @@ final class Script implements LifeWatcher {
 
     /** Isolates a host from the other members, or reconnects it. */
     void isolate(Host host, boolean cut) {
-        for (Host other : others(host)) cut(host, other, cut);
+        net.separate(host, hosts, cut);
     }
 
     /** Cuts or restores both directions between two hosts. */
     void cut(Host one, Host other, boolean cut) {
-        net.cut(one, other, cut);
-        net.cut(other, one, cut);
+        net.separate(one, List.of(other), cut);
     }
 
     /** Gives the clients a user's certificate. Call it before the first request. */

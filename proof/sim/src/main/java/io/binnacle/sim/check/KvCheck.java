@@ -8,7 +8,6 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.ResponseOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
@@ -91,15 +90,7 @@ public final class KvCheck {
     }
 
     private static boolean writes(Message request) {
-        return switch (request) {
-            case RangeRequest _ -> false;
-            case TxnRequest txn -> hasWrite(txn.getSuccessList()) || hasWrite(txn.getFailureList());
-            default -> true;
-        };
-    }
-
-    private static boolean hasWrite(List<RequestOp> ops) {
-        return !ops.stream().allMatch(RequestOp::hasRequestRange);
+        return !KvModel.parts(request).stream().allMatch(RangeRequest.class::isInstance);
     }
 
     /** Locates a response in the history and compares it with the model's. */
@@ -265,26 +256,9 @@ public final class KvCheck {
             when delete.getRangeEnd().isEmpty() ->
                 changes.size() == 1 && changes.getFirst().getKv().getKey().equals(delete.getKey());
             case DeleteRangeRequest _ -> changes.getFirst().getType() == Event.EventType.DELETE;
-            case TxnRequest txn -> mayCause(txn, changes.getFirst());
-            default -> true;
+            case TxnRequest txn -> KvModel.parts(txn).stream().anyMatch(part -> mayChange(part, changes.subList(0, 1)));
+            default -> !(request instanceof RangeRequest);
         };
-    }
-
-    private static boolean mayCause(TxnRequest txn, Event event) {
-        return mayCause(txn.getSuccessList(), event) || mayCause(txn.getFailureList(), event);
-    }
-
-    private static boolean mayCause(List<RequestOp> ops, Event event) {
-        for (RequestOp op : ops) {
-            boolean may = switch (op.getRequestCase()) {
-                case REQUEST_PUT -> mayChange(op.getRequestPut(), List.of(event));
-                case REQUEST_DELETE_RANGE -> mayChange(op.getRequestDeleteRange(), List.of(event));
-                case REQUEST_TXN -> mayCause(op.getRequestTxn(), event);
-                case REQUEST_RANGE, REQUEST_NOT_SET -> false;
-            };
-            if (may) return true;
-        }
-        return false;
     }
 
     /** One step of the matching search, which may take an operation from another revision that has an alternative. */

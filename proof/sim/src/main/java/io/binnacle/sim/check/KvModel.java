@@ -58,6 +58,21 @@ final class KvModel {
         for (Before change : before.reversed()) state.compute(change.key(), (_, _) -> change.pair());
     }
 
+    /** The request itself, or the reads, puts and deletions in all branches of a transaction. */
+    static List<Message> parts(Message request) {
+        if (!(request instanceof TxnRequest txn)) return List.of(request);
+        List<Message> parts = new ArrayList<>();
+        for (List<RequestOp> branch : List.of(txn.getSuccessList(), txn.getFailureList())) {
+            for (RequestOp op : branch) {
+                if (op.hasRequestRange()) parts.add(op.getRequestRange());
+                if (op.hasRequestPut()) parts.add(op.getRequestPut());
+                if (op.hasRequestDeleteRange()) parts.add(op.getRequestDeleteRange());
+                if (op.hasRequestTxn()) parts.addAll(parts(op.getRequestTxn()));
+            }
+        }
+        return List.copyOf(parts);
+    }
+
     private void set(String key, @Nullable KeyValue pair) {
         before.add(new Before(key, pair == null ? state.remove(key) : state.put(key, pair)));
     }

@@ -5,8 +5,6 @@ import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
@@ -106,20 +104,10 @@ final class Refusals {
     /** The revisions that a request refers to. */
     private static Set<Long> revisions(Message request) {
         Set<Long> revisions = new TreeSet<>();
-        switch (request) {
-            case RangeRequest range -> revisions.add(range.getRevision());
-            case HashKVRequest hash -> revisions.add(hash.getRevision());
-            case CompactionRequest compaction -> revisions.add(compaction.getRevision());
-            case TxnRequest txn -> {
-                for (RequestOp op : operations(txn)) {
-                    if (op.hasRequestRange()) {
-                        revisions.add(op.getRequestRange().getRevision());
-                    } else if (op.hasRequestTxn()) {
-                        revisions.addAll(revisions(op.getRequestTxn()));
-                    }
-                }
-            }
-            default -> {}
+        for (Message part : KvModel.parts(request)) {
+            if (part instanceof RangeRequest range) revisions.add(range.getRevision());
+            if (part instanceof HashKVRequest hash) revisions.add(hash.getRevision());
+            if (part instanceof CompactionRequest compaction) revisions.add(compaction.getRevision());
         }
         revisions.remove(0L);
         return revisions;
@@ -128,26 +116,9 @@ final class Refusals {
     /** The leases that a request would attach keys to. */
     private static Set<Long> leases(Message request) {
         Set<Long> leases = new TreeSet<>();
-        switch (request) {
-            case PutRequest put -> leases.add(put.getLease());
-            case TxnRequest txn -> {
-                for (RequestOp op : operations(txn)) {
-                    if (op.hasRequestPut()) {
-                        leases.add(op.getRequestPut().getLease());
-                    } else if (op.hasRequestTxn()) {
-                        leases.addAll(leases(op.getRequestTxn()));
-                    }
-                }
-            }
-            default -> {}
+        for (Message part : KvModel.parts(request)) {
+            if (part instanceof PutRequest put && put.getLease() != 0) leases.add(put.getLease());
         }
-        leases.remove(0L);
         return leases;
-    }
-
-    private static List<RequestOp> operations(TxnRequest txn) {
-        List<RequestOp> all = new ArrayList<>(txn.getSuccessList());
-        all.addAll(txn.getFailureList());
-        return all;
     }
 }

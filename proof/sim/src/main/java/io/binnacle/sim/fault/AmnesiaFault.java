@@ -1,6 +1,5 @@
 package io.binnacle.sim.fault;
 
-import io.binnacle.base.Check;
 import io.binnacle.base.json.Json;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.replication.consensus.LocalMember;
@@ -9,7 +8,6 @@ import io.binnacle.member.safety.guard.Amnesia;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
-import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,7 +39,6 @@ final class AmnesiaFault {
 
     private final World world;
     private final Cluster cluster;
-    private final PeerNet net;
     private final SplittableRandom random;
     private final Faults faults;
     private final Incidents incidents;
@@ -54,25 +51,16 @@ final class AmnesiaFault {
     private boolean struck;
 
     /** The victim must be serving, and one of at least three voters. {@code done} runs once all serve again. */
-    AmnesiaFault(
-            World world,
-            Cluster cluster,
-            PeerNet net,
-            Faults faults,
-            Incidents incidents,
-            FaultKind kind,
-            Host victim,
-            Runnable done) {
-        this.world = world;
+    AmnesiaFault(Cluster cluster, Faults faults, Incidents incidents, FaultKind kind, Host victim, Runnable done) {
+        this.world = cluster.world;
         this.cluster = cluster;
-        this.net = net;
         this.random = world.stream("memory-loss-" + world.now());
         this.faults = faults;
         this.incidents = incidents;
         this.done = done;
         this.kind = kind;
         this.victim = victim;
-        this.before = Check.present(victim.life()).member();
+        this.before = victim.member();
         this.others = new ArrayList<>(cluster.hosts());
         others.remove(victim);
         Collections.shuffle(others, random);
@@ -155,13 +143,9 @@ final class AmnesiaFault {
     }
 
     private void cut(List<Host> lagging, boolean now) {
-        for (Host one : lagging) {
-            for (Host other : cluster.hosts()) {
-                if (lagging.contains(other)) continue;
-                net.cut(one, other, now);
-                net.cut(other, one, now);
-            }
-        }
+        List<Host> rest = new ArrayList<>(cluster.hosts());
+        rest.removeAll(lagging);
+        for (Host host : lagging) cluster.net.separate(host, rest, now);
     }
 
     private void strike() {
@@ -210,8 +194,7 @@ final class AmnesiaFault {
     }
 
     private void repair() {
-        Life life = victim.life();
-        if (image != null && life != null && life.member().health().isReady()) {
+        if (image != null && victim.isReady()) {
             done.run();
             return;
         }
@@ -229,7 +212,7 @@ final class AmnesiaFault {
     }
 
     private boolean canWarnVictim(Host peer) {
-        return peer.life() != null && net.reaches(peer, victim) && net.reaches(victim, peer);
+        return peer.life() != null && cluster.net.reaches(peer, victim) && cluster.net.reaches(victim, peer);
     }
 
     /** Whether a process has exited because it is the victim and has detected its loss. */

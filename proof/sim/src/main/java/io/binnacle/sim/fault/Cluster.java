@@ -59,8 +59,8 @@ public final class Cluster {
         boolean isOfTheCluster(Life life);
     }
 
-    private final World world;
-    private final PeerNet net;
+    final World world;
+    final PeerNet net;
     private final Setups setups;
     private final Owner owner;
     private final boolean lean;
@@ -142,11 +142,6 @@ public final class Cluster {
 
     Host anybody(SplittableRandom chance) {
         return hosts.get(chance.nextInt(hosts.size()));
-    }
-
-    /** How many snapshots members have sent each other. */
-    int snapshots() {
-        return net.snapshots();
     }
 
     boolean hasStrays() {
@@ -251,15 +246,7 @@ public final class Cluster {
     void cutOff(Host host) {
         world.note("host " + host.number() + " is cut off");
         cutOff.add(host);
-        cut(host, true);
-    }
-
-    private void cut(Host host, boolean now) {
-        for (Host other : hosts) {
-            if (other == host) continue;
-            net.cut(host, other, now);
-            net.cut(other, host, now);
-        }
+        net.separate(host, hosts, true);
     }
 
     /** Takes a host out of service for good. Some are shut down at once, and others run on for a while. */
@@ -274,7 +261,7 @@ public final class Cluster {
         }
         leaving.add(host);
         long stay = 1 + random.nextLong(STAY_NANOS_MAX);
-        if (heals) world.after(random.nextLong(stay), () -> cut(host, false));
+        if (heals) world.after(random.nextLong(stay), () -> net.separate(host, hosts, false));
         world.after(stay, () -> {
             leaving.remove(host);
             host.kill(false);

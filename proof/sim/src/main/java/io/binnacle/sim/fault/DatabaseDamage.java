@@ -1,5 +1,6 @@
 package io.binnacle.sim.fault;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
@@ -8,7 +9,6 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Life;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -63,17 +63,7 @@ public final class DatabaseDamage {
     }
 
     static boolean serves(Host host) {
-        Life life = host.life();
-        return life != null
-                && life.member().health().isReady()
-                && !life.member().health().state().isDamaged();
-    }
-
-    /** Whether all pages of the host's database are in order. */
-    public static boolean isWellFormed(Host host) {
-        SimDisk copy = host.image();
-        copy.processCrash();
-        return isWellFormed(copy);
+        return host.isReady() && !host.member().health().state().isDamaged();
     }
 
     private static boolean isWellFormed(SimDisk disk) {
@@ -89,12 +79,8 @@ public final class DatabaseDamage {
     /** Flips a bit in the middle of each copy of a value that a file holds. */
     public static void value(Host host, Path file, String value, int bit) {
         try {
-            SimDisk copy = host.image();
-            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(copy.size(file)));
-            try (DiskFile open = copy.open(file, Disk.Open.READ)) {
-                open.read(0, content);
-            }
-            String text = new String(content.array(), StandardCharsets.ISO_8859_1);
+            Bytes content = host.image().read(file, Integer.MAX_VALUE);
+            String text = new String(content.toByteArray(), StandardCharsets.ISO_8859_1);
             for (int at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + value.length())) {
                 host.disk().flipBit(file, at + value.length() / 2, bit);
             }

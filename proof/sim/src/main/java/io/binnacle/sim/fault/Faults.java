@@ -66,7 +66,7 @@ public final class Faults {
         this.random = world.stream("faults");
         this.weather = Weather.of(world, founders, lean);
         this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
-        this.membership = new MembershipFaults(world, cluster, net, this, network, random, mayFork);
+        this.membership = new MembershipFaults(cluster, this, network, random, mayFork);
         this.older = founders == 0 ? null : olderData();
     }
 
@@ -127,7 +127,7 @@ public final class Faults {
         cueNanos = world.now() + SECOND;
         long member = random.nextInt(3) == 0 ? sender.member().id() : message.to();
         for (Host host : cluster.hosts()) {
-            if (host.life() != null && host.life().member().id() == member) strikeOnCue(host);
+            if (host.life() != null && host.member().id() == member) strikeOnCue(host);
         }
     }
 
@@ -269,7 +269,7 @@ public final class Faults {
     /** Flips a bit in the log while its process is down. A member that detects it must report it. */
     private boolean flip(Host host) {
         if (trouble(host).flipped() != null || host.life() == null || !membership.allowsFlips()) return false;
-        long member = host.life().member().id();
+        long member = host.member().id();
         kill(host, false);
         trouble(host).flipped(BitFlip.inLog(host.disk(), member, random));
         return trouble(host).flipped() != null;
@@ -398,7 +398,7 @@ public final class Faults {
     private boolean transfer(Host to) {
         Host leader = cluster.leader();
         if (leader == null || leader == to || leader.life() == null || to.life() == null) return false;
-        leader.life().member().raft().transferLeadership(to.life().member().id());
+        leader.member().raft().transferLeadership(to.member().id());
         return true;
     }
 

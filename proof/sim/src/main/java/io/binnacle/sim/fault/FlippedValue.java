@@ -72,7 +72,7 @@ final class FlippedValue {
         world.note("a value flips on host " + victim.number());
         world.corrupt();
         suspects.add(victim);
-        snapshotsBefore = cluster.snapshots();
+        snapshotsBefore = cluster.net.snapshots();
         DatabaseDamage.value(victim, DatabaseDamage.DATABASE, canary.getValue().toStringUtf8(), 0);
         watch();
         inspect(0);
@@ -85,7 +85,7 @@ final class FlippedValue {
         for (Host host : cluster.hosts()) {
             Life life = host.life();
             if (life == null) continue;
-            boolean unrecorded = !host.repairs() && cluster.snapshots() > snapshotsBefore;
+            boolean unrecorded = !host.repairs() && cluster.net.snapshots() > snapshotsBefore;
             if (unrecorded || life.member().database().origin().isSecondHand()) suspects.add(host);
             boolean blamed = life.member().health().state().isDamaged() || isNamed(life);
             if (blamed && !suspects.contains(host) && suspects.size() == 1) {
@@ -118,7 +118,7 @@ final class FlippedValue {
 
     private boolean isSound(Host host, RangeResponse answer) {
         return host.life() != null
-                && !host.life().member().published().alarms().corrupt()
+                && !host.member().published().alarms().corrupt()
                 && answer.getKvsCount() == 1
                 && answer.getKvs(0).getValue().equals(canary.getValue());
     }
@@ -129,8 +129,7 @@ final class FlippedValue {
         boolean owesRepair =
                 victim.repairs() && guard != null && guard.get("agreed").isTrue();
         boolean owesAlarm = !victim.repairs() && victim.checksKeys && !isNamed(Check.present(victim.life()));
-        boolean undecided =
-                Check.present(victim.life()).member().published().alarms().blames(0);
+        boolean undecided = victim.member().published().alarms().blames(0);
         if (suspects.size() == 1 && !undecided && (owesRepair || owesAlarm)) {
             throw new Violation(NAME, "host " + victim.number() + " is not " + (owesRepair ? "repaired" : "named"));
         }

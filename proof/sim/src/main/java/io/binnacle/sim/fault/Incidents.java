@@ -1,6 +1,5 @@
 package io.binnacle.sim.fault;
 
-import io.binnacle.base.Check;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -70,7 +69,7 @@ final class Incidents {
     }
 
     private void move(Host host, Runnable done) {
-        long id = Check.present(host.life()).member().id();
+        long id = host.member().id();
         host.kill(false);
         cluster.setups().flags(host).address = "http://10.0." + ++moves + "." + host.number() + ":2380";
         startAsExisting(host);

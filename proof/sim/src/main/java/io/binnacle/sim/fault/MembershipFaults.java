@@ -3,7 +3,6 @@ package io.binnacle.sim.fault;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.safety.guard.Amnesia;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +13,15 @@ final class MembershipFaults {
     private static final long SECOND = 1_000_000_000L;
     private static final int OPERATIONS_BEFORE_CRASH_MAX = 30;
 
+    private enum Procedure {
+        NONE,
+        CHANGE,
+        OVERLAP,
+        DISASTER
+    }
+
     private final World world;
     private final Cluster cluster;
-    private final PeerNet net;
     private final Faults faults;
     private final NetworkFaults network;
     private final SplittableRandom random;
@@ -26,23 +31,13 @@ final class MembershipFaults {
     /** The wipe or rollback that is under way, or null. */
     private @Nullable AmnesiaFault loss;
 
-    private boolean underWay;
-    private boolean overlapping;
-    private boolean disaster;
+    private Procedure underWay = Procedure.NONE;
     private long untilNanos;
 
-    MembershipFaults(
-            World world,
-            Cluster cluster,
-            PeerNet net,
-            Faults faults,
-            NetworkFaults network,
-            SplittableRandom random,
-            boolean mayFork) {
+    MembershipFaults(Cluster cluster, Faults faults, NetworkFaults network, SplittableRandom random, boolean mayFork) {
         this.mayFork = mayFork;
-        this.world = world;
+        this.world = cluster.world;
         this.cluster = cluster;
-        this.net = net;
         this.faults = faults;
         this.network = network;
         this.random = random;
@@ -64,16 +59,25 @@ final class MembershipFaults {
     }
 
     boolean isUnderWay() {
-        return underWay;
+        return underWay != Procedure.NONE;
     }
 
     boolean inDisaster() {
-        return disaster;
+        return underWay == Procedure.DISASTER;
+    }
+
+    /** Returns what the procedure must run when it is done. */
+    private Runnable begin(Procedure procedure) {
+        underWay = procedure;
+        return () -> {
+            underWay = Procedure.NONE;
+            loss = null;
+        };
     }
 
     /** A member with a damaged log needs an operator, who does one thing at a time. */
     boolean allowsFlips() {
-        return !disaster && cluster.orchestrator() == null;
+        return !inDisaster() && cluster.orchestrator() == null;
     }
 
     boolean keepsDown(Host host) {
@@ -84,8 +88,8 @@ final class MembershipFaults {
         String text = String.valueOf(why.getMessage());
         boolean flagsOutdated = text.startsWith(Faults.OTHER_MEMBERS) || text.endsWith(Faults.NO_ANSWER);
         if (cluster.isStray(host)) return why instanceof Amnesia || why instanceof StartError;
-        if (disaster && text.contains("but the old cluster still serves")) return true;
-        return (overlapping && flagsOutdated) || (loss != null && loss.explains(host, why));
+        if (inDisaster() && text.contains("but the old cluster still serves")) return true;
+        return (underWay == Procedure.OVERLAP && flagsOutdated) || (loss != null && loss.explains(host, why));
     }
 
     FaultKind insteadOf(FaultKind kind, Host host) {
@@ -94,28 +98,23 @@ final class MembershipFaults {
 
     /** One member is replaced at a time, and only if that can finish before the fault-free phase. */
     private boolean mayReplace() {
-        return !underWay && cluster.hosts().size() >= 3 && hasTime();
+        return !isUnderWay() && cluster.hosts().size() >= 3 && hasTime();
     }
 
     boolean replace(Host host) {
         if (host.life() == null || !mayReplace()) return false;
-        replace(host, host.life().member().id());
+        replace(host, host.member().id());
         return true;
     }
 
     private void replace(Host host, long id) {
-        underWay = true;
         SplittableRandom chance = world.stream("replacement-" + host.number());
-        new Operator(world, cluster, chance).replace(host, id, () -> underWay = false);
+        new Operator(world, cluster, chance).replace(host, id, begin(Procedure.CHANGE));
     }
 
     boolean loseMemory(Host host, FaultKind kind) {
-        if (host.life() == null || !host.life().member().health().isReady() || !mayReplace()) return false;
-        underWay = true;
-        loss = new AmnesiaFault(world, cluster, net, faults, incidents, kind, host, () -> {
-            loss = null;
-            underWay = false;
-        });
+        if (!host.isReady() || !mayReplace()) return false;
+        loss = new AmnesiaFault(cluster, faults, incidents, kind, host, begin(Procedure.CHANGE));
         loss.begin();
         return true;
     }
@@ -123,15 +122,14 @@ final class MembershipFaults {
     /** A repair needs a majority of the others, so the members stay the same until it is done. */
     boolean rot(Host host) {
         if (!host.repairs() || !DatabaseDamage.serves(host) || faults.operating() || !mayReplace()) return false;
-        underWay = faults.kill(host, false) && DatabaseDamage.page(host, random);
-        if (underWay) world.await(() -> DatabaseDamage.serves(host), () -> underWay = false);
-        return underWay;
+        if (!faults.kill(host, false) || !DatabaseDamage.page(host, random)) return false;
+        world.await(() -> DatabaseDamage.serves(host), begin(Procedure.CHANGE));
+        return true;
     }
 
     boolean beginIncident(Host host, FaultKind kind) {
         if (!host.votes() || !mayReplace()) return false;
-        underWay = true;
-        incidents.begin(kind, host, () -> underWay = false);
+        incidents.begin(kind, host, begin(Procedure.CHANGE));
         return true;
     }
 
@@ -140,12 +138,7 @@ final class MembershipFaults {
                 cluster.hosts().stream().anyMatch(each -> faults.trouble(each).flipped() != null);
         if (!mayFork || faults.operating() || !hasTime() || !host.votes() || flipped) return false;
         if (kind == FaultKind.FLIPPED_VALUE && !mayReplace()) return false;
-        underWay = true;
-        disaster = true;
-        Runnable done = () -> {
-            underWay = false;
-            disaster = false;
-        };
+        Runnable done = begin(Procedure.DISASTER);
         Disaster its = new Disaster(world, cluster, faults, world.stream("disaster-" + world.now()), done);
         switch (kind) {
             case STRANGER -> its.stranger(host);
@@ -163,37 +156,22 @@ final class MembershipFaults {
         if (faults.trouble(host).flipped() == null) return true;
         if (loss == null || !loss.hasStruck(host)) {
             if (faults.isOver() || !mayReplace()) return false;
-            underWay = true;
-            world.after(0, () -> incidents.awaitReturn(host, () -> underWay = false));
+            Runnable done = begin(Procedure.CHANGE);
+            world.after(0, () -> incidents.awaitReturn(host, done));
         }
         faults.trouble(host).flipped(null);
         return true;
     }
 
     boolean reshape(Host host) {
-        if (underWay || host.life() == null || !hasTime()) return false;
-        underWay = true;
-        new Reshaping(
-                        world,
-                        cluster,
-                        world.stream("reshaping-" + world.now()),
-                        host,
-                        host.life().member().id(),
-                        this::aloneWithLeader,
-                        () -> underWay = false)
-                .begin();
+        if (isUnderWay() || host.life() == null || !hasTime()) return false;
+        new Reshaping(cluster, host, this::aloneWithLeader, begin(Procedure.CHANGE)).begin();
         return true;
     }
 
     boolean overlap() {
-        if (underWay || !hasTime()) return false;
-        underWay = true;
-        overlapping = true;
-        Runnable done = () -> {
-            underWay = false;
-            overlapping = false;
-        };
-        new Overlap(world, cluster, done).begin();
+        if (isUnderWay() || !hasTime()) return false;
+        new Overlap(world, cluster, begin(Procedure.OVERLAP)).begin();
         return true;
     }
 

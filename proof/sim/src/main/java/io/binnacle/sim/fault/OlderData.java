@@ -5,8 +5,6 @@ import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.state.commands.SemVer;
-import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -72,21 +70,15 @@ final class OlderData {
     }
 
     private boolean all(Predicate<LocalMember> holds) {
-        for (Host host : cluster.hosts()) {
-            Life life = host.life();
-            if (life == null || !life.member().health().isReady() || !holds.test(life.member())) return false;
-        }
-        return true;
+        return cluster.hosts().stream().allMatch(host -> host.isReady() && holds.test(host.member()));
     }
 
     private void untilAllAreOlder() {
         if (hurries) {
-            ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack));
+            cancel();
         } else if (all(member -> member.database().storageVersion().isSameMinor(OLDER))) {
             stopAll.run();
-            world.after(
-                    random.nextLong(10 * SECOND),
-                    () -> ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack)));
+            world.after(random.nextLong(10 * SECOND), this::cancel);
         } else if (all(member -> !member.membership().downgrade().enabled())) {
             begin();
         } else {
@@ -94,9 +86,13 @@ final class OlderData {
         }
     }
 
+    private void cancel() {
+        ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack));
+    }
+
     private void untilAllAreBack() {
         if (!all(member -> !member.membership().downgrade().enabled())) {
-            ask(DowngradeAction.CANCEL, () -> later(this::untilAllAreBack));
+            cancel();
         } else if (all(member -> member.database().storageVersion().isSameMinor(SemVer.SERVER))) {
             done = true;
         } else {

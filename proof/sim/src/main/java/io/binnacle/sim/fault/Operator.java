@@ -164,7 +164,7 @@ record Operator(World world, Cluster cluster, SplittableRandom random, long boot
 
     /** A newcomer starts only if its flags name today's members, so they are rewritten while it is down. */
     private void awaitReady(Host host, long id, Joined then) {
-        if (host.life() != null && host.life().member().health().isReady()) {
+        if (host.isReady()) {
             then.as(host, id);
             return;
         }

@@ -1,6 +1,5 @@
 package io.binnacle.sim.fault;
 
-import io.binnacle.base.Check;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ final class Overlap {
             } else if (!running.isEmpty()) {
                 members--;
                 Host host = running.remove(random.nextInt(running.size()));
-                long id = Check.present(host.life()).member().id();
+                long id = host.member().id();
                 after(random.nextLong(windowNanos), then -> operator.removeConnected(host, id, then));
             }
         }

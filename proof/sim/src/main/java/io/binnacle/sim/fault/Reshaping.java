@@ -11,17 +11,10 @@ import java.util.function.Consumer;
  * Reconfigures the cluster: it grows or shrinks by one member or shrinks from three to one, a learner joins and leaves,
  * or a member changes its address.
  *
- * @param host the host of member {@code id}, which is the one to leave or move, if any does
+ * @param host the running host that leaves or moves, if any does
  * @param aloneWithLeader temporarily isolates the leader and a learner from all other members
  */
-record Reshaping(
-        World world,
-        Cluster cluster,
-        SplittableRandom random,
-        Host host,
-        long id,
-        Consumer<Host> aloneWithLeader,
-        Runnable done) {
+record Reshaping(Cluster cluster, Host host, Consumer<Host> aloneWithLeader, Runnable done) {
 
     private static final long SECOND = 1_000_000_000L;
     private static final int MEMBERS_MAX = 5;
@@ -34,7 +27,10 @@ record Reshaping(
     }
 
     void begin() {
+        World world = cluster.world;
+        SplittableRandom random = world.stream("reshaping-" + world.now());
         Operator operator = new Operator(world, cluster, random);
+        long id = host.member().id();
         int members = cluster.hosts().size();
         List<Kind> kinds = new ArrayList<>(List.of(Kind.LEARNER, Kind.MOVES));
         if (members < MEMBERS_MAX) kinds.add(Kind.GROWS);
@@ -43,7 +39,8 @@ record Reshaping(
         world.note("an operator: " + kind + ", " + members + " members, host " + host.number());
         switch (kind) {
             case GROWS -> operator.addVoter(random.nextBoolean(), _ -> done.run());
-            case SHRINKS -> operator.remove(host, id, members == 3 && random.nextBoolean() ? this::removeLeader : done);
+            case SHRINKS ->
+                operator.remove(host, id, members == 3 && random.nextBoolean() ? () -> removeLeader(operator) : done);
             case LEARNER ->
                 operator.add(true, (learner, learnerId) -> {
                     if (random.nextInt(3) > 0) aloneWithLeader.accept(learner);
@@ -57,13 +54,12 @@ record Reshaping(
         }
     }
 
-    private void removeLeader() {
+    private void removeLeader(Operator operator) {
         Host leader = cluster.leader();
         if (leader == null || leader.life() == null) {
-            world.after(SECOND, this::removeLeader);
+            cluster.world.after(SECOND, () -> removeLeader(operator));
         } else {
-            new Operator(world, cluster, random)
-                    .remove(leader, leader.life().member().id(), done);
+            operator.remove(leader, leader.member().id(), done);
         }
     }
 }

@@ -1,9 +1,11 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.base.Check;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.replication.cluster.CompactionPolicy;
+import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.NewIdentity;
 import io.binnacle.member.replication.startup.StartError;
@@ -108,6 +110,16 @@ public final class Host {
     /** The running process, or null. */
     public @Nullable Life life() {
         return life;
+    }
+
+    /** The member of the process, which must be running. */
+    public LocalMember member() {
+        return Check.present(life).member();
+    }
+
+    /** Whether a member runs, and has caught up with its cluster. */
+    public boolean isReady() {
+        return life != null && life.member().health().isReady();
     }
 
     /** The number of processes started on this host. */
@@ -219,8 +231,8 @@ public final class Host {
 
     /** Whether its member serves, and lists itself as a voter. */
     public boolean votes() {
-        if (life == null || !life.member().health().isReady()) return false;
-        Member self = life.member().membership().member(life.member().id());
+        if (!isReady()) return false;
+        Member self = member().membership().member(member().id());
         return self != null && !self.learner();
     }
 

@@ -118,6 +118,15 @@ public final class PeerNet {
         way.sinceNanos = world.now();
     }
 
+    /** Cuts or restores both directions between a host and each of the others. */
+    public void separate(Host host, List<Host> others, boolean now) {
+        for (Host other : others) {
+            if (other == host) continue;
+            cut(host, other, now);
+            cut(other, host, now);
+        }
+    }
+
     /** Restores all links and clears all message faults. */
     public void heal() {
         unreliable(0);

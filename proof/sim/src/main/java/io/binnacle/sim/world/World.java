@@ -133,6 +133,15 @@ public final class World {
         if (time.nanos() < nanos) time.advance(nanos - time.nanos());
     }
 
+    /** Lets time pass in steps until the condition holds. Returns false if it still does not after the deadline. */
+    public boolean runUntil(BooleanSupplier condition, long stepNanos, long deadlineNanos) {
+        while (!condition.getAsBoolean()) {
+            if (now() > deadlineNanos) return false;
+            runUntil(now() + stepNanos);
+        }
+        return true;
+    }
+
     /** Runs the next event, or advances to the given time if none is due by then. */
     public void runNext(long nanos) {
         Event next = take(nanos);
