@@ -120,11 +120,11 @@ class Member(Server):
         written.write_text(str(int(seconds * 1_000_000)))
         written.rename(f"{self.name}.delay")
 
-    def fill_quota(self, key: Callable[[int], str], bytes_max: int = 0) -> int:
-        """Puts values of 30 kB until one is refused or the store exceeds `bytes_max`, and returns their number."""
+    def fill_quota(self, key: Callable[[int], str]) -> None:
+        """Puts values of 30 kB until one is refused."""
         for n in range(1, 5000):
-            if not self.put(key(n), os.urandom(30_000)) or 0 < bytes_max < int(self.status()["dbSizeInUse"]):
-                return n
+            if not self.put(key(n), os.urandom(30_000)):
+                return
             time.sleep(0.005)
         broken("the quota was never reached")
 
