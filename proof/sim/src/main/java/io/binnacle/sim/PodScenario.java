@@ -131,7 +131,7 @@ final class PodScenario extends StatefulSet implements Cluster.Orchestrator {
     }
 
     /** A known limit: unless a value forbids it, an empty ordinal 0 begins anew. The other volumes are kept. */
-    private void leavePodZeroAlone() throws IOException {
+    private void leavePodZeroAlone() {
         int before = replicas;
         pause();
         loseVolume(pod(0));

@@ -2,7 +2,6 @@ package io.binnacle.sim;
 
 import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.io.DataLayout;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
@@ -45,7 +44,6 @@ import org.jspecify.annotations.Nullable;
 abstract class StatefulSet {
     static final long SECOND = 1_000_000_000L;
     static final int PODS = 5;
-    private static final Path DATA = Path.of("/d/data");
     private static final long STEP_NANOS = SECOND / 4;
     /** A cluster that is not whole so long after the last event needs a person. */
     private static final long SETTLE_NANOS_MAX = 90 * SECOND;
@@ -246,7 +244,7 @@ abstract class StatefulSet {
         stopping.remove(host);
     }
 
-    void loseVolume(Host host) throws IOException {
+    void loseVolume(Host host) {
         kill(host);
         note("and its volume");
         host.replaceDisk();
@@ -286,8 +284,8 @@ abstract class StatefulSet {
     /** Such a volume needs the restore's id to stay set: without it, only ordinal 0 could tell that it is outdated. */
     boolean hasVolumeFromBeforeTheRestore() throws IOException {
         for (Host host : hosts) {
-            if (host.disk().exists(DATA.resolve(DataLayout.WAL))
-                    && !new RestoreIds(host.disk(), DATA).read().contains(restoreId)) return true;
+            if (host.disk().exists(Host.LOG)
+                    && !new RestoreIds(host.disk(), Host.DATA).read().contains(restoreId)) return true;
         }
         return false;
     }
@@ -373,10 +371,10 @@ abstract class StatefulSet {
 
     private void runInitContainer(Host host, String id) throws IOException {
         host.disk().faults(_ -> null);
-        if (new RestoreIds(host.disk(), DATA).read().contains(id)) return;
-        Path old = new MemberFiles(host.disk(), DATA, null).setAside(Instant.EPOCH);
+        if (new RestoreIds(host.disk(), Host.DATA).read().contains(id)) return;
+        Path old = new MemberFiles(host.disk(), Host.DATA, null).setAside(Instant.EPOCH);
         Check.present(backup).restore(host.disk(), "etcd-0", Map.of("etcd-0", List.of(url(host))), "at " + now(), 1);
-        new RestoreIds(host.disk(), old == null ? DATA : old).stage(id, "--latest", DATA);
+        new RestoreIds(host.disk(), old == null ? Host.DATA : old).stage(id, "--latest", Host.DATA);
     }
 
     /** The pods that would pass their readiness probe, as far as they can tell. */

@@ -31,7 +31,6 @@ import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 final class WholeState {
 
     private static final String NAME = "state";
-    private static final Path DATABASE = Path.of("member/snap/db");
     private static final int SHOWN = 400;
     private static final long SECOND = 1_000_000_000L;
 
@@ -150,7 +148,7 @@ final class WholeState {
         SimDisk disk = host.disk().fork(new SplittableRandom(host.number()));
         LocalMember running = member(host);
         try {
-            judgeFile(host, disk, running.setup().storage().dataDir().resolve(DATABASE));
+            judgeFile(host, disk);
             LocalMember fresh = open(host, disk, running.setup());
             String difference = difference(known(running), known(fresh));
             fresh.close();
@@ -186,8 +184,9 @@ final class WholeState {
         return new MemberStart(setup, alone).start();
     }
 
-    private static void judgeFile(Host host, SimDisk disk, Path path) {
-        try (BoltFile file = BoltFile.open(disk, path, BoltOptions.defaults().withReadOnly(true))) {
+    private static void judgeFile(Host host, SimDisk disk) {
+        try (BoltFile file =
+                BoltFile.open(disk, Host.DATABASE, BoltOptions.defaults().withReadOnly(true))) {
             BoltSnapshot snapshot = file.snapshot();
             List<String> faults = file.check(snapshot);
             snapshot.close();

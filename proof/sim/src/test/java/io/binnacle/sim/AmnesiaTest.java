@@ -14,7 +14,6 @@ import io.binnacle.member.state.slowrequests.CapturedLog;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,14 +25,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Operators' mishaps on a cluster that grew as kubeadm grows one: a founded it, and b and c joined. */
 class AmnesiaTest {
 
-    private static final Path GUARD = Path.of("/d/data/member/guard.json");
-
     private final Script script = new Script(Seed.value(), 1, 10_000);
     private final Host a = script.hosts.getFirst();
     private final Host b = script.grow(false);
     private final Host c = script.grow(false);
 
-    AmnesiaTest() throws IOException {
+    AmnesiaTest() {
         script.put(a, "k", "old");
         script.run(5 * SECOND);
     }
@@ -41,7 +38,7 @@ class AmnesiaTest {
     /** Host a derives its old member and cluster ids again, while host b derives those of a new cluster. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aWipedMemberWhoseFlagsNameOnlyItselfStopsBeforeItLeadsAndStaysDown(int number) throws IOException {
+    void aWipedMemberWhoseFlagsNameOnlyItselfStopsBeforeItLeadsAndStaysDown(int number) {
         Host wiped = script.hosts.get(number);
         script.lead(wiped);
         String id = Member.hex(script.id(wiped));
@@ -60,7 +57,7 @@ class AmnesiaTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aWipedFounderThatNobodyCouldWarnStopsWhenAPeerCallsEvenAfterARestart(int number) throws IOException {
+    void aWipedFounderThatNobodyCouldWarnStopsWhenAPeerCallsEvenAfterARestart(int number) {
         Host wiped = script.hosts.get(number);
         script.damaged.add(wiped);
         script.isolate(wiped, true);
@@ -77,7 +74,7 @@ class AmnesiaTest {
     }
 
     @Test
-    void aWipedFounderThatCrashesBeforeItsFirstCommitListensAgain() throws IOException {
+    void aWipedFounderThatCrashesBeforeItsFirstCommitListensAgain() {
         script.isolate(a, true);
         wipeAndStartAlone(a);
         script.run(SECOND / 50);
@@ -92,7 +89,7 @@ class AmnesiaTest {
     }
 
     @Test
-    void aLoneMemberDoesNotWaitForEverForStrangersThatItCannotAsk() throws IOException {
+    void aLoneMemberDoesNotWaitForEverForStrangersThatItCannotAsk() {
         script.net.cut(b, a, true);
         script.net.cut(b, c, true);
         wipeAndFoundAs("stranger");
@@ -101,7 +98,7 @@ class AmnesiaTest {
     }
 
     @Test
-    void aCallerThatCannotBeAskedDoesNotHideOneThatCan() throws IOException {
+    void aCallerThatCannotBeAskedDoesNotHideOneThatCan() {
         script.net.cut(b, a, true);
         script.net.cut(c, b, true);
         wipeAndStartAlone(b);
@@ -115,7 +112,7 @@ class AmnesiaTest {
     }
 
     @Test
-    void aCallerThatRefusesQuestionsDoesNotHideOneThatAnswersSlowly() throws IOException {
+    void aCallerThatRefusesQuestionsDoesNotHideOneThatAnswersSlowly() {
         script.net.overrides.response = (urls, path) ->
                 urls.contains(Setups.peerUrl(c.number())) ? new PeerAnswer.Failed("connection refused") : null;
         wipeAndStartAlone(b);
@@ -129,7 +126,7 @@ class AmnesiaTest {
     }
 
     @Test
-    void aWipedFounderWaitsForACallerOfItsOwnClusterThatItCannotAsk() throws IOException {
+    void aWipedFounderWaitsForACallerOfItsOwnClusterThatItCannotAsk() {
         script.net.cut(a, b, true);
         script.net.cut(a, c, true);
         wipeAndStartAlone(a);
@@ -147,12 +144,12 @@ class AmnesiaTest {
         assertThat(script.end(b))
                 .contains("has already been bootstrapped", "binnacle member replace")
                 .doesNotContain("set-aside");
-        assertThat(b.disk().exists(Path.of("/d/data"))).isFalse();
+        assertThat(b.disk().exists(Host.DATA)).isFalse();
         assertNothingLost();
     }
 
     @Test
-    void aWipedFounderOfThreeThatFoundNoPeerAtItsStartStopsWhenOneComesUp() throws IOException {
+    void aWipedFounderOfThreeThatFoundNoPeerAtItsStartStopsWhenOneComesUp() {
         Script three = new Script(Seed.value(), 3, 10_000);
         three.run(SECOND);
         three.hosts.forEach(host -> host.kill(false));
@@ -198,7 +195,7 @@ class AmnesiaTest {
         assertThat(script.leadership(c).leader()).isZero();
 
         b.disk()
-                .open(GUARD.resolveSibling("stop-waiting"), Disk.Open.CREATE_NEW)
+                .open(Host.GUARD.resolveSibling("stop-waiting"), Disk.Open.CREATE_NEW)
                 .close();
 
         assertThat(value(b)).isEqualTo("new");
@@ -266,7 +263,7 @@ class AmnesiaTest {
     @ParameterizedTest
     @CsvSource({"m2, another, false", "stranger, sim, false", "stranger, sim, true"})
     void aNewClusterWithItsOwnNameOrTokenServesAtAnAddressThatOthersStillDial(
-            String name, String token, boolean dialledLate) throws IOException {
+            String name, String token, boolean dialledLate) {
         script.token = token;
         script.isolate(b, dialledLate);
 
@@ -279,7 +276,7 @@ class AmnesiaTest {
     }
 
     @Test
-    void theOldTokenIsRecognisedAfterTheFounderWasReplacedAtItsAddress() throws IOException {
+    void theOldTokenIsRecognisedAfterTheFounderWasReplacedAtItsAddress() {
         removeFounder();
         script.wipe(a);
         script.api.addMember(c, a.number(), false);
@@ -291,7 +288,7 @@ class AmnesiaTest {
     }
 
     @Test
-    void withoutTheFoundersAddressTheOldTokenLooksNewAndTheMemberWarnsOnce() throws IOException {
+    void withoutTheFoundersAddressTheOldTokenLooksNewAndTheMemberWarnsOnce() {
         removeFounder();
         String id = Member.hex(script.id(b));
         script.damaged.add(b);
@@ -348,7 +345,7 @@ class AmnesiaTest {
         assertThat(script.isReady(b)).isFalse();
 
         b.kill(false);
-        b.disk().delete(GUARD);
+        b.disk().delete(Host.GUARD);
         script.start(b);
 
         assertThat(value(b)).isEqualTo("old");
@@ -394,7 +391,7 @@ class AmnesiaTest {
     }
 
     /** Starts a new cluster of one at b's address. */
-    private void wipeAndFoundAs(String name) throws IOException {
+    private void wipeAndFoundAs(String name) {
         script.damaged.add(b);
         script.wipe(b);
         script.names.put(b, name);
@@ -407,7 +404,7 @@ class AmnesiaTest {
         script.start(host);
     }
 
-    private void wipeAndStartAlone(Host host) throws IOException {
+    private void wipeAndStartAlone(Host host) {
         script.wipe(host);
         startAlone(host);
     }

@@ -8,7 +8,6 @@ import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.actions.Mode;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.List;
 
 /** A scripted cluster in mode {@code full}, which holds one key and whose first host leads. */
@@ -20,7 +19,7 @@ final class AutopilotCluster {
 
     final Script script;
 
-    AutopilotCluster(int members) throws IOException {
+    AutopilotCluster(int members) {
         script = new Script(Seed.value(), members, 10_000, host -> host.autopilot = FULL);
         script.put(script.host(1), "k", "kept");
         script.lead(script.host(1));
@@ -37,7 +36,7 @@ final class AutopilotCluster {
     }
 
     /** A new machine among the script's hosts, with no process. */
-    Host newHost() throws IOException {
+    Host newHost() {
         Host host = script.newHost();
         host.autopilot = FULL;
         return host;
@@ -50,7 +49,7 @@ final class AutopilotCluster {
     }
 
     /** Returns the id that the host's member had. */
-    long wipe(Host host) throws IOException {
+    long wipe(Host host) {
         long id = script.id(host);
         script.wipe(host);
         return id;

@@ -7,7 +7,6 @@ import io.binnacle.api.leasepb.Lease;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.sim.client.Insistent;
-import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import java.io.IOException;
@@ -21,7 +20,7 @@ class ClusterChecksTest {
 
     private final Host host = script.follower();
 
-    ClusterChecksTest() throws IOException {
+    ClusterChecksTest() {
         script.puts(script.leader(), "k", 20);
         script.compact(script.leader(), 10);
         rest();
@@ -67,7 +66,7 @@ class ClusterChecksTest {
     void aDamagedDatabaseIsFound() throws IOException {
         long page = 4096;
         // each page's type field
-        for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(DatabaseDamage.DATABASE, at + 8, 6);
+        for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(Host.DATABASE, at + 8, 6);
 
         assertThatThrownBy(() -> WholeState.judge(host)).isInstanceOf(Violation.class);
     }

@@ -19,7 +19,6 @@ import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import io.binnacle.wal.WalReading;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -183,7 +182,7 @@ class ClusterDutiesTest {
         script.run(SECOND); // until the database files have them
         Host damaged = script.follower();
         script.damaged.add(damaged);
-        DatabaseDamage.value(damaged, DatabaseDamage.DATABASE, VALUE, 0);
+        DatabaseDamage.value(damaged, Host.DATABASE, VALUE, 0);
         if (byCompaction) script.compact(script.leader(), 10);
 
         script.until("the alarm", this::corrupt);
@@ -195,7 +194,7 @@ class ClusterDutiesTest {
     }
 
     @Test
-    void aFollowerMayLagBehindTheCompactionOfAnEmptiedStore() throws IOException {
+    void aFollowerMayLagBehindTheCompactionOfAnEmptiedStore() {
         Host leader = script.found(3);
         script.compact(leader, script.put(leader, "k", "v"));
         long emptied = script.api.delete(leader, "k", "");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +18,7 @@ class CrashPointsTest {
     private static final String VALUE = "x".repeat(8_000);
 
     @Test
-    void writesToASegmentThatTheLastProcessBeganSurvive() throws IOException {
+    void writesToASegmentThatTheLastProcessBeganSurvive() {
         int crashes = 0;
         for (int seed = 0; seed < 24; seed++) {
             Script script = new Script(seed, 1, 10_000);
@@ -36,7 +35,7 @@ class CrashPointsTest {
     }
 
     @Test
-    void aMemberThatDiesWhileItTakesASnapshotStartsAgain() throws IOException {
+    void aMemberThatDiesWhileItTakesASnapshotStartsAgain() {
         for (int run = 0; run < 60; run++) {
             Script script = new Script(run, 3, 10);
             Host host = script.follower();

@@ -30,11 +30,11 @@ final class DamagedCluster {
     final Script script;
 
     /** Starts a cluster with etcd's hash checks off, as they are by default. */
-    DamagedCluster(long seed, int members, long snapshotCount) throws IOException {
+    DamagedCluster(long seed, int members, long snapshotCount) {
         this(seed, members, snapshotCount, host -> {});
     }
 
-    DamagedCluster(long seed, int members, long snapshotCount, Consumer<Host> more) throws IOException {
+    DamagedCluster(long seed, int members, long snapshotCount, Consumer<Host> more) {
         script = new Script(seed, members, snapshotCount, host -> {
             host.autopilot = new AutopilotSettings(Mode.SELF, Script.SECOND);
             host.raisesAlarms(false);
@@ -46,7 +46,7 @@ final class DamagedCluster {
 
     void flipValues(Host host, int bit) {
         script.damaged.add(host);
-        DatabaseDamage.value(host, DatabaseDamage.DATABASE, VALUE, bit);
+        DatabaseDamage.value(host, Host.DATABASE, VALUE, bit);
     }
 
     void breakPage(Host host) {

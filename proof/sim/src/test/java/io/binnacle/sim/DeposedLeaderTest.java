@@ -29,7 +29,7 @@ class DeposedLeaderTest {
     private final Host old;
     private final long term;
 
-    DeposedLeaderTest() throws IOException {
+    DeposedLeaderTest() {
         old = script.found(3);
         script.core.settle();
         term = script.leadership(old).term();

@@ -10,7 +10,6 @@ import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class DisasterTest {
 
     @Test
-    void aForcingFlagThatWasLeftInPlaceLosesNoAcknowledgedWrite() throws IOException {
+    void aForcingFlagThatWasLeftInPlaceLosesNoAcknowledgedWrite() {
         Script script = new Script(Seed.value(), 1, 10_000);
         Host host = script.host(1);
         for (int round = 0; round < 5; round++) {
@@ -34,7 +33,7 @@ class DisasterTest {
     }
 
     @Test
-    void aSoleVoterThatHasRefusedAnAdditionLosesNoAcknowledgedWrite() throws IOException {
+    void aSoleVoterThatHasRefusedAnAdditionLosesNoAcknowledgedWrite() {
         Script script = new Script(Seed.value(), 1, 10_000);
         Host host = script.host(1);
         script.run(SECOND); // its database then lists it
@@ -54,7 +53,7 @@ class DisasterTest {
     }
 
     @Test
-    void aForcedSurvivorKeepsTheCommittedEntriesThatItsDatabaseLacks() throws IOException {
+    void aForcedSurvivorKeepsTheCommittedEntriesThatItsDatabaseLacks() {
         Script script = new Script(Seed.value(), 3, 10_000);
         Host survivor = script.leader();
         script.run(SECOND);
@@ -70,7 +69,7 @@ class DisasterTest {
     }
 
     @Test
-    void aForcedLearnerBecomesTheVoterAndStartsAgainWithoutTheFlag() throws IOException {
+    void aForcedLearnerBecomesTheVoterAndStartsAgainWithoutTheFlag() {
         Script script = new Script(Seed.value(), 1, 10_000);
         Host learner = script.grow(true);
         script.hosts.forEach(host -> host.kill(false));
@@ -86,7 +85,7 @@ class DisasterTest {
     }
 
     @Test
-    void aFounderThatRestartsBeforeTheFirstElectionIsNotTakenForRestored() throws IOException {
+    void aFounderThatRestartsBeforeTheFirstElectionIsNotTakenForRestored() {
         Script script = new Script(Seed.value(), 3, 1);
         Host wiped = script.follower();
         script.converged();
@@ -102,7 +101,7 @@ class DisasterTest {
     }
 
     @Test
-    void aStrangerAtTheLeadersAddressEndsNoLease() throws IOException {
+    void aStrangerAtTheLeadersAddressEndsNoLease() {
         Script script = new Script(Seed.value(), 3, 10_000);
         Host leader = script.leader();
         Host follower = script.follower();

@@ -17,7 +17,6 @@ import io.binnacle.api.v3lockpb.LockResponse;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** A client that loses its key in the queue gets no lock and no leadership. An observer outlasts a compaction. */
@@ -26,7 +25,7 @@ class ElectionsAndLocksTest {
     private final Script script = new Script(41, 1, 10_000);
     private final Host host = script.host(1);
 
-    ElectionsAndLocksTest() throws IOException {
+    ElectionsAndLocksTest() {
         script.api.grant(host, 1, 600);
         script.api.grant(host, 2, 2);
         script.api.grant(host, 3, 600);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +14,7 @@ class FirstPasswordTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
-    void noFounderServesWithoutItWheneverThePowerFails(int founders) throws IOException {
+    void noFounderServesWithoutItWheneverThePowerFails(int founders) {
         for (long millis = 0; millis < 1500; millis += 60) {
             Script script = Script.strict(Seed.value() + millis);
             for (int made = 0; made < founders; made++) script.newHost().rootPassword = "secret";
@@ -32,7 +31,7 @@ class FirstPasswordTest {
     }
 
     @Test
-    void aClusterThatHasServedWithoutItStaysOpen() throws IOException {
+    void aClusterThatHasServedWithoutItStaysOpen() {
         Script script = new Script(Seed.value(), 3, 10_000);
         for (Host host : script.hosts) {
             host.kill(true);

@@ -8,7 +8,6 @@ import io.binnacle.base.Seed;
 import io.binnacle.raft.MessageType;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,7 +52,7 @@ class ForwardingTest {
     }
 
     @Test
-    void aLeaderThatPausesLosesNoPutOfABurstThroughAllFollowers() throws IOException {
+    void aLeaderThatPausesLosesNoPutOfABurstThroughAllFollowers() {
         Host leader = found(5, WINDOW_BYTES);
         leader.pause(300 * MILLI);
         List<CoreCalls.Write> puts = new ArrayList<>();
@@ -68,7 +67,7 @@ class ForwardingTest {
     }
 
     @Test
-    void aLostProposalHoldsUpTheNextForAnElectionTimeoutAtMost() throws IOException {
+    void aLostProposalHoldsUpTheNextForAnElectionTimeoutAtMost() {
         found(3, WINDOW_BYTES);
         Host follower = script.follower();
         loseALargePut(follower);
@@ -80,7 +79,7 @@ class ForwardingTest {
     }
 
     @Test
-    void aProposalThatWasLostInAnEarlierTermHoldsUpNothing() throws IOException {
+    void aProposalThatWasLostInAnEarlierTermHoldsUpNothing() {
         found(3, WINDOW_BYTES);
         Host follower = script.follower();
         loseALargePut(follower);
@@ -92,7 +91,7 @@ class ForwardingTest {
         assertThat(next.succeeded()).as("the next put").isTrue();
     }
 
-    private Host found(int members, int inboxBytes) throws IOException {
+    private Host found(int members, int inboxBytes) {
         script.found(members, host -> host.bounds = Bounds.of(inboxBytes, 1 << 30, 1 << 30));
         script.run(SECOND);
         return script.leader();

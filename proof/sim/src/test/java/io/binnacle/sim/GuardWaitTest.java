@@ -16,7 +16,6 @@ import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,9 +31,9 @@ class GuardWaitTest {
     private final Host a = script.host(1);
     private final Host b = script.host(2);
     private final Host c = script.host(3);
-    private final WaitSignal signal = new WaitSignal(b.disk(), Path.of("/d/data"));
+    private final WaitSignal signal = new WaitSignal(b.disk(), Host.DATA);
 
-    GuardWaitTest() throws IOException {
+    GuardWaitTest() {
         script.put(a, "k", "v");
         script.run(5 * SECOND);
     }
@@ -152,7 +151,7 @@ class GuardWaitTest {
     }
 
     @Test
-    void aLoneMemberGivesUpOnStrangersWithinAMinuteWhateverTheElectionTimeout() throws IOException {
+    void aLoneMemberGivesUpOnStrangersWithinAMinuteWhateverTheElectionTimeout() {
         script.damaged.add(b);
         script.net.cut(b, a, true);
         script.net.cut(b, c, true);

@@ -17,7 +17,6 @@ import io.binnacle.sim.check.QuorumCheck;
 import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -137,7 +136,7 @@ class LearnersTest {
     }
 
     @Test
-    void aLeaderThatReachesOnlyALearnerCommitsNothing() throws IOException {
+    void aLeaderThatReachesOnlyALearnerCommitsNothing() {
         script.found(2);
         script.grow(true);
         Host leader = script.leader();

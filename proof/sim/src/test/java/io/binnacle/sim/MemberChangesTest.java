@@ -15,7 +15,6 @@ import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -228,7 +227,7 @@ class MemberChangesTest {
     }
 
     /** Starts members that have been connected for long enough, on a network where each change takes a while. */
-    private Host found(int members) throws IOException {
+    private Host found(int members) {
         script.net.overrides.latencyNanos = 10 * MILLI;
         script.found(members);
         script.run(6 * SECOND);

@@ -8,7 +8,6 @@ import io.binnacle.base.Seed;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Without pre-votes, a member votes for itself before any peer has spoken. */
@@ -16,7 +15,7 @@ class NoPreVoteTest {
 
     private final Script script = Script.strict(Seed.value());
 
-    NoPreVoteTest() throws IOException {
+    NoPreVoteTest() {
         script.timing = new MemberSetup.Timing(100 * MILLI, true, 10, false, 7 * SECOND);
         script.found(3);
     }

@@ -21,7 +21,6 @@ import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -206,14 +205,13 @@ class PendingSnapshotTest {
         ByteBuffer bytes = ByteBuffer.allocate((int) pinned.getFirst().length());
         pinned.getFirst().read(0, bytes);
         pinned.getFirst().close();
-        try (DiskFile out =
-                host.disk().open(DataLayout.received(Path.of("/d/data"), index), Disk.Open.CREATE_OR_TRUNCATE)) {
+        try (DiskFile out = host.disk().open(DataLayout.received(Host.DATA, index), Disk.Open.CREATE_OR_TRUNCATE)) {
             out.write(0, bytes.flip());
         }
     }
 
     /** One of three members, which has stored a snapshot and takes ten minutes to install it. */
-    private Host installing() throws IOException {
+    private Host installing() {
         script.keepLog(10, 5, 64 << 10);
         script.found(3);
         return beginInstall(script.follower());
@@ -234,7 +232,7 @@ class PendingSnapshotTest {
     }
 
     /** The same, after the leader has died. Its last write has reached only this member. */
-    private Host installingWithTheLongestLog() throws IOException {
+    private Host installingWithTheLongestLog() {
         Host host = installing();
         Host leader = script.leader();
         Host other = script.others(leader, host).getFirst();

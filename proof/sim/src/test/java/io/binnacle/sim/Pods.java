@@ -14,8 +14,6 @@ import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.User;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +27,7 @@ final class Pods extends StatefulSet {
     /** The revisions of the acknowledged writes, by key. */
     private final Map<String, Long> acknowledged = new TreeMap<>();
 
-    Pods(long seed) throws IOException {
+    Pods(long seed) {
         this(new Script(seed, 0, seed % 2 == 0 ? 10_000 : 20));
     }
 
@@ -43,14 +41,10 @@ final class Pods extends StatefulSet {
 
     @Override
     Host newHost() {
-        try {
-            Host host = script.newHost();
-            host.bounds = Bounds.WIDE;
-            host.autopilot = new AutopilotSettings(Mode.FULL, AutopilotSettings.DEFAULT.patienceNanos());
-            return host;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        Host host = script.newHost();
+        host.bounds = Bounds.WIDE;
+        host.autopilot = new AutopilotSettings(Mode.FULL, AutopilotSettings.DEFAULT.patienceNanos());
+        return host;
     }
 
     @Override

@@ -18,9 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Members that lose their data in mode {@code full}. Nobody restarts a process unless the test does. */
 class RejoinTest {
 
-    private static final Path DATA = Path.of("/d/data");
-    private static final Path NOTE = DATA.resolve("rejoin.json");
-    private static final Path LOG = DATA.resolve("member/wal");
+    private static final Path NOTE = Host.DATA.resolve("rejoin.json");
     private static final String SEGMENT = "0000000000000000-0000000000000000.wal";
 
     private final AutopilotCluster cluster = new AutopilotCluster(3);
@@ -28,8 +26,6 @@ class RejoinTest {
     private final Host a = script.host(1);
     private final Host b = script.host(2);
     private final Host c = script.host(3);
-
-    RejoinTest() throws IOException {}
 
     @ParameterizedTest
     @ValueSource(strings = {"new", "existing", "alone"})
@@ -50,7 +46,7 @@ class RejoinTest {
     }
 
     @Test
-    void aFounderThatIsWipedAgainWhileNoPeerAnswersDoesNotStopAsRemoved() throws IOException {
+    void aFounderThatIsWipedAgainWhileNoPeerAnswersDoesNotStopAsRemoved() {
         long first = cluster.wipe(c);
         script.start(c);
         cluster.awaitInPlaceOf(c, first);
@@ -80,7 +76,7 @@ class RejoinTest {
     @Test
     void aMemberWhoseDatabaseIsDamagedTooFindsItsPeersInTheFlags() throws IOException {
         long old = damage(c);
-        for (int meta = 0; meta < 2; meta++) c.disk().flipBit(DATA.resolve("member/snap/db"), meta * 4096 + 16, 0);
+        for (int meta = 0; meta < 2; meta++) c.disk().flipBit(Host.DATABASE, meta * 4096 + 16, 0);
 
         script.start(c);
 
@@ -91,7 +87,7 @@ class RejoinTest {
     void aMemberWhoseLogIsGoneComesBack() throws IOException {
         long old = script.id(c);
         c.kill(false);
-        c.disk().deleteTree(LOG);
+        c.disk().deleteTree(Host.LOG);
 
         start(c, "alone");
 
@@ -155,14 +151,14 @@ class RejoinTest {
         script.run(2 * AutopilotCluster.PATIENCE_NANOS);
 
         assertThat(b.isUp()).isTrue();
-        assertThat(b.disk().list(DATA)).as("its directory").containsExactly("member");
+        assertThat(b.disk().list(Host.DATA)).as("its directory").containsExactly("member");
         script.start(a);
         cluster.awaitInPlaceOf(b, old);
         assertThat(script.get(b, "newest").getCount()).isOne();
     }
 
     @Test
-    void twoOfFiveComeBackOneAfterTheOther() throws IOException {
+    void twoOfFiveComeBackOneAfterTheOther() {
         AutopilotCluster five = new AutopilotCluster(5);
         List<Host> wiped = List.of(five.script.host(1), five.script.host(2));
         for (Host host : wiped) five.wipe(host);
@@ -178,7 +174,7 @@ class RejoinTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"new", "existing"})
-    void aMemberThatWasRemovedAndEmptiedStaysOut(String flags) throws IOException {
+    void aMemberThatWasRemovedAndEmptiedStaysOut(String flags) {
         script.api.removeMember(a, cluster.wipe(c));
 
         start(c, flags);
@@ -203,11 +199,11 @@ class RejoinTest {
         script.start(c);
         assertThat(script.end(c)).contains("has removed it");
         assertThat(cluster.members()).hasSize(2);
-        assertThat(c.disk().list(DATA)).containsExactly("member");
+        assertThat(c.disk().list(Host.DATA)).containsExactly("member");
     }
 
     @Test
-    void aWipedFounderThatHasAcknowledgedAWriteAloneIsLeftToAPerson() throws IOException {
+    void aWipedFounderThatHasAcknowledgedAWriteAloneIsLeftToAPerson() {
         script.damaged.add(c);
         script.isolate(c, true);
         cluster.wipe(c);
@@ -224,7 +220,7 @@ class RejoinTest {
     /** Without one founder's address, the cluster id does not show the token. The successors' ids do. */
     @ParameterizedTest
     @ValueSource(strings = {"new", "alone"})
-    void theTokenIsRecognisedAfterEachFounderHasRejoinedOrLeft(String flags) throws IOException {
+    void theTokenIsRecognisedAfterEachFounderHasRejoinedOrLeft(String flags) {
         Host added = cluster.newHost();
         script.run(6 * SECOND); // members must have been connected for five seconds
         script.api.addMember(a, added.number(), false);
@@ -243,7 +239,7 @@ class RejoinTest {
     }
 
     @Test
-    void aWipedMemberWithANewTokenDoesNotJoinTheOldCluster() throws IOException {
+    void aWipedMemberWithANewTokenDoesNotJoinTheOldCluster() {
         script.damaged.add(c);
         cluster.wipe(c);
         script.token = "another";
@@ -288,23 +284,26 @@ class RejoinTest {
         long id = script.id(host);
         script.run(SECOND); // its database is then on the disk
         host.kill(false);
-        host.disk().flipBit(LOG.resolve(SEGMENT), 40, 0);
+        host.disk().flipBit(Host.LOG.resolve(SEGMENT), 40, 0);
         return id;
     }
 
     private static int keptSegments(Host host) throws IOException {
         int kept = 0;
-        for (String name : host.disk().list(DATA)) {
+        for (String name : host.disk().list(Host.DATA)) {
             boolean isKept = name.startsWith("quarantine-")
                     && host.disk()
-                            .exists(DATA.resolve(name).resolve("member/wal").resolve(SEGMENT));
+                            .exists(Host.DATA
+                                    .resolve(name)
+                                    .resolve("member/wal")
+                                    .resolve(SEGMENT));
             if (isKept) kept++;
         }
         return kept;
     }
 
     @Test
-    void aMemberThatNobodyHasAddedFoundsNoClusterBesideTheRunningOne() throws IOException {
+    void aMemberThatNobodyHasAddedFoundsNoClusterBesideTheRunningOne() {
         Host fourth = cluster.newHost();
         script.start(fourth);
         assertThat(script.end(fourth)).contains("already runs", "etcdctl member add");

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Seed;
 import io.binnacle.member.state.health.DatabaseMark;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +16,6 @@ class RepairConditionsTest {
     private final DamagedCluster cluster = new DamagedCluster(Seed.value(), 3, 10_000);
     private final Script script = cluster.script;
     private final Host victim = script.follower();
-
-    RepairConditionsTest() throws IOException {}
 
     @Test
     void aDifferenceThatIsOlderThanAnyAgreementIsLeftToAPerson() throws Exception {
@@ -56,7 +52,7 @@ class RepairConditionsTest {
     /** Restarts the victim without our own file, as on a directory that etcd has left. */
     private void takeOver() throws Exception {
         victim.stop();
-        victim.disk().delete(Path.of("/d/data/member/guard.json"));
+        victim.disk().delete(Host.GUARD);
         script.start(victim);
     }
 

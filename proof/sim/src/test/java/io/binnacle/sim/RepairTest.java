@@ -39,19 +39,19 @@ class RepairTest {
     /** A follower, unless the test chooses the leader. */
     private Host victim;
 
-    private void start(int members, long snapshotCount, Consumer<Host> more) throws IOException {
+    private void start(int members, long snapshotCount, Consumer<Host> more) {
         cluster = new DamagedCluster(1, members, snapshotCount, more);
         script = cluster.script;
         leader = script.leader();
         victim = members == 1 ? leader : script.follower();
     }
 
-    private void start(int members, long snapshotCount) throws IOException {
+    private void start(int members, long snapshotCount) {
         start(members, snapshotCount, host -> {});
     }
 
     @Test
-    void anOutvotedFollowerRepairsItselfInItsProcessWhileEveryWriteSucceeds() throws IOException {
+    void anOutvotedFollowerRepairsItselfInItsProcessWhileEveryWriteSucceeds() {
         start(3, 5);
         long id = script.id(victim);
         long term = script.leadership(victim).term();
@@ -119,7 +119,7 @@ class RepairTest {
     }
 
     @Test
-    void aBitIsFoundInAStoreThatIsCompactedAtItsLastRevision() throws IOException {
+    void aBitIsFoundInAStoreThatIsCompactedAtItsLastRevision() {
         start(3, NO_SNAPSHOTS);
         script.compact(script.leader(), script.put(script.leader(), "other", "v"));
         script.run(SECOND);
@@ -131,7 +131,7 @@ class RepairTest {
 
     @ParameterizedTest(name = "ahead: {0}")
     @ValueSource(booleans = {false, true})
-    void aMemberThatATransactionHasTakenToAnotherRevisionIsOutvoted(boolean ahead) throws IOException {
+    void aMemberThatATransactionHasTakenToAnotherRevisionIsOutvoted(boolean ahead) {
         start(3, NO_SNAPSHOTS);
         cluster.flipValues(victim, 0);
         TxnRequest txn = TxnRequest.newBuilder()
@@ -180,8 +180,8 @@ class RepairTest {
         start(3, 5);
         if (leads) victim = leader;
         script.damaged.add(victim);
-        for (long at = 2 * 4096 + 8; at < victim.disk().size(DatabaseDamage.DATABASE); at += 4096) {
-            victim.disk().flipBit(DatabaseDamage.DATABASE, at, 7);
+        for (long at = 2 * 4096 + 8; at < victim.disk().size(Host.DATABASE); at += 4096) {
+            victim.disk().flipBit(Host.DATABASE, at, 7);
         }
 
         cluster.awaitRepair(victim);
@@ -193,7 +193,7 @@ class RepairTest {
     void aMissingDatabaseIsFetched() throws Exception {
         start(3, 5);
         victim.stop();
-        victim.disk().delete(DatabaseDamage.DATABASE);
+        victim.disk().delete(Host.DATABASE);
 
         script.start(victim);
 
@@ -219,7 +219,7 @@ class RepairTest {
     }
 
     @Test
-    void aFetchedDatabaseWaitsForTheLog() throws IOException {
+    void aFetchedDatabaseWaitsForTheLog() {
         start(3, NO_SNAPSHOTS);
         cluster.fence(victim);
         script.core.stall(victim, "consensus", MANY_ROUNDS);
@@ -234,7 +234,7 @@ class RepairTest {
     }
 
     @Test
-    void aDatabaseThatChangesOnItsWayIsNotTaken() throws IOException {
+    void aDatabaseThatChangesOnItsWayIsNotTaken() {
         start(3, NO_SNAPSHOTS);
         cluster.flipValues(victim, 0);
         int[] spoilt = {0};
@@ -271,7 +271,7 @@ class RepairTest {
     }
 
     @Test
-    void withoutAMajorityNobodyIsTouchedAndNobodyStops() throws IOException {
+    void withoutAMajorityNobodyIsTouchedAndNobodyStops() {
         start(3, NO_SNAPSHOTS);
         cluster.flipValues(script.hosts.get(0), 0);
         cluster.flipValues(script.hosts.get(1), 1);
@@ -322,17 +322,17 @@ class RepairTest {
     }
 
     @Test
-    void anEtcdMemberHelpsToMakeAMajority() throws IOException {
+    void anEtcdMemberHelpsToMakeAMajority() {
         besideEtcd(1).awaitRepair(script.hosts.getLast());
     }
 
     @Test
-    void etcdMembersAloneOutvoteNobody() throws IOException {
+    void etcdMembersAloneOutvoteNobody() {
         besideEtcd(2).assertUntouched(script.hosts);
     }
 
     /** Damages the last member. To its peers, a member whose autopilot is off answers as etcd does. */
-    private DamagedCluster besideEtcd(int etcdMembers) throws IOException {
+    private DamagedCluster besideEtcd(int etcdMembers) {
         start(3, NO_SNAPSHOTS, host -> {
             if (host.number() <= etcdMembers) host.autopilot = OFF;
         });
@@ -398,7 +398,7 @@ class RepairTest {
                 return;
             }
             victim.kill(true);
-            assertThat(DamagedCluster.exists(victim, DatabaseDamage.DATABASE))
+            assertThat(DamagedCluster.exists(victim, Host.DATABASE))
                     .as("step %d leaves a database", step)
                     .isTrue();
             WholeState.open(victim, victim.image(), setup).close();

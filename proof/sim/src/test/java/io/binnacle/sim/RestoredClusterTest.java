@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,7 @@ class RestoredClusterTest {
     private final List<Backup> saved = new ArrayList<>();
 
     /** A cluster in mode full that has gone through some terms and writes since its snapshot. */
-    RestoredClusterTest() throws IOException {
+    RestoredClusterTest() {
         Host leader = script.leader();
         script.puts(leader, "before", 3);
         Backup.save(script.world, leader, script.link(2, leader), saved::add, () -> {});
@@ -29,7 +28,7 @@ class RestoredClusterTest {
     }
 
     @Test
-    void anOldMemberWithALaterTermNeitherStopsNorUndoesARestore() throws IOException {
+    void anOldMemberWithALaterTermNeitherStopsNorUndoesARestore() {
         Host old = script.hosts.getLast();
         script.hosts.forEach(host -> host.kill(false));
         for (Host host : script.hosts.subList(0, 2)) restore(host);
@@ -51,7 +50,7 @@ class RestoredClusterTest {
     }
 
     @Test
-    void aRollbackLongAfterARestoreIsNotTakenForAnother() throws IOException {
+    void aRollbackLongAfterARestoreIsNotTakenForAnother() {
         restore(script.host(1));
         script.run(10 * SECOND);
         assertThat(script.host(1).waitsFor()).contains("Restore that member too");
@@ -70,7 +69,7 @@ class RestoredClusterTest {
         assertThat(script.get(victim, "since").getKvs(0).getVersion()).isEqualTo(5);
     }
 
-    private void restore(Host host) throws IOException {
+    private void restore(Host host) {
         script.wipe(host);
         host.raisesAlarms(false); // as by default: etcd's checks would stop all writes on an old member's hash
         saved.getFirst().restore(host.disk(), "m" + host.number(), Script.naming(script.hosts), script.token, 1);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Seed;
 import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,12 +13,12 @@ import org.junit.jupiter.api.Test;
 class RolloutTest {
     private final Pods set = new Pods(Seed.value());
 
-    RolloutTest() throws IOException {
+    RolloutTest() {
         set.rolls = true;
     }
 
     @Test
-    void aPodThatStaysOutlastsThoseThatLeave() throws IOException {
+    void aPodThatStaysOutlastsThoseThatLeave() {
         set.resize(3);
         set.script.lead(set.pod(2));
         set.startsPerPull = 1;
@@ -30,7 +29,7 @@ class RolloutTest {
     }
 
     @Test
-    void aStopWaitsForAPodThatIsDown() throws IOException {
+    void aStopWaitsForAPodThatIsDown() {
         set.resize(3);
         set.pending.add(0);
         set.kill(set.pod(0));
@@ -44,7 +43,7 @@ class RolloutTest {
     }
 
     @Test
-    void podsThatAllStopDoNotWaitForEachOther() throws IOException {
+    void podsThatAllStopDoNotWaitForEachOther() {
         set.resize(3);
         set.pending.addAll(List.of(0, 1, 2));
         set.kill(set.pod(0));
@@ -54,17 +53,17 @@ class RolloutTest {
     }
 
     @Test
-    void turningOnTlsStopsAtTheFirstPod() throws IOException {
+    void turningOnTlsStopsAtTheFirstPod() {
         changeScheme(3, "https");
     }
 
     @Test
-    void turningOffTlsKeepsTheQuorumEvenOfTwo() throws IOException {
+    void turningOffTlsKeepsTheQuorumEvenOfTwo() {
         set.scheme = "https";
         changeScheme(2, "http");
     }
 
-    private void changeScheme(int replicas, String scheme) throws IOException {
+    private void changeScheme(int replicas, String scheme) {
         set.resize(replicas);
         set.scheme = scheme;
         set.pass(60 * SECOND);
@@ -75,7 +74,7 @@ class RolloutTest {
     }
 
     @Test
-    void withAPasswordAndWithoutTlsAPodTakesThePlaceThatRootAdds() throws IOException {
+    void withAPasswordAndWithoutTlsAPodTakesThePlaceThatRootAdds() {
         set.resize(3);
         set.script.core.enableAuth();
         set.loseVolume(set.pod(1));
@@ -85,7 +84,7 @@ class RolloutTest {
     }
 
     @Test
-    void aSilentLearnerGivesWayToAnotherPod() throws IOException {
+    void aSilentLearnerGivesWayToAnotherPod() {
         set.resize(1);
         set.scale(2);
         for (int step = 0; step < 240 && set.ids().size() == 1; step++) set.pass(SECOND / 4);
@@ -100,7 +99,7 @@ class RolloutTest {
     }
 
     @Test
-    void copiesOfTheVolumesStayOutWhileAPodIsDown() throws IOException {
+    void copiesOfTheVolumesStayOutWhileAPodIsDown() {
         set.resize(3);
         set.copyVolumes();
         set.startsPerPull = 1;
@@ -109,7 +108,7 @@ class RolloutTest {
     }
 
     @Test
-    void aCopyOfAClusterOfOneServesAndGrows() throws IOException {
+    void aCopyOfAClusterOfOneServesAndGrows() {
         set.resize(2);
         set.resize(1);
         set.pause();

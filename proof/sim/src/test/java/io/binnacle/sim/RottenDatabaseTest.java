@@ -12,7 +12,6 @@ import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.sim.client.Answer;
-import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,7 +80,7 @@ class RottenDatabaseTest {
     }
 
     @Test
-    void aLeaderThatCannotReadTheDatabaseItSendsEndsByNameAndAnotherSendsIt() throws IOException {
+    void aLeaderThatCannotReadTheDatabaseItSendsEndsByNameAndAnotherSendsIt() {
         Script script = new Script(1, 3, KEYS / 4);
         Host behind = script.follower();
         behind.kill(false);
@@ -104,7 +103,7 @@ class RottenDatabaseTest {
                 "its database has them",
                 () -> script.member(victim).database().backend().consistentIndex() >= KEYS);
         victim.kill(false);
-        long position = flip(script, victim, DatabaseDamage.DATABASE);
+        long position = flip(script, victim, Host.DATABASE);
         script.start(victim);
         return position;
     }

@@ -36,8 +36,6 @@ import io.binnacle.sim.world.Links;
 import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.User;
 import io.binnacle.sim.world.World;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,7 +57,6 @@ final class Script implements LifeWatcher {
 
     static final long SECOND = 1_000_000_000L;
     static final long MILLI = 1_000_000L;
-    private static final Path DATA = Path.of("/d/data");
     private static final long POLL_NANOS = 5 * MILLI;
     private static final long WAIT_NANOS_MAX = 60 * SECOND;
 
@@ -99,12 +96,12 @@ final class Script implements LifeWatcher {
     private boolean forked;
 
     /** Starts a cluster with the given number of members and the given number of entries between snapshots. */
-    Script(long seed, int members, long snapshotCount) throws IOException {
+    Script(long seed, int members, long snapshotCount) {
         this(seed, members, snapshotCount, _ -> {});
     }
 
     /** Starts a cluster on hosts that are prepared first. */
-    Script(long seed, int members, long snapshotCount, Consumer<Host> preparation) throws IOException {
+    Script(long seed, int members, long snapshotCount, Consumer<Host> preparation) {
         this(seed);
         keepLog(snapshotCount, 5, 64 << 10);
         found(members, preparation);
@@ -127,17 +124,17 @@ final class Script implements LifeWatcher {
 
     /** Sets how much of the log the members keep that start from now on. */
     void keepLog(long snapshotCount, long catchupEntries, long memoryBytesMax) {
-        log = new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, memoryBytesMax);
+        log = new MemberSetup.Log(Host.LOG, snapshotCount, 2, catchupEntries, 2, memoryBytesMax);
     }
 
     /** Starts the founding members, and returns the leader once they serve. */
-    Host found(int members) throws IOException {
+    Host found(int members) {
         found(members, _ -> {});
         return leader();
     }
 
     /** Starts the founding members, and waits until they serve. */
-    void found(int members, Consumer<Host> preparation) throws IOException {
+    void found(int members, Consumer<Host> preparation) {
         for (int made = 0; made < members; made++) newHost().bounds = Bounds.WIDE;
         hosts.forEach(preparation);
         hosts.forEach(this::start);
@@ -145,13 +142,13 @@ final class Script implements LifeWatcher {
     }
 
     /** Adds a machine with no process. */
-    Host newHost() throws IOException {
+    Host newHost() {
         hosts.add(new Host(world, hosts.size() + 1, net, this));
         return hosts.getLast();
     }
 
     /** Starts a member that has just been added, on a new host. */
-    Host join() throws IOException {
+    Host join() {
         Host host = newHost();
         start(host, naming(hosts), true);
         return host;
@@ -189,7 +186,7 @@ final class Script implements LifeWatcher {
     }
 
     /** Adds a member on a new host, and waits until it serves. */
-    Host grow(boolean learner) throws IOException {
+    Host grow(boolean learner) {
         run(6 * SECOND); // members must have been connected for five seconds
         api.addMember(leader(), hosts.size() + 1, learner);
         Host host = join();
@@ -220,7 +217,7 @@ final class Script implements LifeWatcher {
                 cluster,
                 timing,
                 log,
-                new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000)));
+                new MemberSetup.Storage(Host.DATA, quotaBytes, 50, 1_000_000)));
     }
 
     /** Kills a host's process, with or without a power cut, and starts another. */
@@ -230,7 +227,7 @@ final class Script implements LifeWatcher {
     }
 
     /** Kills a host's process, and empties its disk. */
-    void wipe(Host host) throws IOException {
+    void wipe(Host host) {
         host.kill(false);
         host.replaceDisk();
     }

@@ -15,7 +15,6 @@ import io.binnacle.member.state.actions.Mode;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,8 +30,6 @@ class SlowDiskTest {
     private final Script script = new Script(Seed.value(), 3, 10_000, host -> host.autopilot = AutopilotCluster.FULL);
     private final Host leader = script.leader();
     private final Host follower = script.follower();
-
-    SlowDiskTest() throws IOException {}
 
     @Test
     void nobodyWaitsForTheDiskOfAMinorityNotEvenItsOwnClients() {

@@ -40,8 +40,6 @@ final class SpaceTest {
     private final Script script = new Script(Seed.value(), 1, 10_000);
     private final Host host = script.host(1);
 
-    SpaceTest() throws Exception {}
-
     @Test
     void aPrefixThatGrowsIsRefusedAndNotTheLargestWhileTheRestGoesOn() throws Exception {
         restart(selfWith(Action.REFUSE_PREFIX), QUOTA);

@@ -10,7 +10,6 @@ import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.health.MemberState;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,16 +18,14 @@ import org.junit.jupiter.api.Test;
 class StatefulSetTest {
     private final Pods set = new Pods(Seed.value());
 
-    StatefulSetTest() throws IOException {}
-
     /** Backs up three pods, and restores so many from that. */
-    private void restoreThreeAs(int replicas) throws IOException {
+    private void restoreThreeAs(int replicas) {
         set.resize(3);
         set.restore("monday");
         set.resize(replicas);
     }
 
-    private void expectWait(int ordinal, String reason) throws IOException {
+    private void expectWait(int ordinal, String reason) {
         set.pass(60 * SECOND);
         assertThat(set.ready()).doesNotContain(set.pod(ordinal));
         assertThat(set.pod(ordinal).waitsFor()).contains(reason);
@@ -36,13 +33,13 @@ class StatefulSetTest {
 
     /** What was put aside on a pod's volume. */
     private static List<String> leftovers(Host host) throws IOException {
-        return host.disk().list(Path.of("/d/data")).stream()
+        return host.disk().list(Host.DATA).stream()
                 .filter(name -> name.startsWith(MemberFiles.QUARANTINE))
                 .toList();
     }
 
     @Test
-    void silenceFoundsNoCluster() throws IOException {
+    void silenceFoundsNoCluster() {
         set.pending.add(2);
         set.scale(3);
         expectWait(0, "etcd-2 does not answer");
@@ -62,7 +59,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void neitherASignalNorAScaleToZeroRemovesAMember() throws IOException {
+    void neitherASignalNorAScaleToZeroRemovesAMember() {
         set.resize(3);
         List<Long> ids = set.ids();
         set.apiDownUntil = set.now() + 30 * SECOND;
@@ -75,7 +72,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void podsThatCouldNotLeaveAreAskedBack() throws IOException {
+    void podsThatCouldNotLeaveAreAskedBack() {
         set.resize(3);
         set.kill(set.pod(1));
         set.kill(set.pod(2));
@@ -86,7 +83,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void aLeaverKeepsVotingWhileAPodThatStaysIsDown() throws IOException {
+    void aLeaverKeepsVotingWhileAPodThatStaysIsDown() {
         set.resize(3);
         set.pending.add(1);
         set.loseVolume(set.pod(1));
@@ -102,7 +99,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void twoLostVolumesOfThreeServeNoEmptyStoreEvenAtOneReplica() throws IOException {
+    void twoLostVolumesOfThreeServeNoEmptyStoreEvenAtOneReplica() {
         set.resize(3);
         set.loseVolume(set.pod(0));
         set.loseVolume(set.pod(1));
@@ -114,7 +111,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void aRestoreHappensOnceEvenIfItsPodLosesItsVolume() throws IOException {
+    void aRestoreHappensOnceEvenIfItsPodLosesItsVolume() {
         restoreThreeAs(3);
         set.hosts.forEach(set::kill);
         set.pending.addAll(List.of(1, 2));
@@ -125,7 +122,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void aRestoreThatIsSetOnARunningClusterWaitsAndCanBeTakenBack() throws IOException {
+    void aRestoreThatIsSetOnARunningClusterWaitsAndCanBeTakenBack() {
         set.resize(3);
         List<Long> ids = set.ids();
         set.restoreId = "monday";
@@ -138,7 +135,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void theVolumesOfAnEarlierClusterAreKeptAndDoNotServe() throws IOException {
+    void theVolumesOfAnEarlierClusterAreKeptAndDoNotServe() {
         set.resize(3);
         set.abandon();
         set.loseVolume(set.pod(0));
@@ -150,7 +147,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void ordinalZeroHoldsAnEarlierClusterEvenBeforeItServes() throws IOException {
+    void ordinalZeroHoldsAnEarlierClusterEvenBeforeItServes() {
         set.resize(5);
         set.abandon();
         set.loseVolume(set.pod(0));
@@ -164,7 +161,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void aRestoreThatRunsAgainNeverReplacesLaterWritesEvenAtOneReplica() throws IOException {
+    void aRestoreThatRunsAgainNeverReplacesLaterWritesEvenAtOneReplica() {
         restoreThreeAs(3);
         set.loseVolume(set.pod(0));
         set.loseVolume(set.pod(1));
@@ -175,7 +172,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void aRestoreThatRunsAgainRemembersTheClusterThatDidNotAdmitIt() throws IOException {
+    void aRestoreThatRunsAgainRemembersTheClusterThatDidNotAdmitIt() {
         restoreThreeAs(3);
         set.losesJoinRequests = true;
         set.loseVolume(set.pod(0));
@@ -188,7 +185,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void aRestoredPodThatTheOldClusterHasOvertakenDoesNotStart() throws IOException {
+    void aRestoredPodThatTheOldClusterHasOvertakenDoesNotStart() {
         restoreThreeAs(3);
         set.restoreId = "tuesday";
         set.delete(set.pod(0));
@@ -201,7 +198,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void aRollbackToAnEarlierIdRestoresNothing() throws IOException {
+    void aRollbackToAnEarlierIdRestoresNothing() {
         restoreThreeAs(3);
         set.restore("tuesday");
         set.loseVolume(set.pod(0));
@@ -213,18 +210,18 @@ class StatefulSetTest {
 
     @Test
     void anUnfinishedRestoreIsNoEmptyVolume() throws IOException {
-        set.pod(0).disk().createDirectories(Path.of("/d/data", DataLayout.RESTORE_WORK));
+        set.pod(0).disk().createDirectories(Host.DATA.resolve(DataLayout.RESTORE_WORK));
         set.scale(1);
         expectWait(0, "run: binnacle set-aside restore.part --data-dir=/d/data");
 
-        Path data = Path.of("/d/data");
-        new MemberFiles(set.pod(0).disk(), data, null).setAside(data.resolve(DataLayout.RESTORE_WORK), Instant.EPOCH);
+        new MemberFiles(set.pod(0).disk(), Host.DATA, null)
+                .setAside(Host.DATA.resolve(DataLayout.RESTORE_WORK), Instant.EPOCH);
 
         set.expectWhole();
     }
 
     @Test
-    void aLonePodThatHasTurnedOnTlsCanBeJoined() throws IOException {
+    void aLonePodThatHasTurnedOnTlsCanBeJoined() {
         set.resize(1);
         set.scheme = "https";
         set.kill(set.pod(0));
@@ -232,7 +229,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void anEarlierClusterStopsServingOnceItReachesOrdinalZero() throws IOException {
+    void anEarlierClusterStopsServingOnceItReachesOrdinalZero() {
         set.resize(3);
         set.abandon();
         set.loseVolume(set.pod(0));
@@ -246,7 +243,7 @@ class StatefulSetTest {
     }
 
     @Test
-    void volumesFromBeforeARestoreGiveWayToAnOrdinalZeroThatStartsLater() throws IOException {
+    void volumesFromBeforeARestoreGiveWayToAnOrdinalZeroThatStartsLater() {
         restoreThreeAs(1);
         set.restoreId = "";
         set.maySplit = true;

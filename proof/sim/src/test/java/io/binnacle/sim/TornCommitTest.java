@@ -8,7 +8,6 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +17,6 @@ class TornCommitTest {
     private static final int POWER_CUTS_MAX = 300;
 
     private final Script script = new Script(1, 3, 10_000);
-
-    TornCommitTest() throws IOException {}
 
     @Test
     void aFounderThatKeepsTwoAdditionsWithoutTheirCommitIsNotElectedByTwoOfFive() throws Exception {
@@ -48,7 +45,7 @@ class TornCommitTest {
         assertThat(script.api.value(torn, "lock")).isEqualTo("three of five");
     }
 
-    private void growToFiveWithout(Host absent) throws IOException {
+    private void growToFiveWithout(Host absent) {
         Host leader = script.leader();
         script.isolate(absent, true);
         for (int number = 4; number <= 5; number++) {

@@ -15,7 +15,6 @@ import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +34,9 @@ class TurnoverTest {
     private final long old = script.id(c);
     private final Metadata headers = PeerGuard.headers(script.member(a).clusterId());
 
-    TurnoverTest() throws IOException {}
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSuccessorReplacesASilentMemberAfterThePatienceAndNeverBesideIt(boolean existing) throws IOException {
+    void aSuccessorReplacesASilentMemberAfterThePatienceAndNeverBesideIt(boolean existing) {
         c.kill(false);
         long diedNanos = script.world.now();
 
@@ -57,7 +54,7 @@ class TurnoverTest {
     }
 
     @Test
-    void aCloneThatOnlyClaimsTheAddressOfASilentMemberDoesNotReplaceIt() throws IOException {
+    void aCloneThatOnlyClaimsTheAddressOfASilentMemberDoesNotReplaceIt() {
         var flags = Script.naming(script.hosts);
         Host clone = cluster.newHost();
         clone.hasItsAddress = false;
@@ -72,7 +69,7 @@ class TurnoverTest {
     }
 
     @Test
-    void aMemberThatIsHeardNowAndThenIsNotReplaced() throws IOException {
+    void aMemberThatIsHeardNowAndThenIsNotReplaced() {
         succeed(true);
 
         for (int round = 0; round < 3; round++) {
@@ -86,7 +83,7 @@ class TurnoverTest {
     }
 
     @Test
-    void aMemberThatReturnsWhileItsRemovalIsQueuedStays() throws IOException {
+    void aMemberThatReturnsWhileItsRemovalIsQueuedStays() {
         Host leader = script.leader();
         script.isolate(c, true);
         succeed(true);
@@ -105,7 +102,7 @@ class TurnoverTest {
     }
 
     @Test
-    void aMemberIsNotRemovedWhileItsSuccessorCouldNotBeAdded() throws IOException {
+    void aMemberIsNotRemovedWhileItsSuccessorCouldNotBeAdded() {
         long learner = cluster.addLearner(cluster.newHost());
         c.kill(false);
         Host successor = succeed(true);
@@ -117,7 +114,7 @@ class TurnoverTest {
     }
 
     @Test
-    void aSuccessorThatDiesAtOnceLeavesAPlaceForTheNext() throws IOException {
+    void aSuccessorThatDiesAtOnceLeavesAPlaceForTheNext() {
         c.kill(false);
         Host first = succeed(true);
         script.until("the old member is removed", () -> !cluster.ids().contains(old));
@@ -130,7 +127,7 @@ class TurnoverTest {
     }
 
     @Test
-    void aForeignLearnerIsLeftToItsOperatorForThePatience() throws IOException {
+    void aForeignLearnerIsLeftToItsOperatorForThePatience() {
         Host learner = startLearner();
 
         script.run(PATIENCE_NANOS - 2 * SECOND);
@@ -141,7 +138,7 @@ class TurnoverTest {
     }
 
     @Test
-    void aLearnerThatHasNineTenthsOfTheLogButTrailsIsNotPromoted() throws IOException {
+    void aLearnerThatHasNineTenthsOfTheLogButTrailsIsNotPromoted() {
         Host learner = startLearner();
         DiskFaults.delay(learner, "/", SECOND / 2);
 
@@ -155,7 +152,7 @@ class TurnoverTest {
     }
 
     @Test
-    void aLearnerThatCaughtUpAndDiedIsNotPromoted() throws IOException {
+    void aLearnerThatCaughtUpAndDiedIsNotPromoted() {
         Host learner = startLearner();
         script.run(5 * SECOND);
         learner.kill(false);
@@ -207,7 +204,7 @@ class TurnoverTest {
     }
 
     @Test
-    void withAuthenticationOnAMemberWithoutACertificateGetsNoPlace() throws IOException {
+    void withAuthenticationOnAMemberWithoutACertificateGetsNoPlace() {
         script.core.enableAuth();
         script.net.overrides.certified = false;
         cluster.wipe(c);
@@ -221,7 +218,7 @@ class TurnoverTest {
         script.until("it votes", c::votes);
     }
 
-    private Host succeed(boolean existing) throws IOException {
+    private Host succeed(boolean existing) {
         Host successor = cluster.newHost();
         script.names.put(successor, "m3");
         Map<String, List<String>> flags = Script.naming(List.of(a, script.host(2)));
@@ -230,7 +227,7 @@ class TurnoverTest {
         return successor;
     }
 
-    private Host startLearner() throws IOException {
+    private Host startLearner() {
         Host learner = cluster.newHost();
         cluster.addLearner(learner);
         script.start(learner, Script.naming(script.hosts), true);

@@ -16,7 +16,6 @@ import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
-import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +31,7 @@ class WatchRightsTest {
     private final Host host = script.host(1);
 
     /** Users ann and bob may read keys with the prefix "a", each through a separate role. */
-    WatchRightsTest() throws IOException {
+    WatchRightsTest() {
         for (String name : new String[] {"root", "ann", "bob"}) {
             script.core.addUser(name);
             var grant = AuthRoleGrantPermissionRequest.newBuilder().setName(name);

@@ -54,8 +54,6 @@ public record Backup(Bytes database, HashKVResponse hash) {
     private static final long TIMEOUT_NANOS = 6_000_000_000L;
     private static final int DIGEST_BYTES = 32;
     private static final int SECTOR_BYTES = 512;
-    private static final Path DATA = Path.of("/d/data");
-    private static final Path DATABASE = DATA.resolve("member/snap/db");
 
     /** Downloads a snapshot, with pauses. Exactly one of the callbacks runs. */
     public static void save(World world, Host host, ClientLink link, Consumer<Backup> then, Runnable otherwise) {
@@ -111,24 +109,24 @@ public record Backup(Bytes database, HashKVResponse hash) {
         try {
             RestoredMember member = new RestoredMember(InitialCluster.of(String.join(",", listed), token));
             write(disk, database);
-            try (BoltFile file = BoltFile.open(disk, DATABASE, BoltOptions.defaults())) {
+            try (BoltFile file = BoltFile.open(disk, Host.DATABASE, BoltOptions.defaults())) {
                 BoltWriter writer = file.begin();
                 RestoredMember.removeMembers(writer);
                 member.addMembers(writer);
                 member.setIndex(writer);
                 writer.commit();
             }
-            Path wal = DATA.resolve(DataLayout.WAL);
-            member.writeLog(disk, name, term, wal, DATA.resolve(DataLayout.SNAP));
-            for (Path above = DATABASE.getParent(); above != null; above = above.getParent()) disk.syncDirectory(above);
+            member.writeLog(disk, name, term, Host.LOG, Host.DATA.resolve(DataLayout.SNAP));
+            for (Path above = Host.DATABASE.getParent(); above != null; above = above.getParent())
+                disk.syncDirectory(above);
         } catch (IOException | CommandFailure failed) {
             throw new IllegalStateException("a restore has failed on a sound disk", failed);
         }
     }
 
     private static void write(SimDisk disk, Bytes database) throws IOException {
-        disk.createDirectories(DATA.resolve(DataLayout.SNAP));
-        try (DiskFile file = disk.open(DATABASE, Disk.Open.CREATE_NEW)) {
+        disk.createDirectories(Host.DATA.resolve(DataLayout.SNAP));
+        try (DiskFile file = disk.open(Host.DATABASE, Disk.Open.CREATE_NEW)) {
             file.write(0, database.asByteBuffer());
             file.sync();
         }
@@ -139,7 +137,8 @@ public record Backup(Bytes database, HashKVResponse hash) {
         // nothing is written
         BackendConfig config =
                 BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
-        try (BoltBackend backend = BoltBackend.open(disk, DATABASE, config, new SimClock(new SimTime(), 0), () -> {})) {
+        try (BoltBackend backend =
+                BoltBackend.open(disk, Host.DATABASE, config, new SimClock(new SimTime(), 0), () -> {})) {
             MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});
             MvccView view = store.view();
             try {

@@ -11,7 +11,6 @@ import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 final class AmnesiaFault {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final Path GUARD = Path.of("/d/data/member/guard.json");
 
     private final World world;
     private final Cluster cluster;
@@ -110,7 +108,7 @@ final class AmnesiaFault {
 
     static @Nullable Json guardFile(SimDisk disk) {
         try {
-            return disk.exists(GUARD) ? Json.parse(disk.read(GUARD, 1 << 20)) : null;
+            return disk.exists(Host.GUARD) ? Json.parse(disk.read(Host.GUARD, 1 << 20)) : null;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -5,6 +5,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.replication.startup.StartError;
+import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalReading;
@@ -28,20 +29,19 @@ import org.jspecify.annotations.Nullable;
  */
 record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, WalContents before) {
 
-    private static final Path LOG = Path.of("/d/data/member/wal");
     private static final int CHUNK_BYTES = 4096;
 
     /** Flips a bit in a random segment. Returns null if no segment has content or the disk is already failing. */
     static @Nullable BitFlip inLog(SimDisk disk, long member, SplittableRandom random) {
         try {
-            if (!disk.exists(LOG)) return null;
+            if (!disk.exists(Host.LOG)) return null;
             List<Path> segments = new ArrayList<>();
-            for (String name : disk.list(LOG)) {
-                if (name.endsWith(".wal")) segments.add(LOG.resolve(name));
+            for (String name : disk.list(Host.LOG)) {
+                if (name.endsWith(".wal")) segments.add(Host.LOG.resolve(name));
             }
-            List<WalSnapshot> snapshots = WalReading.validSnapshots(disk, LOG);
+            List<WalSnapshot> snapshots = WalReading.validSnapshots(disk, Host.LOG);
             if (segments.isEmpty() || snapshots.isEmpty()) return null;
-            WalContents before = WalReading.readOnly(disk, LOG, snapshots.getLast());
+            WalContents before = WalReading.readOnly(disk, Host.LOG, snapshots.getLast());
             Path path = segments.get(random.nextInt(segments.size()));
             long written = written(disk, path);
             if (written == 0) return null;
@@ -79,7 +79,7 @@ record BitFlip(Path path, long position, int bit, long member, WalSnapshot at, W
     /** Checks a log that a member has opened and accepted, with the bit either flipped or restored. */
     void judge(SimDisk disk) {
         try {
-            WalContents now = WalReading.readOnly(disk, LOG, at);
+            WalContents now = WalReading.readOnly(disk, Host.LOG, at);
             if (now.entries().equals(before.entries()) && java.util.Objects.equals(now.state(), before.state())) return;
             throw new Violation(
                     "log",

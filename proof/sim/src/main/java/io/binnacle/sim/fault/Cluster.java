@@ -17,8 +17,6 @@ import io.binnacle.sim.world.Links;
 import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.User;
 import io.binnacle.sim.world.World;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -91,7 +89,7 @@ public final class Cluster {
         this.lean = lean;
         this.links = new Links(world, User.ROOT);
         this.random = world.stream("cluster");
-        this.nowhere = List.of(host(0));
+        this.nowhere = List.of(new Host(world, 0, net, owner));
         this.workload = new Workload(world, new Endpoints(), lean, null);
     }
 
@@ -200,17 +198,9 @@ public final class Cluster {
 
     /** Creates a machine that is not yet one of the {@link #hosts}. */
     public Host newHost() {
-        Host host = host(++hostsMade);
+        Host host = new Host(world, ++hostsMade, net, owner);
         owner.prepare(host);
         return host;
-    }
-
-    private Host host(int number) {
-        try {
-            return new Host(world, number, net, owner);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 
     /** Starts a process with the host's present flags. */

@@ -20,9 +20,6 @@ import java.util.SplittableRandom;
 /** Damages a member's database file. */
 public final class DatabaseDamage {
 
-    /** Where every simulated member keeps its database. */
-    public static final Path DATABASE = Path.of("/d/data/member/snap/db");
-
     private static final int PAGE_BYTES = 4096;
     private static final int META_PAGES = 2;
     private static final int TRIES_MAX = 16;
@@ -35,16 +32,16 @@ public final class DatabaseDamage {
     /** Flips a bit in the header of a page that is in use. Returns false if it has hit none. */
     public static boolean page(Host host, SplittableRandom random) {
         try {
-            long pages = host.disk().size(DATABASE) / PAGE_BYTES;
+            long pages = host.disk().size(Host.DATABASE) / PAGE_BYTES;
             for (int tried = 0; tried < TRIES_MAX; tried++) {
                 // The file grows ahead of its pages, so most of those in use are near its start.
                 long page = META_PAGES + random.nextLong(1 + random.nextLong(pages - META_PAGES));
                 SimDisk copy = host.image();
                 copy.processCrash();
                 if (!hasHeader(copy, page)) continue;
-                copy.flipBit(DATABASE, page * PAGE_BYTES + FLAGS_AT, 7);
+                copy.flipBit(Host.DATABASE, page * PAGE_BYTES + FLAGS_AT, 7);
                 if (isWellFormed(copy)) continue;
-                host.disk().flipBit(DATABASE, page * PAGE_BYTES + FLAGS_AT, 7);
+                host.disk().flipBit(Host.DATABASE, page * PAGE_BYTES + FLAGS_AT, 7);
                 return true;
             }
             return false;
@@ -56,7 +53,7 @@ public final class DatabaseDamage {
     /** An overflow page has records there. A bit in those is served until the members compare their keys. */
     private static boolean hasHeader(SimDisk disk, long page) throws IOException {
         ByteBuffer id = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        try (DiskFile file = disk.open(DATABASE, Disk.Open.READ)) {
+        try (DiskFile file = disk.open(Host.DATABASE, Disk.Open.READ)) {
             file.read(page * PAGE_BYTES, id);
         }
         return id.getLong(0) == page;
@@ -67,8 +64,8 @@ public final class DatabaseDamage {
     }
 
     private static boolean isWellFormed(SimDisk disk) {
-        try (BoltFile file =
-                        BoltFile.open(disk, DATABASE, BoltOptions.defaults().withReadOnly(true));
+        try (BoltFile file = BoltFile.open(
+                        disk, Host.DATABASE, BoltOptions.defaults().withReadOnly(true));
                 BoltSnapshot snapshot = file.snapshot()) {
             return file.check(snapshot).isEmpty();
         } catch (BoltException unreadable) {

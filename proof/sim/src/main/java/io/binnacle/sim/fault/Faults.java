@@ -9,8 +9,6 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -414,12 +412,11 @@ public final class Faults {
 
     /** Gives a host a disk, which is empty if {@code image} is null. */
     void replaceDisk(Host host, @Nullable SimDisk image) {
-        try {
-            if (image == null) host.replaceDisk();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        if (image == null) {
+            host.replaceDisk();
+        } else {
+            host.replaceDisk(image);
         }
-        if (image != null) host.replaceDisk(image);
         know(host);
     }
 

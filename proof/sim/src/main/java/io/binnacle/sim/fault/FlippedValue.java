@@ -73,7 +73,7 @@ final class FlippedValue {
         world.corrupt();
         suspects.add(victim);
         snapshotsBefore = cluster.net.snapshots();
-        DatabaseDamage.value(victim, DatabaseDamage.DATABASE, canary.getValue().toStringUtf8(), 0);
+        DatabaseDamage.value(victim, Host.DATABASE, canary.getValue().toStringUtf8(), 0);
         watch();
         inspect(0);
     }

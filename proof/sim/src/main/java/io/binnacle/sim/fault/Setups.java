@@ -5,7 +5,6 @@ import io.binnacle.base.MemberIds;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.config.Pod;
 import io.binnacle.sim.world.Host;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * occur in a run.
  */
 public final class Setups {
-
-    static final Path DATA = Path.of("/d/data");
 
     /** The vote checks assume at least this timeout. */
     private static final int ELECTION_MILLIS_MIN = 1000;
@@ -157,7 +154,7 @@ public final class Setups {
                         List.of(its.address), its.cluster, its.token, its.existing, 1, its.forced, its.pod),
                 new MemberSetup.Timing(
                         tickNanos, true, electionTicks, preVote, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
-                new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, logBytesMax),
-                new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000));
+                new MemberSetup.Log(Host.LOG, snapshotCount, 2, catchupEntries, 2, logBytesMax),
+                new MemberSetup.Storage(Host.DATA, quotaBytes, 50, 1_000_000));
     }
 }

@@ -109,12 +109,12 @@ final class SiteRollback {
         if (released) return;
         world.after(5 * SECOND, () -> stopWaiting(present));
         for (Host host : present) {
-            if (host.waitsFor().contains(new WaitSignal(host.disk(), Setups.DATA).command())) signal(host);
+            if (host.waitsFor().contains(new WaitSignal(host.disk(), Host.DATA).command())) signal(host);
         }
     }
 
     private void signal(Host host) {
-        WaitSignal signal = new WaitSignal(host.disk(), Setups.DATA);
+        WaitSignal signal = new WaitSignal(host.disk(), Host.DATA);
         world.note("host " + host.number() + " is told to stop waiting");
         disaster.faults().trouble(host).disarm();
         try {

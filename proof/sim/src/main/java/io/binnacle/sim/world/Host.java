@@ -1,6 +1,7 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.base.Check;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
@@ -25,6 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A machine with a disk, a clock and at most one running process. */
 public final class Host {
+
+    /** Where every member keeps its data. */
+    public static final Path DATA = Path.of("/d/data");
+
+    public static final Path DATABASE = DATA.resolve(DataLayout.DATABASE);
+    public static final Path LOG = DATA.resolve(DataLayout.WAL);
+    public static final Path GUARD = DATA.resolve(DataLayout.GUARD);
 
     private static final long WALL_MILLIS = 1_700_000_000_000L;
 
@@ -68,7 +76,7 @@ public final class Host {
     private boolean joined;
 
     /** Creates a machine with no process. {@code number} starts at 1 and is never reused. */
-    public Host(World world, int number, PeerNet net, LifeWatcher watcher) throws IOException {
+    public Host(World world, int number, PeerNet net, LifeWatcher watcher) {
         this.net = net;
         this.world = world;
         this.number = number;
@@ -78,10 +86,14 @@ public final class Host {
         this.disk = newDisk();
     }
 
-    private SimDisk newDisk() throws IOException {
+    private SimDisk newDisk() {
         SimDisk made = mounted(new SimDisk(random.split()));
-        made.createDirectories(Path.of("/d"));
-        made.syncDirectory(Path.of("/"));
+        try {
+            made.createDirectories(Path.of("/d"));
+            made.syncDirectory(Path.of("/"));
+        } catch (IOException failed) {
+            throw new IllegalStateException("a new disk has no faults", failed);
+        }
         return made;
     }
 
@@ -264,7 +276,7 @@ public final class Host {
     }
 
     /** Replaces the disk with an empty one. */
-    public void replaceDisk() throws IOException {
+    public void replaceDisk() {
         disk = newDisk();
     }
 

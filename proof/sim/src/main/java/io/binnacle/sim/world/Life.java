@@ -32,7 +32,6 @@ import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -48,9 +47,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of a member's process on its host, from startup until it stops or crashes. */
 public final class Life implements PeerPort {
-
-    /** Where every member keeps its data. */
-    static final Path DATA = Path.of("/d/data");
 
     static final int LOOPS = 2;
     private static final int REQUEST_BYTES_MAX = 3 << 19;

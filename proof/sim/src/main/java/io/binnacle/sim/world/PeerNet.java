@@ -300,7 +300,7 @@ public final class PeerNet {
             this.posts = new RaftTransport(
                     self, inbox, life.loops(), this::open, life.host().clock(), life::offload, PeerEvents.NONE, limits);
             Offload writer = work -> life.offload(work, WRITE_NANOS_MAX >> random.nextInt(8));
-            SnapshotFolder folder = new SnapshotFolder(life.host().disk(), Life.DATA.resolve(DataLayout.SNAP), writer);
+            SnapshotFolder folder = new SnapshotFolder(life.host().disk(), Host.DATA.resolve(DataLayout.SNAP), writer);
             this.routes = new PeerRoutes(posts, folder)
                     .addTo(HttpRoutes.builder(HttpExchange::abort))
                     .build();

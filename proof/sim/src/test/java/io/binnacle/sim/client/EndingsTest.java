@@ -11,19 +11,18 @@ import io.binnacle.sim.world.LifeWatcher;
 import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.Violation;
 import io.binnacle.sim.world.World;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class EndingsTest {
 
-    private static void ends(Code code, String text) throws IOException {
+    private static void ends(Code code, String text) {
         ends("KV/Put", code, text);
     }
 
     /** Judges the status from a host that has never run a process. */
-    private static void ends(String method, Code code, String text) throws IOException {
+    private static void ends(String method, Code code, String text) {
         World world = new World(1, null);
         LifeWatcher nobody = new LifeWatcher() {
             @Override
