@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Several connections, used in turn. */
@@ -18,12 +17,8 @@ public final class Connections implements AutoCloseable {
 
     /** Several connections to one server. */
     public static Connections to(int port, int count) {
-        return of(count, () -> Connection.to(port));
-    }
-
-    /** Connections for a paced load. */
-    static Connections paced(int port, int count) {
-        return of(count, () -> Connection.paced(port));
+        return new Connections(
+                Stream.generate(() -> Connection.to(port)).limit(count).toList());
     }
 
     /** One connection for a paced load to each of several servers. */
@@ -40,11 +35,7 @@ public final class Connections implements AutoCloseable {
 
     /** One client of a whole cluster. */
     static Connections balanced(List<Integer> ports) {
-        return of(1, () -> Connection.balanced(ports));
-    }
-
-    private static Connections of(int count, Supplier<Connection> next) {
-        return new Connections(Stream.generate(next).limit(count).toList());
+        return new Connections(List.of(Connection.balanced(ports)));
     }
 
     public int count() {

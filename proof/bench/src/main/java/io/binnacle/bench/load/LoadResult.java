@@ -24,13 +24,8 @@ public record LoadResult(long answered, long failed, long nanos, DoubleUnaryOper
         return answered * 1e9 / nanos;
     }
 
-    /** The latency in milliseconds at a percentile; NaN if nothing was answered. */
+    /** The latency in milliseconds at a percentile, where 100 is the longest; NaN if nothing was answered. */
     public double millis(double percent) {
         return latencies.applyAsDouble(percent);
-    }
-
-    /** The longest latency in milliseconds. */
-    public double worstMillis() {
-        return millis(100);
     }
 }

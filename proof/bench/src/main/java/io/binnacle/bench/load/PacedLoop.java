@@ -3,6 +3,7 @@ package io.binnacle.bench.load;
 import io.binnacle.prove.process.Waiting;
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,12 +31,7 @@ public final class PacedLoop implements AutoCloseable {
 
     /** Starts immediately, cycling through keys 0 to {@code keys - 1}. */
     public PacedLoop(int port, Request request, long keys, int perSecond) {
-        this(Connections.paced(port, 4), request, keys, perSecond);
-    }
-
-    /** Starts immediately, and sends one request to these servers in turn. */
-    public PacedLoop(List<Integer> ports, Request request, int perSecond) {
-        this(Connections.paced(ports), request, 1, perSecond);
+        this(Connections.paced(Collections.nCopies(4, port)), request, keys, perSecond);
     }
 
     /** Starts immediately, as one client that leaves out the members which are down. It repeats no failed request. */

@@ -63,7 +63,10 @@ public final class Request {
 
     /** Reads every pair under the prefix as a stream. */
     public static Request stream(String prefix) {
-        return fixed(Method.RANGE_STREAM, everything(prefix));
+        Bytes start = Bytes.utf8(prefix);
+        return new Request(
+                Method.RANGE_STREAM,
+                range(start, Range.prefixEnd(start), false, false).encoded());
     }
 
     /** Reads this many pairs under the prefix, from its key 0 on. */
@@ -75,7 +78,9 @@ public final class Request {
 
     /** Counts one absent key, which gives the smallest possible response. Its header carries the revision. */
     public static Request probe() {
-        return fixed(Method.RANGE, range(Bytes.utf8("\u0001"), Bytes.EMPTY, false, true));
+        return new Request(
+                Method.RANGE,
+                range(Bytes.utf8("\u0001"), Bytes.EMPTY, false, true).encoded());
     }
 
     /** A Kubernetes-style update: puts the prefix's key 0 if it exists, and otherwise reads it. */
@@ -96,7 +101,7 @@ public final class Request {
     public static Request ofNumbers(Method method, long... numbers) {
         ProtoWriter writer = new ProtoWriter(32);
         for (int at = 0; at < numbers.length; at++) writer.varintField(at + 1, numbers[at]);
-        return new Request(method, writer.take(), -1);
+        return new Request(method, writer.take());
     }
 
     /** A request without fields. */
@@ -159,10 +164,6 @@ public final class Request {
         return frame.put((byte) 0).putInt(message.length).put(message).array();
     }
 
-    private static Request fixed(Method method, Op op) {
-        return new Request(method, op.encoded());
-    }
-
     /** Finds each mention of the prefix's key 0. */
     private static Request withNumber(Method method, Op op, String prefix) {
         Bytes message = op.encoded();
@@ -172,10 +173,6 @@ public final class Request {
                 .map(at -> at + prefix.length())
                 .toArray();
         return new Request(method, message, digitsAt);
-    }
-
-    private static Range everything(String prefix) {
-        return range(Bytes.utf8(prefix), Range.prefixEnd(Bytes.utf8(prefix)), false, false);
     }
 
     private static Range range(Bytes key, Bytes end, boolean serializable, boolean countOnly) {

@@ -20,9 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -49,99 +47,73 @@ import org.openjdk.jmh.annotations.Warmup;
         jvmArgsAppend = {"--enable-native-access=ALL-UNNAMED", "-Xmx3g"})
 @Warmup(iterations = 5, time = 1)
 @Measurement(iterations = 5, time = 1)
+@SuppressWarnings("NullAway.Init") // JMH calls the set-up
 public class ApplyBenchmark {
 
     private static final int BATCH = 64;
     private static final int KEYS = 100_000;
     private static final long FULL_PAUSE_NANOS = 100_000;
 
-    private Bytes[] entries = {};
+    private final Bytes[] entries = new Bytes[KEYS];
     private final SplittableRandom random = new SplittableRandom(1);
-    private @Nullable Store opened;
+    private Path directory;
+    private BoltBackend backend;
+    private AgentThread committer;
+    private MvccStore store;
+    private KvExecutor executor;
+    private MvccView view;
+    private long index;
 
     /** Opens the store and builds the entries. */
     @Setup(Level.Trial)
     public void open() throws IOException, InterruptedException {
-        entries = new Bytes[KEYS];
         Bytes value = Keys.value(256);
         for (int at = 0; at < KEYS; at++) {
             Bytes request = new Put(Keys.of(at), value, 0, false, false, false).encoded();
             entries[at] = RaftRequest.encode(RaftRequest.Kind.PUT, request, new RequestHeader(at + 1, "", 0));
         }
-        opened = new Store(Files.createTempDirectory("bench-apply"));
+        directory = Files.createTempDirectory("bench-apply");
+        BackendConfig config = BackendConfig.defaults(this::wakeCommitter, () -> {}, ApplyBenchmark::fail);
+        backend = BoltBackend.open(new SystemDisk(), directory.resolve("db"), config, new SystemClock(), () -> {});
+        committer = new AgentThread(backend.committer(), new SystemClock(), (_, failure) -> fail(failure), 0);
+        committer.start();
+        store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});
+        executor = new KvExecutor(store, new NoLeases());
+        view = store.view();
+    }
+
+    private void wakeCommitter() {
+        if (committer != null) committer.wake();
+    }
+
+    private static void fail(Throwable failure) {
+        throw new IllegalStateException("the committer failed", failure);
     }
 
     /** Puts 256 bytes to one of 100,000 keys at random. */
     @Benchmark
     public Outcome put() {
-        Store store = opened;
-        if (store == null) throw new IllegalStateException("not open");
-        return store.apply(RaftRequest.decode(entries[random.nextInt(KEYS)]));
+        RaftRequest entry = RaftRequest.decode(entries[random.nextInt(KEYS)]);
+        // terminates: the committer progresses or throws
+        while (backend.full()) LockSupport.parkNanos(FULL_PAUSE_NANOS);
+        Outcome outcome = executor.put(Put.decode(entry.request()));
+        backend.entryApplied(++index, 1);
+        if (index % BATCH == 0) {
+            MvccView before = view;
+            view = store.view();
+            before.release();
+        }
+        return outcome;
     }
 
     /** Stops the committer and deletes the file. */
     @TearDown(Level.Trial)
     public void close() throws IOException {
-        Store store = opened;
-        if (store != null) store.close();
-    }
-
-    private static final class Store {
-        private final Path directory;
-        private final BoltBackend backend;
-        private final AgentThread committer;
-        private final MvccStore store;
-        private final KvExecutor executor;
-        private MvccView view;
-        private long index;
-
-        Store(Path directory) throws IOException, InterruptedException {
-            this.directory = directory;
-            AtomicReference<@Nullable AgentThread> later = new AtomicReference<>();
-            BackendConfig config = BackendConfig.defaults(
-                    () -> {
-                        AgentThread thread = later.get();
-                        if (thread != null) thread.wake();
-                    },
-                    () -> {},
-                    failure -> {
-                        throw new IllegalStateException("the committer failed", failure);
-                    });
-            backend = BoltBackend.open(new SystemDisk(), directory.resolve("db"), config, new SystemClock(), () -> {});
-            committer = new AgentThread(
-                    backend.committer(),
-                    new SystemClock(),
-                    (_, failure) -> {
-                        throw new IllegalStateException("the committer failed", failure);
-                    },
-                    0);
-            later.set(committer);
-            committer.start();
-            store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});
-            executor = new KvExecutor(store, new NoLeases());
-            view = store.view();
-        }
-
-        Outcome apply(RaftRequest entry) {
-            // terminates: the committer progresses or throws
-            while (backend.full()) LockSupport.parkNanos(FULL_PAUSE_NANOS);
-            Outcome outcome = executor.put(Put.decode(entry.request()));
-            backend.entryApplied(++index, 1);
-            if (index % BATCH == 0) {
-                MvccView before = view;
-                view = store.view();
-                before.release();
-            }
-            return outcome;
-        }
-
-        void close() throws IOException {
-            view.release();
-            committer.stop();
-            backend.close();
-            Files.delete(directory.resolve("db"));
-            Files.delete(directory);
-        }
+        view.release();
+        committer.stop();
+        backend.close();
+        Files.delete(directory.resolve("db"));
+        Files.delete(directory);
     }
 
     /** A stub, since no put here uses a lease. */

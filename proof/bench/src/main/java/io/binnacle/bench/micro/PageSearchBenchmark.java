@@ -1,6 +1,7 @@
 package io.binnacle.bench.micro;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
@@ -34,22 +35,23 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(value = 1, jvmArgsAppend = "--enable-native-access=ALL-UNNAMED")
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
+@SuppressWarnings("NullAway.Init") // JMH calls the set-up
 public class PageSearchBenchmark {
 
     private static final int KEYS = 200_000;
     private static final Bytes BUCKET = Bytes.utf8("key");
 
-    /** The resources for a lookup, created together since all of them are required. */
-    private record Opened(Path directory, BoltFile file, BoltSnapshot snapshot, BoltBucket bucket) {}
-
     private final Bytes[] names = Keys.first(KEYS);
     private final SplittableRandom random = new SplittableRandom(1);
-    private @Nullable Opened opened;
+    private Path directory;
+    private BoltFile file;
+    private BoltSnapshot snapshot;
+    private BoltBucket bucket;
 
     @Setup(Level.Trial)
     public void fill() throws IOException {
-        Path directory = Files.createTempDirectory("bench-bolt");
-        BoltFile file = BoltFile.open(
+        directory = Files.createTempDirectory("bench-bolt");
+        file = BoltFile.open(
                 new SystemDisk(),
                 directory.resolve("db"),
                 BoltOptions.defaults().withNoSync(true));
@@ -58,37 +60,28 @@ public class PageSearchBenchmark {
         Bytes value = Keys.value(256);
         for (Bytes name : names) writer.put(BUCKET, name, value);
         writer.commit();
-        BoltSnapshot snapshot = file.snapshot();
-        BoltBucket bucket = snapshot.bucket(BUCKET);
-        if (bucket == null) throw new IllegalStateException("the bucket is not in the file");
-        opened = new Opened(directory, file, snapshot, bucket);
+        snapshot = file.snapshot();
+        bucket = Check.present(snapshot.bucket(BUCKET));
     }
 
     /** Looks up a value without copying it. */
     @Benchmark
     public @Nullable ByteBuffer find() {
-        return bucket().getInPlace(names[random.nextInt(KEYS)]);
+        return bucket.getInPlace(names[random.nextInt(KEYS)]);
     }
 
     /** Looks up a value and copies it out. */
     @Benchmark
     public @Nullable Bytes get() {
-        return bucket().get(names[random.nextInt(KEYS)]);
-    }
-
-    private BoltBucket bucket() {
-        Opened here = opened;
-        if (here == null) throw new IllegalStateException("not filled");
-        return here.bucket();
+        return bucket.get(names[random.nextInt(KEYS)]);
     }
 
     @TearDown(Level.Trial)
     public void delete() throws IOException {
-        Opened here = opened;
-        if (here == null) return;
-        here.snapshot().close();
-        here.file().close();
-        Files.delete(here.directory().resolve("db"));
-        Files.delete(here.directory());
+
+        snapshot.close();
+        file.close();
+        Files.delete(directory.resolve("db"));
+        Files.delete(directory);
     }
 }

@@ -95,14 +95,7 @@ public final class MeasuredServer implements AutoCloseable {
         }
     }
 
-    /**
-     * Restarts the member on the same directory and ports, and waits until it serves. Call after closing this process.
-     */
-    public MeasuredServer again() throws IOException {
-        return again(List.of(this)).getFirst();
-    }
-
-    /** The same for several members at once, with further flags. */
+    /** Restarts closed members on their directories and ports, with further flags, and waits until they serve. */
     public static List<MeasuredServer> again(List<MeasuredServer> stopped, String... more) throws IOException {
         List<MeasuredServer> members = new ArrayList<>();
         try {

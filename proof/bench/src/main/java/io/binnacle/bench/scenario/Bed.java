@@ -63,22 +63,7 @@ public record Bed(
         return MeasuredServer.start(command, emptyRun());
     }
 
-    /** Starts a cluster of this size, each member on an empty directory. */
-    List<MeasuredServer> cluster(int size) throws IOException {
-        return cluster(size, false);
-    }
-
-    /** The same, optionally with automatic TLS. */
-    List<MeasuredServer> cluster(int size, boolean tls) throws IOException {
-        return cluster(size, tls, _ -> command);
-    }
-
-    /** The same, with a command of its own for each member. */
-    List<MeasuredServer> cluster(int size, boolean tls, IntFunction<List<String>> commands) throws IOException {
-        return cluster(size, tls ? List.of("--auto-tls", "--peer-auto-tls") : List.of(), commands);
-    }
-
-    /** The same, with these flags of TLS. */
+    /** Starts a cluster on empty directories, with these flags of TLS and a command for each member. */
     List<MeasuredServer> cluster(int size, List<String> tls, IntFunction<List<String>> commands) throws IOException {
         Path run = emptyRun();
         return MeasuredServer.start(

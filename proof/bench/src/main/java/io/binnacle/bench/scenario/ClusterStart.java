@@ -22,8 +22,8 @@ final class ClusterStart implements Scenario {
     @Override
     public Figures run(Bed bed) throws IOException {
         Figures figures = new Figures();
-        measure(bed.cluster(MEMBERS, false), "plain", figures);
-        measure(bed.cluster(MEMBERS, true), "TLS", figures);
+        measure(bed.cluster(MEMBERS, List.of(), _ -> bed.command()), "plain", figures);
+        measure(bed.cluster(MEMBERS, List.of("--auto-tls", "--peer-auto-tls"), _ -> bed.command()), "TLS", figures);
         return figures;
     }
 

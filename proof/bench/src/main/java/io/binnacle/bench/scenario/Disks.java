@@ -91,8 +91,8 @@ final class Disks implements Scenario {
 
     private static void paced(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
         int rate = bed.scale().rate(PER_SECOND);
-        try (PacedLoop writes = new PacedLoop(disks.ports(), UPDATE, rate);
-                PacedLoop reads = new PacedLoop(disks.ports(), GET, rate)) {
+        try (PacedLoop writes = new PacedLoop(disks.ports(), _ -> UPDATE, rate);
+                PacedLoop reads = new PacedLoop(disks.ports(), _ -> GET, rate)) {
             Phases phases = new Phases(bed.scale(), writes, reads, figures);
             disks.delayAll(10);
             // The JVMs still compile in the first window.

@@ -1,21 +1,18 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.LoadResult;
-import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.Metrics;
 import io.binnacle.bench.process.ProcReading;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** A small cluster's ordinary day: young, after a burst, and idle. */
 final class Everyday implements Scenario {
 
-    private static final String PREFIX = "bench/everyday/";
+    static final String PREFIX = "bench/everyday/";
     static final Request PUT = Request.put(PREFIX, 2048);
     private static final Request GET = Request.get(PREFIX, false);
     static final int KEYS = 1_000;
@@ -38,25 +35,16 @@ final class Everyday implements Scenario {
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
         Figures figures = new Figures();
-        List<OpenWatch> watches = new ArrayList<>();
         try (SlowDisks cluster = new SlowDisks(bed)) {
-            try {
-                cluster.delayAll(2);
-                for (int port : cluster.ports()) watches.add(watch(port));
-                Day day = new Day(bed.scale(), cluster);
-                figures.add("young: ", day.load(PER_SECOND, 0, 20));
-                figures.add("burst: ", day.load(BURST_FACTOR * PER_SECOND, 0, 100));
-                figures.add("warm: ", day.load(PER_SECOND, 100, 20));
-                figures.add("idle: ", day.costs(120));
-            } finally {
-                watches.forEach(OpenWatch::close);
-            }
+            cluster.delayAll(2);
+            for (int port : cluster.ports()) cluster.watch(port, PREFIX);
+            Day day = new Day(bed.scale(), cluster);
+            figures.add("young: ", day.load(PER_SECOND, 0, 20));
+            figures.add("burst: ", day.load(BURST_FACTOR * PER_SECOND, 0, 100));
+            figures.add("warm: ", day.load(PER_SECOND, 100, 20));
+            figures.add("idle: ", day.costs(120));
         }
         return figures;
-    }
-
-    static OpenWatch watch(int port) throws IOException, InterruptedException {
-        return new OpenWatch(port, Request.watch(PREFIX, true));
     }
 
     private record Day(Scale scale, SlowDisks cluster) {
@@ -64,7 +52,7 @@ final class Everyday implements Scenario {
         Figures load(int perSecond, int unmeasuredSeconds, int seconds) throws IOException, InterruptedException {
             try (PacedLoop writes = paced(PUT, perSecond);
                     PacedLoop reads = paced(GET, perSecond)) {
-                pass(unmeasuredSeconds);
+                scale.pass(unmeasuredSeconds);
                 var _ = writes.phase();
                 var _ = reads.phase();
                 Figures figures = costs(seconds);
@@ -84,7 +72,7 @@ final class Everyday implements Scenario {
             List<MeasuredServer> members = cluster.members();
             long began = System.nanoTime();
             ProcReading before = ProcReading.sum(members);
-            pass(seconds);
+            scale.pass(seconds);
             ProcReading after = ProcReading.sum(members);
             Figures figures = new Figures();
             figures.less(
@@ -106,10 +94,6 @@ final class Everyday implements Scenario {
 
         private PacedLoop paced(Request request, int perSecond) {
             return PacedLoop.balanced(cluster.ports(), request, KEYS, scale.rate(perSecond));
-        }
-
-        private void pass(int seconds) throws InterruptedException {
-            TimeUnit.MILLISECONDS.sleep(scale.millis(TimeUnit.SECONDS.toMillis(seconds)));
         }
     }
 }

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Three members whose stores together are larger than memory, under a light load. */
@@ -42,7 +41,7 @@ final class LargeCluster implements Scenario {
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
         LargeStore store = LargeStore.of(bed, 10, 3.5);
-        List<MeasuredServer> empty = bed.cluster(3, false, _ -> LargeStore.roomy(bed.command()));
+        List<MeasuredServer> empty = bed.cluster(3, List.of(), _ -> LargeStore.roomy(bed.command()));
         empty.forEach(MeasuredServer::close);
         for (MeasuredServer member : empty) store.fill(member);
         List<MeasuredServer> members = new ArrayList<>(MeasuredServer.again(empty));
@@ -73,16 +72,18 @@ final class LargeCluster implements Scenario {
             figures.less("start: until all serve s", members.getLast().servingNanos() / 1e9);
             figures.less("start: read from disk GB", readBytes(members) / 1e9);
             Bed.Seeding.of(Request.put(NEW, VALUE_BYTES), NEW_KEYS).fill(members.getFirst());
-            phase("young", members, 0, () -> pass(30));
-            phase("burst", members, BURST_PER_SECOND, 0, () -> pass(180));
-            phase("warm", members, 60, () -> pass(90));
+            phase("young", members, 0, () -> bed.scale().pass(30));
+            phase("burst", members, BURST_PER_SECOND, 0, () -> bed.scale().pass(180));
+            phase("warm", members, 60, () -> bed.scale().pass(90));
             if (ours) replaceFollower();
             figures.less("compaction: s", phase("compaction", members, 2, () -> store.compact(members)));
             if (!ours) return figures;
             figures.less("defragmentation: s", phase("defragmentation", members, 2, () -> {
                 for (MeasuredServer member : members) LargeStore.defragment(member);
             }));
-            figures.less("defragmentation: file GB", ServerState.dbSizeBytes(members.getFirst()) / 1e9);
+            figures.less(
+                    "defragmentation: file GB",
+                    ServerState.status(members.getFirst()).getDbSize() / 1e9);
             long revision = ServerState.revision(members.getFirst());
             long hash = ServerState.hash(members.getFirst(), revision);
             for (MeasuredServer member : members.subList(1, members.size())) {
@@ -95,7 +96,7 @@ final class LargeCluster implements Scenario {
 
         private void replaceFollower() throws IOException, InterruptedException {
             MeasuredServer wiped = ServerState.member(members, false);
-            String id = Long.toHexString(ServerState.memberId(wiped));
+            String id = Long.toHexString(ServerState.status(wiped).getHeader().getMemberId());
             members.remove(wiped);
             wiped.close();
             Directories.delete(wiped.dataDir());
@@ -132,8 +133,8 @@ final class LargeCluster implements Scenario {
             try (PacedLoop writes = paced(loaded, LargeCluster::update, perSecond, name.hashCode());
                     PacedLoop reads = paced(loaded, LargeCluster::get, perSecond, -name.hashCode())) {
                 for (MeasuredServer member : loaded) watches.add(watch(member));
-                pass(unmeasuredSeconds);
-                long term = ServerState.term(loaded.getFirst());
+                bed.scale().pass(unmeasuredSeconds);
+                long term = ServerState.status(loaded.getFirst()).getRaftTerm();
                 long readBefore = readBytes(loaded);
                 var _ = writes.phase();
                 var _ = reads.phase();
@@ -141,7 +142,7 @@ final class LargeCluster implements Scenario {
                 work.run();
                 double seconds = (System.nanoTime() - began) / 1e9;
                 long failed = latency(name + ": write", writes.phase()) + latency(name + ": read", reads.phase());
-                long elections = ServerState.term(loaded.getFirst()) - term;
+                long elections = ServerState.status(loaded.getFirst()).getRaftTerm() - term;
                 figures.less(name + ": requests failed", (double) failed);
                 figures.less(name + ": elections", (double) elections);
                 figures.less(name + ": read from disk GB", (readBytes(loaded) - readBefore) / 1e9);
@@ -182,10 +183,6 @@ final class LargeCluster implements Scenario {
             long bytes = 0;
             for (MeasuredServer server : servers) bytes += server.diskReadBytes();
             return bytes;
-        }
-
-        private void pass(int seconds) throws InterruptedException {
-            TimeUnit.MILLISECONDS.sleep(bed.scale().millis(TimeUnit.SECONDS.toMillis(seconds)));
         }
     }
 }

@@ -62,7 +62,7 @@ record LargeMember(int gigabytes) implements Scenario {
     /** Returns the hash of the keys. */
     private static long maintain(LargeStore store, MeasuredServer server, Figures figures)
             throws IOException, InterruptedException {
-        figures.less("file GB", ServerState.dbSizeBytes(server) / 1e9);
+        figures.less("file GB", ServerState.status(server).getDbSize() / 1e9);
         figures.less("start, seconds", server.servingNanos() / 1e9);
         long read = server.diskReadBytes();
         figures.less("start, read from disk GB", read / 1e9);
@@ -73,7 +73,7 @@ record LargeMember(int gigabytes) implements Scenario {
         figures.less("compaction, read from disk GB", (server.diskReadBytes() - read) / 1e9);
         LargeStore.defragment(server);
         figures.less("defragmentation, seconds", (System.nanoTime() - compacted) / 1e9);
-        figures.less("file after it GB", ServerState.dbSizeBytes(server) / 1e9);
+        figures.less("file after it GB", ServerState.status(server).getDbSize() / 1e9);
         return ServerState.hash(server);
     }
 }

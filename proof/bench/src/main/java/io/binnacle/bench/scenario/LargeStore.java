@@ -4,7 +4,6 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.backend.Bucket;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
-import io.binnacle.bench.load.Connection;
 import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.MeasuredServer;
@@ -74,17 +73,11 @@ record LargeStore(long keys) {
 
     /** Compacts the older half, and waits until all members have deleted it. */
     void compact(List<MeasuredServer> members) throws IOException, InterruptedException {
-        call(members.getFirst(), Request.ofNumbers(Method.COMPACT, 1 + 2 * keys));
+        ServerState.call(members.getFirst(), Request.ofNumbers(Method.COMPACT, 1 + 2 * keys));
         for (MeasuredServer member : members) member.awaitLog("finished scheduled compaction", SECONDS_MAX);
     }
 
     static void defragment(MeasuredServer member) throws IOException, InterruptedException {
-        call(member, Request.empty(Method.DEFRAGMENT));
-    }
-
-    private static void call(MeasuredServer member, Request request) throws IOException, InterruptedException {
-        try (Connection connection = Connection.to(member.clientPort())) {
-            connection.await(request, SECONDS_MAX);
-        }
+        ServerState.call(member, Request.empty(Method.DEFRAGMENT));
     }
 }

@@ -6,14 +6,13 @@ import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.MemoryWatch;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 
 /** A million 1 KiB keys: measures memory use during and after writing them, and startup with them. */
 final class MillionKeys implements Scenario {
 
     private static final long KEYS = 1_000_000;
     private static final int VALUE_BYTES = 1024;
-    private static final long SETTLE_MILLIS = 30_000;
+    private static final int SETTLE_SECONDS = 30;
 
     @Override
     public String name() {
@@ -39,14 +38,14 @@ final class MillionKeys implements Scenario {
             figures.check(
                     ServerState.revision(server) - before == keys, "the revision did not grow by the keys written");
             figures.more("puts/s while filling", filled.perSecond());
-            TimeUnit.MILLISECONDS.sleep(bed.scale().millis(SETTLE_MILLIS));
+            bed.scale().pass(SETTLE_SECONDS);
             figures.less("peak anonymous MB", memory.peakBytes() / 1e6);
             figures.less("settled anonymous MB", server.reading().anonymousBytes() / 1e6);
         }
         try (MeasuredServer server = bed.again();
                 MemoryWatch memory = server.watchMemory()) {
             figures.less("start to serving ms", server.servingNanos() / 1e6);
-            TimeUnit.MILLISECONDS.sleep(bed.scale().millis(SETTLE_MILLIS));
+            bed.scale().pass(SETTLE_SECONDS);
             figures.less("peak anonymous after start MB", memory.peakBytes() / 1e6);
             figures.less("settled anonymous after start MB", server.reading().anonymousBytes() / 1e6);
             figures.check(ServerState.revision(server) == keys + 1, "the revision changed across the restart");

@@ -1,12 +1,8 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.LoadResult;
-import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Rolling restarts with no pause between them, under writes that do not wait for their answers. */
 final class Restarts implements Scenario {
@@ -29,31 +25,25 @@ final class Restarts implements Scenario {
 
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
-        List<OpenWatch> watches = new ArrayList<>();
         try (SlowDisks cluster = new SlowDisks(bed)) {
-            try {
-                cluster.delayAll(2);
-                for (int port : cluster.ports()) watches.add(Everyday.watch(port));
-                return measure(bed.scale(), cluster, watches);
-            } finally {
-                watches.forEach(OpenWatch::close);
-            }
+            cluster.delayAll(2);
+            for (int port : cluster.ports()) cluster.watch(port, Everyday.PREFIX);
+            return measure(bed.scale(), cluster);
         }
     }
 
     /** Restarts the members, and replaces each one's watch. */
-    private static Figures measure(Scale scale, SlowDisks cluster, List<OpenWatch> watches)
-            throws IOException, InterruptedException {
+    private static Figures measure(Scale scale, SlowDisks cluster) throws IOException, InterruptedException {
         try (PacedLoop writes =
                 PacedLoop.balanced(cluster.ports(), Everyday.PUT, Everyday.KEYS, scale.rate(PER_SECOND))) {
-            TimeUnit.MILLISECONDS.sleep(scale.millis(TimeUnit.SECONDS.toMillis(WARM_UP_SECONDS)));
+            scale.pass(WARM_UP_SECONDS);
             var _ = writes.phase();
             long stopNanosMax = 0;
-            for (int restart = 0; restart < Math.max(watches.size(), RESTARTS / scale.part()); restart++) {
-                int member = restart % watches.size();
+            for (int restart = 0; restart < Math.max(SlowDisks.MEMBERS, RESTARTS / scale.part()); restart++) {
+                int member = restart % SlowDisks.MEMBERS;
                 stopNanosMax = Math.max(stopNanosMax, cluster.restart(member));
                 writes.reconnect();
-                watches.set(member, Everyday.watch(cluster.ports().get(member))).close();
+                cluster.watch(cluster.ports().get(member), Everyday.PREFIX);
             }
             LoadResult written = writes.phase();
             if (written.failed() > 0) System.out.println("the first failed write: " + written.firstFailure());

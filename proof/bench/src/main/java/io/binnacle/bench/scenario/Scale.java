@@ -1,6 +1,7 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.base.Check;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The fraction of the full workload to run.
@@ -31,6 +32,11 @@ public record Scale(int part) {
 
     long millis(long full) {
         return Math.max(300, full / part);
+    }
+
+    /** Lets so many seconds of the full workload pass. */
+    void pass(int seconds) throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(millis(TimeUnit.SECONDS.toMillis(seconds)));
     }
 
     /** Whether this is just a smoke test. */

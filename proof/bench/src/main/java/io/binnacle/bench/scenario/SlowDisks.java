@@ -1,5 +1,7 @@
 package io.binnacle.bench.scenario;
 
+import io.binnacle.bench.load.OpenWatch;
+import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.SlowSync;
@@ -8,17 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Three members, each on a disk whose syncs can be delayed while it runs. */
 final class SlowDisks implements AutoCloseable {
 
-    private static final int MEMBERS = 3;
+    static final int MEMBERS = 3;
     private static final Path ROOT = Path.of(System.getProperty("bench.root", "."));
 
     private final List<SlowSync> delays;
     private final List<MeasuredServer> members;
+    private final Map<Integer, OpenWatch> watches = new HashMap<>();
 
     /** Starts them without a delay. */
     SlowDisks(Bed bed) throws IOException {
@@ -29,7 +34,7 @@ final class SlowDisks implements AutoCloseable {
         delayAll(0);
         ServerCommand server = new ServerCommand("measured", "", bed.command());
         members = new ArrayList<>(bed.cluster(
-                MEMBERS, false, member -> delays.get(member).wrap(server).command()));
+                MEMBERS, List.of(), member -> delays.get(member).wrap(server).command()));
     }
 
     List<MeasuredServer> members() {
@@ -40,12 +45,18 @@ final class SlowDisks implements AutoCloseable {
         return members.stream().map(MeasuredServer::clientPort).toList();
     }
 
+    /** Keeps a watch with previous values open on the member at this port, in place of an earlier one. */
+    void watch(int port, String prefix) throws IOException, InterruptedException {
+        OpenWatch earlier = watches.put(port, new OpenWatch(port, Request.watch(prefix, true)));
+        if (earlier != null) earlier.close();
+    }
+
     /** Stops a member and starts it again. Returns how long the stop took, in nanoseconds. */
     long restart(int member) throws IOException {
         long began = System.nanoTime();
         members.get(member).close();
         long nanos = System.nanoTime() - began;
-        members.set(member, members.get(member).again());
+        members.set(member, MeasuredServer.again(List.of(members.get(member))).getFirst());
         return nanos;
     }
 
@@ -60,6 +71,7 @@ final class SlowDisks implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        watches.values().forEach(OpenWatch::close);
         try {
             delayAll(0);
         } finally {

@@ -43,17 +43,11 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
                 Load load = source.of(bed, server)) {
             connection.await(Request.put(EXISTING, VALUE_BYTES), 60);
             LoadResult warm = load.run(server, bed.scale().count(warmUp));
-            Figures figures = measure(server, load, bed.scale().count(requests), writes);
+            Figures figures = measure(List.of(server), server, load, bed.scale().count(requests), writes);
             figures.less("peak anonymous MB", memory.peakBytes() / 1e6);
             figures.check(warm.failed() == 0, "warm-up: " + warm.failed() + " failed, " + warm.firstFailure());
             return figures;
         }
-    }
-
-    /** Runs a load on a standalone server, reading all counters before and after. */
-    static Figures measure(MeasuredServer server, Load load, long requests, boolean writes)
-            throws IOException, InterruptedException {
-        return measure(List.of(server), server, load, requests, writes);
     }
 
     /**
@@ -77,7 +71,7 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
         figures.less("server CPU µs/request", (after.cpuNanos() - before.cpuNanos()) / 1e3 / requests);
         figures.less("latency p50 ms", result.millis(50));
         figures.less("latency p99 ms", result.millis(99));
-        figures.less("latency worst ms", result.worstMillis());
+        figures.less("latency worst ms", result.millis(100));
         if (writes) figures.less("syncs/request", (metrics.syncs() - metricsBefore.syncs()) / requests);
         figures.less(
                 "voluntary switches/request",

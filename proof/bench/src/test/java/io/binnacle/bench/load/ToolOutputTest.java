@@ -58,7 +58,7 @@ class ToolOutputTest {
         assertThat(result.failed()).isEqualTo(2);
         assertThat(result.millis(50)).isEqualTo(3.1);
         assertThat(result.millis(99)).isEqualTo(14);
-        assertThat(result.worstMillis()).isEqualTo(14.3);
+        assertThat(result.millis(100)).isEqualTo(14.3);
         assertThat(result.firstFailure()).contains("too many requests");
     }
 
