@@ -9,8 +9,21 @@ import (
 	"os"
 )
 
-// Decoder reports whether a message of the given kind can be decoded, and re-encodes it without unknown fields.
-type Decoder func(kind byte, record []byte) (again []byte, ok bool)
+var messageTypes = map[byte]string{
+	'p': "PutRequest",
+	'r': "RangeRequest",
+	'd': "DeleteRangeRequest",
+	't': "TxnRequest",
+	'c': "CompactionRequest",
+	'w': "WatchRequest",
+	'g': "LeaseGrantRequest",
+	'u': "AuthUserAddRequest",
+	'm': "MemberAddRequest",
+	'e': "InternalRaftRequest",
+}
+
+// Decoder reports whether a message of the named type can be decoded, and re-encodes it without unknown fields.
+type Decoder func(name string, record []byte) (again []byte, ok bool)
 
 // Answer reads records from standard input until EOF: a one-byte message type, a four-byte big-endian length and the
 // message. For each it writes a status byte (1 if decoded, otherwise 0), a four-byte length and the re-encoded message.
@@ -28,8 +41,12 @@ func Answer(decode Decoder) {
 		if _, err := io.ReadFull(in, record); err != nil {
 			log.Fatal(err)
 		}
+		name, known := messageTypes[head[0]]
+		if !known {
+			log.Fatalf("no message type %q", head[0])
+		}
 		answer := []byte{0}
-		again, ok := decode(head[0], record)
+		again, ok := decode("etcdserverpb."+name, record)
 		if ok {
 			answer[0] = 1
 		}

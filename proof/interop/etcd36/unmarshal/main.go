@@ -3,10 +3,12 @@ package main
 
 import (
 	"log"
+	"reflect"
 
 	"binnacle/interop/records"
 	"github.com/gogo/protobuf/proto"
-	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	registry "github.com/golang/protobuf/proto"
+	_ "go.etcd.io/etcd/api/v3/etcdserverpb" // registers the messages
 )
 
 // generated is the interface shared by gogo's generated messages.
@@ -16,36 +18,9 @@ type generated interface {
 	Unmarshal([]byte) error
 }
 
-func blank(kind byte) generated {
-	switch kind {
-	case 'p':
-		return &pb.PutRequest{}
-	case 'r':
-		return &pb.RangeRequest{}
-	case 'd':
-		return &pb.DeleteRangeRequest{}
-	case 't':
-		return &pb.TxnRequest{}
-	case 'c':
-		return &pb.CompactionRequest{}
-	case 'w':
-		return &pb.WatchRequest{}
-	case 'g':
-		return &pb.LeaseGrantRequest{}
-	case 'u':
-		return &pb.AuthUserAddRequest{}
-	case 'm':
-		return &pb.MemberAddRequest{}
-	case 'e':
-		return &pb.InternalRaftRequest{}
-	}
-	log.Fatalf("no message type %q", kind)
-	return nil
-}
-
 // Decodes with the generated method, as the server does. Unknown fields are dropped only for re-encoding.
-func decode(kind byte, record []byte) ([]byte, bool) {
-	message := blank(kind)
+func decode(name string, record []byte) ([]byte, bool) {
+	message := reflect.New(registry.MessageType(name).Elem()).Interface().(generated)
 	if err := message.Unmarshal(record); err != nil {
 		return nil, false
 	}

@@ -5,43 +5,22 @@ import (
 	"log"
 
 	"binnacle/interop/records"
-	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	_ "go.etcd.io/etcd/api/v3/etcdserverpb" // registers the messages
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+	"google.golang.org/protobuf/reflect/protoregistry"
 )
 
-func blank(kind byte) proto.Message {
-	switch kind {
-	case 'p':
-		return &pb.PutRequest{}
-	case 'r':
-		return &pb.RangeRequest{}
-	case 'd':
-		return &pb.DeleteRangeRequest{}
-	case 't':
-		return &pb.TxnRequest{}
-	case 'c':
-		return &pb.CompactionRequest{}
-	case 'w':
-		return &pb.WatchRequest{}
-	case 'g':
-		return &pb.LeaseGrantRequest{}
-	case 'u':
-		return &pb.AuthUserAddRequest{}
-	case 'm':
-		return &pb.MemberAddRequest{}
-	case 'e':
-		return &pb.InternalRaftRequest{}
-	}
-	log.Fatalf("no message type %q", kind)
-	return nil
-}
-
 // Decodes as the server does, keeping unknown fields. They are dropped only for re-encoding.
-func decode(kind byte, record []byte) ([]byte, bool) {
-	if err := proto.Unmarshal(record, blank(kind)); err != nil {
+func decode(name string, record []byte) ([]byte, bool) {
+	kind, err := protoregistry.GlobalTypes.FindMessageByName(protoreflect.FullName(name))
+	if err != nil {
+		log.Fatal(err)
+	}
+	if err := proto.Unmarshal(record, kind.New().Interface()); err != nil {
 		return nil, false
 	}
-	known := blank(kind)
+	known := kind.New().Interface()
 	if err := (proto.UnmarshalOptions{DiscardUnknown: true}).Unmarshal(record, known); err != nil {
 		log.Fatal(err)
 	}
