@@ -34,8 +34,7 @@ public final class Crc32c {
 
     /** Extends the checksum {@code crc} with these bytes. The {@code crc} of empty input is 0. */
     public static int update(int crc, byte[] bytes, int offset, int length) {
-        CRC32C summer = new CRC32C();
-        if (crc != 0) seed(summer, crc);
+        CRC32C summer = resumed(crc);
         summer.update(bytes, offset, length);
         return (int) summer.getValue();
     }

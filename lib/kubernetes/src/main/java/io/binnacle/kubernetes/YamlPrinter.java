@@ -2,9 +2,9 @@ package io.binnacle.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.binnacle.base.text.GoNumbers;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -178,10 +178,7 @@ public final class YamlPrinter {
         double number = Double.parseDouble(text);
         if (Double.isInfinite(number)) return text;
         BigDecimal shortest = BigDecimal.valueOf(number).stripTrailingZeros();
-        int exponent = shortest.precision() - shortest.scale() - 1;
         boolean integer = shortest.scale() <= 0 && number >= Long.MIN_VALUE && number < 0x1p64;
-        if (integer || (exponent >= -4 && exponent < 6)) return shortest.toPlainString();
-        return shortest.movePointLeft(exponent).stripTrailingZeros().toPlainString()
-                + String.format(Locale.ROOT, "e%+03d", exponent);
+        return integer ? shortest.toPlainString() : GoNumbers.format(shortest, -4, 5);
     }
 }

@@ -1,9 +1,11 @@
 package io.binnacle.base.json;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.text.GoQuote;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Tokenizes a JSON value whose syntax is already validated. Only strings can still be invalid, through malformed UTF-8
@@ -137,24 +139,10 @@ public final class JsonText {
         at += 2;
         char second = escaped ? hex() : 0;
         if (!Character.isSurrogatePair(first, second)) {
-            throw syntax(token, "invalid escape code \"" + quoted(pair, pair + 6) + "\" in string");
+            String code = GoQuote.ascii(Arrays.copyOfRange(array, pair, pair + 6));
+            throw syntax(token, "invalid escape code " + code + " in string");
         }
         text.append(second);
-    }
-
-    /** Escapes bytes as Go does in a quoted string. */
-    private String quoted(int from, int to) {
-        StringBuilder text = new StringBuilder();
-        for (int each = from; each < to; each++) {
-            byte next = array[each];
-            if (next == '"' || next == '\\') text.append('\\');
-            if (next < 0x20) {
-                text.append(String.format("\\x%02x", next));
-            } else {
-                text.append((char) next);
-            }
-        }
-        return text.toString();
     }
 
     private char hex() {

@@ -1,6 +1,7 @@
 package io.binnacle.base.json;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.text.GoQuote;
 import java.util.Arrays;
 
 /**
@@ -312,22 +313,9 @@ public final class JsonValues {
 
     /** Quotes a byte as Go does, treating it as a Latin-1 character. */
     static String quoted(int c) {
-        return switch (c) {
-            case '\'' -> "'\\''";
-            case '"' -> "'\"'";
-            case '\\' -> "'\\\\'";
-            case 7 -> "'\\a'";
-            case '\b' -> "'\\b'";
-            case '\t' -> "'\\t'";
-            case '\n' -> "'\\n'";
-            case 11 -> "'\\v'";
-            case '\f' -> "'\\f'";
-            case '\r' -> "'\\r'";
-            default -> {
-                if (c < 0x20 || c == 0x7f) yield String.format("'\\x%02x'", c);
-                if ((c >= 0x80 && c <= 0xa0) || c == 0xad) yield String.format("'\\u%04x'", c);
-                yield "'" + (char) c + "'";
-            }
-        };
+        if (c == '\'') return "'\\''";
+        if (c == '"') return "'\"'";
+        String text = GoQuote.quote(Character.toString(c));
+        return "'" + text.substring(1, text.length() - 1) + "'";
     }
 }

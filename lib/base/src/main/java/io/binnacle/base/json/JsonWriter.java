@@ -1,9 +1,9 @@
 package io.binnacle.base.json;
 
+import io.binnacle.base.text.GoNumbers;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.HexFormat;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,14 +125,6 @@ public final class JsonWriter {
 
     /** Formats a number as Go's JSON encoder does. */
     public static String number(BigDecimal number) {
-        BigDecimal shortest = number.stripTrailingZeros();
-        int magnitude = shortest.precision() - shortest.scale() - 1; // the exponent in scientific notation
-        if (shortest.signum() == 0 || (magnitude >= -6 && magnitude < 21)) return shortest.toPlainString();
-        String digits = shortest.unscaledValue().abs().toString();
-        String mantissa = digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1);
-        return (shortest.signum() < 0 ? "-" : "")
-                + mantissa
-                + (magnitude < 0 ? "e-" : "e+")
-                + String.format(Locale.ROOT, "%02d", Math.abs(magnitude));
+        return GoNumbers.format(number, -6, 20);
     }
 }

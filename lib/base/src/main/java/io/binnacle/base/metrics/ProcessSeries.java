@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 
 /**
  * Process metrics, JVM metrics, and the Go runtime metrics that have a JVM equivalent; docs/compat.md explains why the
@@ -25,61 +26,42 @@ public final class ProcessSeries {
         process(series);
         runtime(series);
         memory(series);
-        jvm(series);
     }
 
     private static void process(Series series) {
         var os = ManagementFactory.getOperatingSystemMXBean();
         if (os instanceof com.sun.management.OperatingSystemMXBean more) {
-            series.read(
+            series.counter(
                     "process_cpu_seconds_total",
-                    "counter",
                     "Total user and system CPU time spent in seconds.",
                     () -> more.getProcessCpuTime() / NANOS_PER_SECOND);
         }
         if (os instanceof com.sun.management.UnixOperatingSystemMXBean unix) {
-            series.read(
-                    "process_open_fds", "gauge", "Number of open file descriptors.", unix::getOpenFileDescriptorCount);
-            series.read(
-                    "os_fd_used", "gauge", "The number of used file descriptors.", unix::getOpenFileDescriptorCount);
-            series.read("os_fd_limit", "gauge", "The file descriptor limit.", unix::getMaxFileDescriptorCount);
-            series.read(
-                    "process_max_fds",
-                    "gauge",
-                    "Maximum number of open file descriptors.",
-                    unix::getMaxFileDescriptorCount);
+            series.gauge("process_open_fds", "Number of open file descriptors.", unix::getOpenFileDescriptorCount);
+            series.gauge("os_fd_used", "The number of used file descriptors.", unix::getOpenFileDescriptorCount);
+            series.gauge("os_fd_limit", "The file descriptor limit.", unix::getMaxFileDescriptorCount);
+            series.gauge(
+                    "process_max_fds", "Maximum number of open file descriptors.", unix::getMaxFileDescriptorCount);
         }
-        series.read(
-                "process_resident_memory_bytes",
-                "gauge",
-                "Resident memory size in bytes.",
-                () -> statusKiB("VmRSS:") * 1024);
-        series.read(
-                "process_virtual_memory_bytes",
-                "gauge",
-                "Virtual memory size in bytes.",
-                () -> statusKiB("VmSize:") * 1024);
-        series.read(
+        series.gauge(
+                "process_resident_memory_bytes", "Resident memory size in bytes.", () -> statusKiB("VmRSS:") * 1024);
+        series.gauge(
+                "process_virtual_memory_bytes", "Virtual memory size in bytes.", () -> statusKiB("VmSize:") * 1024);
+        series.gauge(
                 "process_virtual_memory_max_bytes",
-                "gauge",
                 "Maximum amount of virtual memory available in bytes.",
                 ProcessSeries::virtualMemoryMax);
-        series.read(
+        series.counter(
                 "process_network_receive_bytes_total",
-                "counter",
                 "Number of bytes received by the process over the network.",
                 () -> octets("InOctets"));
-        series.read(
+        series.counter(
                 "process_network_transmit_bytes_total",
-                "counter",
                 "Number of bytes sent by the process over the network.",
                 () -> octets("OutOctets"));
         double started = ManagementFactory.getRuntimeMXBean().getStartTime() / MILLIS_PER_SECOND;
-        series.read(
-                "process_start_time_seconds",
-                "gauge",
-                "Start time of the process since unix epoch in seconds.",
-                () -> started);
+        series.gauge(
+                "process_start_time_seconds", "Start time of the process since unix epoch in seconds.", () -> started);
     }
 
     /** Registers JVM values under the equivalent Go metric names. */
@@ -88,16 +70,14 @@ public final class ProcessSeries {
         List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
         series.constant(
                 "go_info", "Information about the Go environment.", "version=\"java" + Runtime.version() + "\"", 1);
-        series.read("go_threads", "gauge", "Number of OS threads created.", threads::getThreadCount);
-        series.read("go_goroutines", "gauge", "Number of goroutines that currently exist.", threads::getThreadCount);
-        series.read(
+        series.gauge("go_threads", "Number of OS threads created.", threads::getThreadCount);
+        series.gauge("go_goroutines", "Number of goroutines that currently exist.", threads::getThreadCount);
+        series.gauge(
                 "go_sched_gomaxprocs_threads",
-                "gauge",
                 "The number of available processors.",
                 () -> Runtime.getRuntime().availableProcessors());
-        series.read(
+        series.gauge(
                 "go_gc_gomemlimit_bytes",
-                "gauge",
                 "The maximum heap size in bytes.",
                 () -> Runtime.getRuntime().maxMemory());
         series.family(out -> {
@@ -110,59 +90,44 @@ public final class ProcessSeries {
         });
     }
 
-    /** Registers the JVM's memory use under the names of Go's memory statistics. */
+    /** Registers the JVM's memory use under the names of Go's memory statistics, and under its own. */
     private static void memory(Series series) {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        DoubleSupplier used = () -> memory.getHeapMemoryUsage().getUsed();
+        DoubleSupplier committed = () -> memory.getHeapMemoryUsage().getCommitted();
         List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
-        series.read(
-                "go_memstats_alloc_bytes",
-                "gauge",
-                "Number of bytes allocated in heap and currently in use.",
-                () -> memory.getHeapMemoryUsage().getUsed());
-        series.read(
-                "go_memstats_heap_alloc_bytes",
-                "gauge",
-                "Number of heap bytes allocated and currently in use.",
-                () -> memory.getHeapMemoryUsage().getUsed());
-        series.read(
-                "go_memstats_heap_inuse_bytes",
-                "gauge",
-                "Number of heap bytes that are in use.",
-                () -> memory.getHeapMemoryUsage().getUsed());
-        series.read(
+        series.gauge("go_memstats_alloc_bytes", "Number of bytes allocated in heap and currently in use.", used);
+        series.gauge("go_memstats_heap_alloc_bytes", "Number of heap bytes allocated and currently in use.", used);
+        series.gauge("go_memstats_heap_inuse_bytes", "Number of heap bytes that are in use.", used);
+        series.gauge(
                 "go_memstats_heap_idle_bytes",
-                "gauge",
                 "Number of heap bytes waiting to be used.",
-                () -> memory.getHeapMemoryUsage().getCommitted()
-                        - memory.getHeapMemoryUsage().getUsed());
-        series.read(
-                "go_memstats_heap_sys_bytes",
-                "gauge",
-                "Number of heap bytes obtained from system.",
-                () -> memory.getHeapMemoryUsage().getCommitted());
-        series.read(
+                () -> committed.getAsDouble() - used.getAsDouble());
+        series.gauge("go_memstats_heap_sys_bytes", "Number of heap bytes obtained from system.", committed);
+        series.gauge(
                 "go_memstats_sys_bytes",
-                "gauge",
                 "Number of bytes obtained from system.",
-                () -> memory.getHeapMemoryUsage().getCommitted()
-                        + memory.getNonHeapMemoryUsage().getCommitted());
-        series.read(
+                () -> committed.getAsDouble() + memory.getNonHeapMemoryUsage().getCommitted());
+        series.gauge(
                 "go_memstats_other_sys_bytes",
-                "gauge",
                 "Number of bytes used for other system allocations.",
                 () -> memory.getNonHeapMemoryUsage().getCommitted());
-        series.read(
+        series.gauge(
                 "go_memstats_last_gc_time_seconds",
-                "gauge",
                 "Number of seconds since 1970 of last garbage collection.",
                 () -> lastCollectionSeconds(collectors));
         if (ManagementFactory.getThreadMXBean() instanceof com.sun.management.ThreadMXBean more) {
-            series.read(
+            series.counter(
                     "go_memstats_alloc_bytes_total",
-                    "counter",
                     "Total number of bytes allocated in heap until now, even if released already.",
                     more::getTotalThreadAllocatedBytes);
         }
+        series.gauge("jvm_memory_heap_used_bytes", "Used heap memory in bytes.", used);
+        series.gauge("jvm_memory_heap_committed_bytes", "Committed heap memory in bytes.", committed);
+        series.counter(
+                "jvm_gc_collection_seconds_total",
+                "Time spent in garbage collection.",
+                () -> collectionSeconds(collectors));
     }
 
     private static double collectionSeconds(List<GarbageCollectorMXBean> collectors) {
@@ -182,26 +147,6 @@ public final class ProcessSeries {
             newest = Math.max(newest, more.getLastGcInfo().getEndTime());
         }
         return newest == 0 ? 0 : (ManagementFactory.getRuntimeMXBean().getStartTime() + newest) / MILLIS_PER_SECOND;
-    }
-
-    private static void jvm(Series series) {
-        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
-        List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
-        series.read(
-                "jvm_memory_heap_used_bytes",
-                "gauge",
-                "Used heap memory in bytes.",
-                () -> memory.getHeapMemoryUsage().getUsed());
-        series.read(
-                "jvm_memory_heap_committed_bytes",
-                "gauge",
-                "Committed heap memory in bytes.",
-                () -> memory.getHeapMemoryUsage().getCommitted());
-        series.read(
-                "jvm_gc_collection_seconds_total",
-                "counter",
-                "Time spent in garbage collection.",
-                () -> collectionSeconds(collectors));
     }
 
     /** Reads a value from {@code /proc/self/status}. Returns 0 outside Linux, where the file does not exist. */

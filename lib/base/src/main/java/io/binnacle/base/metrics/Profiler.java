@@ -45,13 +45,8 @@ public final class Profiler {
         StringBuilder page = new StringBuilder(
                 "<html><head><title>/debug/pprof/</title></head><body><h1>/debug/pprof/</h1><table>\n");
         for (Map.Entry<String, String> each : INDEX) {
-            page.append("<tr><td><a href=\"")
-                    .append(each.getKey())
-                    .append("\">")
-                    .append(each.getKey())
-                    .append("</a></td><td>")
-                    .append(each.getValue())
-                    .append("</td></tr>\n");
+            page.append(
+                    "<tr><td><a href=\"%s\">%1$s</a></td><td>%s</td></tr>\n".formatted(each.getKey(), each.getValue()));
         }
         return page.append("</table></body></html>\n").toString();
     }
@@ -60,11 +55,7 @@ public final class Profiler {
     public static String threads() {
         StringBuilder dump = new StringBuilder();
         Thread.getAllStackTraces().forEach((thread, stack) -> {
-            dump.append('"')
-                    .append(thread.getName())
-                    .append("\" ")
-                    .append(thread.getState())
-                    .append('\n');
+            dump.append("\"%s\" %s\n".formatted(thread.getName(), thread.getState()));
             for (StackTraceElement frame : stack) {
                 dump.append("\tat ").append(frame).append('\n');
             }

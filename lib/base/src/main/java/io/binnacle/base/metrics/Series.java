@@ -1,6 +1,7 @@
 package io.binnacle.base.metrics;
 
 import io.binnacle.base.Histogram;
+import io.binnacle.base.text.GoNumbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,16 +96,7 @@ public final class Series {
     public static String number(double value) {
         if (Double.isInfinite(value)) return value > 0 ? "+Inf" : "-Inf";
         if (Double.isNaN(value)) return "NaN";
-        if (value == 0) return "0";
-        BigDecimal shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();
-        int exponent = shortest.precision() - shortest.scale() - 1;
-        if (exponent >= -4 && exponent < 6) return shortest.toPlainString();
-        String digits = shortest.unscaledValue().abs().toString();
-        StringBuilder text = new StringBuilder(32).append(value < 0 ? "-" : "").append(digits.charAt(0));
-        if (digits.length() > 1) text.append('.').append(digits, 1, digits.length());
-        text.append(exponent < 0 ? "e-" : "e+");
-        if (Math.abs(exponent) < 10) text.append('0');
-        return text.append(Math.abs(exponent)).toString();
+        return GoNumbers.format(BigDecimal.valueOf(value), -4, 5);
     }
 
     /** Writes one histogram; {@code labels} distinguish it from any others in its family. */

@@ -2,7 +2,6 @@ package io.binnacle.base.text;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.Map;
 
 /** Parses and formats Go duration strings. Values are in nanoseconds. */
@@ -89,22 +88,7 @@ public final class GoDuration {
     }
 
     private static GoNumbers.Malformed malformed(String what, String text) {
-        return new GoNumbers.Malformed("time: " + what + " " + quoted(text));
-    }
-
-    /** Quotes like Go's time package, which escapes all non-ASCII bytes. */
-    private static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-            if (each < ' ') {
-                quoted.append("\\x").append(HexFormat.of().toHexDigits(each));
-            } else if (each == '"' || each == '\\') {
-                quoted.append('\\').append((char) each);
-            } else {
-                quoted.append((char) each);
-            }
-        }
-        return quoted.append('"').toString();
+        return new GoNumbers.Malformed("time: " + what + " " + GoQuote.ascii(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Formats a duration, for example as {@code 1m0.5s}, {@code 1.366466ms} or {@code 0s}. */

@@ -1,6 +1,8 @@
 package io.binnacle.base.text;
 
-/** Parses numbers and booleans as Go does, with Go's error messages. */
+import java.math.BigDecimal;
+
+/** Parses and formats numbers and booleans as Go does, with Go's error messages. */
 public final class GoNumbers {
     private GoNumbers() {}
 
@@ -56,6 +58,18 @@ public final class GoNumbers {
             case "0", "f", "F", "FALSE", "false", "False" -> false;
             default -> throw new Malformed("strconv.ParseBool: parsing " + GoQuote.quote(text) + ": invalid syntax");
         };
+    }
+
+    /** The fewest digits, in exponent form unless the exponent would be within the given bounds. */
+    public static String format(BigDecimal number, int plainExponentMin, int plainExponentMax) {
+        BigDecimal shortest = number.stripTrailingZeros();
+        int exponent = shortest.precision() - shortest.scale() - 1;
+        if (exponent >= plainExponentMin && exponent <= plainExponentMax) return shortest.toPlainString();
+        BigDecimal mantissa = shortest.scaleByPowerOfTen(-exponent);
+        return mantissa.toPlainString()
+                + (exponent < 0 ? "e-" : "e+")
+                + (Math.abs(exponent) < 10 ? "0" : "")
+                + Math.abs(exponent);
     }
 
     private static long magnitude(String function, String whole, String digits, int base) throws Malformed {

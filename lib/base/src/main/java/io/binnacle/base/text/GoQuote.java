@@ -1,6 +1,7 @@
 package io.binnacle.base.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
 
 /** Go's string quoting ({@code %q}), used in output and messages. */
@@ -35,6 +36,16 @@ public final class GoQuote {
             at += length;
         }
         return out.append('"').toString();
+    }
+
+    /** Quotes as Go's time and protobuf packages do, which write control and non-ASCII bytes as {@code \xff}. */
+    public static String ascii(byte[] bytes) {
+        StringBuilder quoted = new StringBuilder("\"");
+        for (byte each : bytes) {
+            if (each == '"' || each == '\\') quoted.append('\\');
+            quoted.append(each < ' ' ? "\\x" + HexFormat.of().toHexDigits(each) : Character.toString(each));
+        }
+        return quoted.append('"').toString();
     }
 
     private static void appendRune(StringBuilder out, int rune) {

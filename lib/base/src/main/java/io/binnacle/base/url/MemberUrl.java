@@ -34,7 +34,7 @@ public record MemberUrl(String text, String scheme, String host, String port, St
         switch (parts.scheme()) {
             case "unix", "unixs" -> {
                 String file = parts.opaque().isEmpty() ? parts.address() + parts.path() : parts.opaque();
-                return new MemberUrl(RawText.of(UrlParts.bytes(parts.text())), parts.scheme(), "", "", utf8(file));
+                return new MemberUrl(utf8(parts.text()), parts.scheme(), "", "", utf8(file));
             }
             case "http", "https" -> {
                 int colon = portColon(parts.address());
@@ -42,7 +42,7 @@ public record MemberUrl(String text, String scheme, String host, String port, St
                 if (!parts.path().isEmpty()) throw new Invalid("URL must not contain a path: " + text);
                 String host = parts.address().substring(0, colon);
                 return new MemberUrl(
-                        RawText.of(UrlParts.bytes(parts.text())),
+                        utf8(parts.text()),
                         parts.scheme(),
                         utf8(host.startsWith("[") ? host.substring(1, host.length() - 1) : host),
                         parts.address().substring(colon + 1),
