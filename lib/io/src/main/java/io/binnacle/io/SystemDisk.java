@@ -30,16 +30,7 @@ import java.util.stream.Stream;
 public final class SystemDisk implements Disk {
 
     /** Permissions by bit, from the highest (owner reads, 0400) to the lowest (others execute, 0001). */
-    private static final List<PosixFilePermission> BY_BIT = List.of(
-            PosixFilePermission.OWNER_READ,
-            PosixFilePermission.OWNER_WRITE,
-            PosixFilePermission.OWNER_EXECUTE,
-            PosixFilePermission.GROUP_READ,
-            PosixFilePermission.GROUP_WRITE,
-            PosixFilePermission.GROUP_EXECUTE,
-            PosixFilePermission.OTHERS_READ,
-            PosixFilePermission.OTHERS_WRITE,
-            PosixFilePermission.OTHERS_EXECUTE);
+    private static final List<PosixFilePermission> BY_BIT = List.of(PosixFilePermission.values());
 
     private final PageAccess pageAccess;
     private final boolean syncs;
@@ -116,12 +107,8 @@ public final class SystemDisk implements Disk {
 
     @Override
     public Object fileKey(Path path) throws IOException {
-        try {
-            Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
-            return key == null ? new Object() : key; // no file keys on this system: treat every file as distinct
-        } catch (IOException failed) {
-            throw named("stat", path, failed);
-        }
+        Object key = stat(path).fileKey();
+        return key == null ? new Object() : key; // no file keys on this system: treat every file as distinct
     }
 
     @Override
@@ -132,10 +119,12 @@ public final class SystemDisk implements Disk {
 
     @Override
     public long createdNanos(Path path) throws IOException {
+        return stat(path).creationTime().to(TimeUnit.NANOSECONDS);
+    }
+
+    private static BasicFileAttributes stat(Path path) throws IOException {
         try {
-            return Files.readAttributes(path, BasicFileAttributes.class)
-                    .creationTime()
-                    .to(TimeUnit.NANOSECONDS);
+            return Files.readAttributes(path, BasicFileAttributes.class);
         } catch (IOException failed) {
             throw named("stat", path, failed);
         }

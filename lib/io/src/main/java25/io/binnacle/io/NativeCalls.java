@@ -94,10 +94,27 @@ final class NativeCalls {
         return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), SIX_WORDS, CAPTURE);
     }
 
-    private static long call(
-            MethodHandle function, MemorySegment state, long first, long second, long third, long fourth)
-            throws Throwable {
-        return (long) function.invokeExact(state, first, second, third, fourth, 0L, 0L);
+    private static long call(MethodHandle function, MemorySegment state, long a, long b, long c, long d) {
+        return call(function, state, a, b, c, d, 0);
+    }
+
+    private static long call(MethodHandle function, MemorySegment state, long a, long b, long c, long d, long e) {
+        try {
+            return (long) function.invokeExact(state, a, b, c, d, e, 0L);
+        } catch (RuntimeException | Error unchecked) {
+            throw unchecked;
+        } catch (Throwable impossible) { // method handles declare it, but a native function throws nothing
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Repeats a call that returns an int, and -1 on failure, for as long as a signal interrupts it. */
+    private static int callToEnd(MethodHandle function, MemorySegment state, long a, long b, long c, long d) {
+        int result;
+        do {
+            result = (int) call(function, state, a, b, c, d);
+        } while (result < 0 && errno(state) == EINTR);
+        return result;
     }
 
     /** {@code open(2)} with close-on-exec. The caller must {@link #close} the descriptor. */
@@ -105,18 +122,13 @@ final class NativeCalls {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
             MemorySegment name = arena.allocateFrom(path.toString());
-            int descriptor;
-            do {
-                descriptor = (int) call(OPEN, state, name.address(), flags | O_CLOEXEC, mode, 0);
-            } while (descriptor < 0 && errno(state) == EINTR);
+            int descriptor = callToEnd(OPEN, state, name.address(), flags | O_CLOEXEC, mode, 0);
             if (descriptor >= 0) return descriptor;
             throw switch (errno(state)) {
                 case ENOENT -> new NoSuchFileException(path.toString(), null, "open: " + text(ENOENT));
                 case EEXIST -> new FileAlreadyExistsException(path.toString(), null, "create: " + text(EEXIST));
                 default -> failure("open", path, errno(state));
             };
-        } catch (Throwable thrown) {
-            throw rethrown(thrown);
         }
     }
 
@@ -127,8 +139,6 @@ final class NativeCalls {
             if ((int) call(CLOSE, state, descriptor, 0, 0, 0) != 0 && errno(state) != EINTR) {
                 throw failure("close", path, errno(state));
             }
-        } catch (Throwable thrown) {
-            throw rethrown(thrown);
         }
     }
 
@@ -151,15 +161,9 @@ final class NativeCalls {
             throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
-            int result;
-            do {
-                result = (int) call(function, state, descriptor, operation, argument, 0);
-            } while (result != 0 && errno(state) == EINTR);
-            if (result == 0) return true;
+            if (callToEnd(function, state, descriptor, operation, argument, 0) == 0) return true;
             if (errno(state) == EAGAIN || errno(state) == EACCES) return false;
             throw failure("lock", path, errno(state));
-        } catch (Throwable thrown) {
-            throw rethrown(thrown);
         }
     }
 
@@ -169,15 +173,9 @@ final class NativeCalls {
     static boolean allocate(int descriptor, long length, Path path) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
-            int result;
-            do {
-                result = (int) call(FALLOCATE, state, descriptor, 0, 0, length);
-            } while (result != 0 && errno(state) == EINTR);
-            if (result == 0) return true;
+            if (callToEnd(FALLOCATE, state, descriptor, 0, 0, length) == 0) return true;
             if (errno(state) == EOPNOTSUPP || errno(state) == ENOSYS) return false;
             throw failure("allocate", path, errno(state));
-        } catch (Throwable thrown) {
-            throw rethrown(thrown);
         }
     }
 
@@ -188,14 +186,11 @@ final class NativeCalls {
     static MemorySegment map(int descriptor, long length, Arena arena, Path path) throws IOException {
         try (Arena scratch = Arena.ofConfined()) {
             MemorySegment state = scratch.allocate(STATE);
-            long address = (long) MMAP.invokeExact(
-                    state, 0L, length, (long) PROT_READ, (long) (MAP_SHARED | MAP_NORESERVE), (long) descriptor, 0L);
+            long address = call(MMAP, state, 0, length, PROT_READ, MAP_SHARED | MAP_NORESERVE, descriptor);
             if (address == MAP_FAILED) throw failure("map " + length + " bytes", path, errno(state));
             return MemorySegment.ofAddress(address)
                     .reinterpret(length, arena, mapping -> unmap(mapping.address(), length))
                     .asReadOnly();
-        } catch (Throwable thrown) {
-            throw rethrown(thrown);
         }
     }
 
@@ -207,8 +202,6 @@ final class NativeCalls {
     static void advise(MemorySegment mapped, int advice) {
         try (Arena scratch = Arena.ofConfined()) {
             call(MADVISE, scratch.allocate(STATE), mapped.address(), mapped.byteSize(), advice, 0);
-        } catch (Throwable thrown) {
-            throw unexpected(thrown);
         }
     }
 
@@ -216,8 +209,6 @@ final class NativeCalls {
     static void advise(int descriptor, long offset, long length, int advice) {
         try (Arena scratch = Arena.ofConfined()) {
             call(FADVISE, scratch.allocate(STATE), descriptor, offset, length, advice);
-        } catch (Throwable thrown) {
-            throw unexpected(thrown);
         }
     }
 
@@ -231,8 +222,6 @@ final class NativeCalls {
             int bits = 0;
             for (int page = 0; page < pages.length; page++) bits |= (pages[page] & 1) << page;
             return bits;
-        } catch (Throwable thrown) {
-            throw unexpected(thrown);
         }
     }
 
@@ -241,8 +230,6 @@ final class NativeCalls {
             MemorySegment state = arena.allocate(STATE);
             int result = (int) call(MUNMAP, state, address, length, 0, 0);
             if (result != 0) throw new IllegalStateException("munmap: " + text(errno(state)));
-        } catch (Throwable thrown) {
-            throw unexpected(thrown);
         }
     }
 
@@ -293,8 +280,6 @@ final class NativeCalls {
             } finally {
                 close(socket, Path.of("socket"));
             }
-        } catch (Throwable thrown) {
-            throw rethrown(thrown);
         }
     }
 
@@ -315,8 +300,6 @@ final class NativeCalls {
             if ((int) call(Priorities.SET, state, Priorities.PRIO_PROCESS, thread, (long) own + steps, 0) != 0) {
                 throw failure("setpriority", path, errno(state));
             }
-        } catch (Throwable thrown) {
-            throw rethrown(thrown);
         }
     }
 
@@ -361,8 +344,6 @@ final class NativeCalls {
     private static long call(MethodHandle function, long first, long second) {
         try (Arena arena = Arena.ofConfined()) {
             return call(function, arena.allocate(STATE), first, second, 0, 0);
-        } catch (Throwable thrown) {
-            throw unexpected(thrown);
         }
     }
 
@@ -378,20 +359,6 @@ final class NativeCalls {
         try (Arena arena = Arena.ofConfined()) {
             long address = call(STRERROR, arena.allocate(STATE), error, 0, 0, 0);
             return MemorySegment.ofAddress(address).reinterpret(256).getString(0);
-        } catch (Throwable thrown) {
-            throw unexpected(thrown);
         }
-    }
-
-    /** Method handles declare Throwable, but these calls throw only IOException or unchecked exceptions. */
-    private static IOException rethrown(Throwable thrown) {
-        if (thrown instanceof IOException io) return io;
-        throw unexpected(thrown);
-    }
-
-    private static RuntimeException unexpected(Throwable thrown) {
-        if (thrown instanceof Error error) throw error;
-        if (thrown instanceof RuntimeException unchecked) return unchecked;
-        return new IllegalStateException(thrown);
     }
 }

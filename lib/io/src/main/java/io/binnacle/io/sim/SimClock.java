@@ -22,27 +22,23 @@ public final class SimClock implements Clock {
     public SimClock(SimTime time, long wallMillis) {
         this.time = time;
         this.trueBase = time.nanos();
-        this.wallBaseMillis = wallMillis - localNanos() / 1_000_000;
+        this.wallBaseMillis = wallMillis - nanoTime() / 1_000_000;
     }
 
     @Override
     public long nanoTime() {
-        return localNanos();
+        return localBase + (long) ((time.nanos() - trueBase) * rate);
     }
 
     @Override
     public long wallMillis() {
-        return wallBaseMillis + localNanos() / 1_000_000;
-    }
-
-    private long localNanos() {
-        return localBase + (long) ((time.nanos() - trueBase) * rate);
+        return wallBaseMillis + nanoTime() / 1_000_000;
     }
 
     /** Makes the clock run faster (above 1) or slower (below 1) than true time. */
     public void drift(double localPerTrue) {
         if (!(localPerTrue > 0)) throw new IllegalArgumentException("rate " + localPerTrue);
-        localBase = localNanos();
+        localBase = nanoTime();
         trueBase = time.nanos();
         rate = localPerTrue;
     }
@@ -55,7 +51,7 @@ public final class SimClock implements Clock {
     /** The true time at which the monotonic clock reaches {@code localNanos}, or the current time if it already has. */
     public long trueNanosOf(long localNanos) {
         if (localNanos == Long.MAX_VALUE) return Long.MAX_VALUE;
-        long ahead = localNanos - localNanos();
+        long ahead = localNanos - nanoTime();
         if (ahead <= 0) return time.nanos();
         return time.nanos() + (long) Math.ceil(ahead / rate) + 1; // plus one, so rounding never causes an early wake-up
     }

@@ -142,11 +142,7 @@ final class SimContent {
 
     private void put(long sector, byte @Nullable [] bytes, boolean truncation) {
         pages.remove(sector * SECTOR / PAGE);
-        if (bytes == null) {
-            visible.remove(sector);
-        } else {
-            visible.put(sector, bytes);
-        }
+        store(visible, sector, bytes);
         dirty.computeIfAbsent(sector, unused -> new ArrayList<>()).add(new Version(sequence, bytes, truncation));
         sequence++;
     }

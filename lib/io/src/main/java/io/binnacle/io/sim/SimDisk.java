@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimDisk implements Disk {
 
     private final RandomGenerator random;
-    private SimNode root = new SimNode(null, 0700);
+    private SimNode root = new SimNode(null);
     private SimJournal journal = new SimJournal();
     private DiskFault.Plan plan = unused -> null;
     private LongConsumer delays = unused -> {};
@@ -142,9 +142,8 @@ public final class SimDisk implements Disk {
             meet(DiskOperation.Kind.CREATE, path, 0, 0);
             SimContent content = new SimContent();
             content.created = ++filesCreated;
-            node = new SimNode(content, 0600);
-            parent.entries.put(name(path), node);
-            journal.add(new SimJournal.Edit(parent, name(path), node));
+            node = new SimNode(content);
+            journal.make(new SimJournal.Edit(parent, name(path), node));
         } else {
             meet(DiskOperation.Kind.OPEN, path, 0, 0);
         }
@@ -209,9 +208,8 @@ public final class SimDisk implements Disk {
             SimNode next = node.entries.get(name);
             if (next == null) {
                 meet(DiskOperation.Kind.CREATE, directory, 0, 0);
-                next = new SimNode(null, 0700);
-                node.entries.put(name, next);
-                journal.add(new SimJournal.Edit(node, name, next));
+                next = new SimNode(null);
+                journal.make(new SimJournal.Edit(node, name, next));
             }
             if (!next.isDirectory()) {
                 throw new FileAlreadyExistsException(directory.toString(), null, "create directory: Not a directory");
@@ -223,7 +221,7 @@ public final class SimDisk implements Disk {
     @Override
     public synchronized void chmod(Path path, int mode) throws IOException {
         running("chmod " + path);
-        existing(path, "chmod").mode = mode;
+        existing(path, "chmod"); // modes are not simulated
     }
 
     @Override
@@ -237,9 +235,7 @@ public final class SimDisk implements Disk {
             throw new DirectoryNotEmptyException(to.toString());
         }
         meet(DiskOperation.Kind.RENAME, from, 0, 0);
-        source.entries.remove(name(from));
-        target.entries.put(name(to), node);
-        journal.add(new SimJournal.Edit(source, name(from), null), new SimJournal.Edit(target, name(to), node));
+        journal.make(new SimJournal.Edit(source, name(from), null), new SimJournal.Edit(target, name(to), node));
     }
 
     @Override
@@ -251,8 +247,7 @@ public final class SimDisk implements Disk {
             throw new FileAlreadyExistsException(name.toString(), null, "link: File exists");
         }
         meet(DiskOperation.Kind.CREATE, name, 0, 0);
-        parent.entries.put(name(name), node);
-        journal.add(new SimJournal.Edit(parent, name(name), node));
+        journal.make(new SimJournal.Edit(parent, name(name), node));
     }
 
     @Override
@@ -261,9 +256,7 @@ public final class SimDisk implements Disk {
         SimNode node = existing(path, "delete");
         if (!node.entries.isEmpty()) throw new DirectoryNotEmptyException(path.toString());
         meet(DiskOperation.Kind.DELETE, path, 0, 0);
-        SimNode parent = parent(path, "delete");
-        parent.entries.remove(name(path));
-        journal.add(new SimJournal.Edit(parent, name(path), null));
+        journal.make(new SimJournal.Edit(parent(path, "delete"), name(path), null));
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class SimJournal {
 
     /** Binds {@code name} in {@code directory} to {@code target}, or removes it if the target is null. */
-    record Edit(SimNode directory, String name, @Nullable SimNode target) {}
+    record Edit(SimNode directory, String name, @Nullable SimNode target) {
+        void applyTo(Map<String, SimNode> entries) {
+            if (target == null) {
+                entries.remove(name);
+            } else {
+                entries.put(name, target);
+            }
+        }
+    }
 
     private record Change(List<Edit> edits) {
         boolean touches(Set<SimNode> directories) {
@@ -30,19 +39,15 @@ final class SimJournal {
         }
 
         void arrive() {
-            for (Edit edit : edits) {
-                if (edit.target() == null) {
-                    edit.directory().durableEntries.remove(edit.name());
-                } else {
-                    edit.directory().durableEntries.put(edit.name(), edit.target());
-                }
-            }
+            for (Edit edit : edits) edit.applyTo(edit.directory().durableEntries);
         }
     }
 
     private List<Change> pending = new ArrayList<>();
 
-    void add(Edit... edits) {
+    /** Makes one change, which the program sees at once. */
+    void make(Edit... edits) {
+        for (Edit edit : edits) edit.applyTo(edit.directory().entries);
         pending.add(new Change(List.of(edits)));
     }
 

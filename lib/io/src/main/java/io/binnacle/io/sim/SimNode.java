@@ -16,7 +16,6 @@ final class SimNode {
     final TreeMap<String, SimNode> entries = new TreeMap<>();
 
     final TreeMap<String, SimNode> durableEntries = new TreeMap<>();
-    int mode;
 
     @Nullable
     SimFile ofdHolder;
@@ -26,9 +25,8 @@ final class SimNode {
 
     final Set<SimFile> flockSharers = new HashSet<>();
 
-    SimNode(@Nullable SimContent content, int mode) {
+    SimNode(@Nullable SimContent content) {
         this.content = content;
-        this.mode = mode;
     }
 
     boolean isDirectory() {
@@ -39,7 +37,7 @@ final class SimNode {
     SimNode copy(IdentityHashMap<SimNode, SimNode> copies) {
         SimNode known = copies.get(this);
         if (known != null) return known;
-        SimNode copy = new SimNode(content == null ? null : content.copy(), mode);
+        SimNode copy = new SimNode(content == null ? null : content.copy());
         copies.put(this, copy);
         for (Map.Entry<String, SimNode> entry : entries.entrySet()) {
             copy.entries.put(entry.getKey(), entry.getValue().copy(copies));
