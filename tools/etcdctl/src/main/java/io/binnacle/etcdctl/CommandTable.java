@@ -4,7 +4,6 @@ import io.binnacle.command.Command;
 import io.binnacle.command.Flag;
 import io.binnacle.command.ProgramStyle;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** All commands, in the order in which suggestions list them. */
 final class CommandTable {
@@ -66,10 +65,5 @@ final class CommandTable {
     /** The commands for a transaction's operations, under an unnamed root with no flags of its own. */
     static Command operations() {
         return new Command("", "").children(KeyValueGroup.put(), KeyValueGroup.get(), KeyValueGroup.del());
-    }
-
-    /** The operation whose name starts with the word, if that is unambiguous. */
-    static @Nullable Command operation(Command operations, String word) {
-        return operations.find(word, List.of("put", "get", "del"));
     }
 }

@@ -66,21 +66,9 @@ final class Connector implements Client.Observer {
         return config.transport(tls, "etcdctl/" + Release.ETCD).in(console.environment());
     }
 
-    static void check(TlsSettings tls, Console console) throws CommandFailure {
-        try {
-            tls.check(console);
-        } catch (TlsSettings.Unusable e) {
-            throw e.exit(Exits.BAD_ARGUMENTS);
-        }
-    }
-
     static SSLContext context(TlsSettings tls, Console console) throws CommandFailure {
         JsonLog log = new JsonLog(console.err(), "etcd-client");
-        try {
-            return tls.context(console, (message, reason) -> log.line("warn", message, "error", reason));
-        } catch (TlsSettings.Unusable e) {
-            throw e.exit(Exits.BAD_ARGUMENTS);
-        }
+        return tls.context(console, (message, reason) -> log.line("warn", message, "error", reason));
     }
 
     @Override

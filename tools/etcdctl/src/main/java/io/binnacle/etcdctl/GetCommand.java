@@ -111,8 +111,7 @@ final class GetCommand {
             throw Exits.badArguments(
                     "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
         }
-        ByteString key = KeyRanges.bytes(arguments.getFirst());
-        return fromKey || key.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(key);
+        return fromKey ? KeyRanges.ZERO : KeyRanges.prefixEnd(KeyRanges.bytes(arguments.getFirst()));
     }
 
     private static void sort(FlagValues flags, RangeRequest.Builder request) throws CommandFailure {

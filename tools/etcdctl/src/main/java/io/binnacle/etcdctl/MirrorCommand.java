@@ -67,7 +67,7 @@ final class MirrorCommand {
                 flags.string("dest-key"),
                 flags.string("dest-cacert"),
                 false);
-        Connector.check(tls, call.console());
+        tls.check(call.console());
         Credentials who = Session.Settings.credentials(
                 call, flags.string("dest-user"), flags.string("dest-password"), "Destination Password: ");
         ClientConfig config = Session.Settings.config(flags, call.arguments(), tls, who);
@@ -128,7 +128,7 @@ final class MirrorCommand {
 
     private void copyAll(long revision) throws RpcFailure {
         ByteString from = prefix.isEmpty() ? KeyRanges.ZERO : prefix;
-        ByteString end = prefix.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(prefix);
+        ByteString end = KeyRanges.prefixEnd(prefix);
         boolean more = true;
         long keys = FIRST_PAGE_KEYS;
         while (more) {
@@ -170,7 +170,7 @@ final class MirrorCommand {
     private void follow(long revision) throws RpcFailure, CommandFailure, InterruptedException {
         WatchCreateRequest request = WatchCreateRequest.newBuilder()
                 .setKey(prefix.isEmpty() ? KeyRanges.ZERO : prefix)
-                .setRangeEnd(prefix.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(prefix))
+                .setRangeEnd(KeyRanges.prefixEnd(prefix))
                 .setStartRevision(revision)
                 .build();
         try (Watcher watcher = Watcher.patient(source, request)) {

@@ -49,7 +49,7 @@ record Session(Invocation call, Printer printer, ClientConfig config, Client cli
             if (flags.bool("debug")) Environment.dump(call);
             Printer printer = Printer.of(call);
             TlsSettings tls = tls(call);
-            Connector.check(tls, call.console());
+            tls.check(call.console());
             // the lookup runs, and may fail, even if its result is unused
             List<String> found = Discovery.endpoints(call);
             List<String> endpoints =

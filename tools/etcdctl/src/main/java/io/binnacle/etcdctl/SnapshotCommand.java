@@ -13,6 +13,7 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.ProgressBar;
+import io.binnacle.io.FileModes;
 import io.binnacle.io.GradualOutput;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +85,7 @@ final class SnapshotCommand {
             return FileChannel.open(
                     part,
                     Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                    FileModes.privateFile(part));
         } catch (IOException e) {
             throw failed("could not open " + name + " (open " + name + ": " + FileFault.reason(e) + ")");
         }

@@ -62,7 +62,7 @@ final class TxnCommand {
     private RequestOp operation(String line) throws CommandFailure, InterruptedException {
         List<String> words = InputWords.split(line);
         if (words.size() < 2) throw CommandFailure.of(Exits.INVALID_INPUT, "invalid txn compare request: " + line);
-        Command command = CommandTable.operation(operations, words.getFirst());
+        Command command = operations.find(words.getFirst(), List.of("put", "get", "del"));
         if (command == null) throw CommandFailure.of(Exits.INVALID_INPUT, "invalid txn request: " + line);
         Invocation operation;
         try {

@@ -58,7 +58,7 @@ record WatchWords(List<String> keys, List<String> child) {
             if (flags.bool("prefix")) throw Exits.badArguments("`range_end` and `--prefix` are mutually exclusive");
             request.setRangeEnd(KeyRanges.bytes(keys.get(1)));
         } else if (flags.bool("prefix")) {
-            request.setRangeEnd(key.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(key));
+            request.setRangeEnd(KeyRanges.prefixEnd(key));
         }
         return request.setKey(key.isEmpty() ? KeyRanges.ZERO : key).build();
     }

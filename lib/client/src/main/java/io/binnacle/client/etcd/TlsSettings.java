@@ -24,30 +24,21 @@ import javax.net.ssl.TrustManager;
  * @param unchecked whether to skip verification of the server's certificate
  */
 public record TlsSettings(boolean configured, String certificate, String key, String authority, boolean unchecked) {
-    /** The files cannot be used; the message says why. */
-    public static final class Unusable extends Exception {
-        private static final long serialVersionUID = 1;
 
-        private Unusable(String message) {
-            super(message, null, false, false);
-        }
-
-        /** Converts this to a command failure with the given exit code. */
-        public CommandFailure exit(int exit) {
-            return CommandFailure.of(exit, String.valueOf(getMessage()));
-        }
-    }
+    /** What etcdctl exits with if the files cannot be used. */
+    private static final int UNUSABLE_EXIT = 128;
 
     /** Checks what can be checked without a server. */
-    public void check(Console console) throws Unusable {
+    public void check(Console console) throws CommandFailure {
         if (certificate.isEmpty() != key.isEmpty()) {
-            throw new Unusable(
+            throw CommandFailure.of(
+                    UNUSABLE_EXIT,
                     "KeyFile and CertFile must both be present[key: " + key + ", cert: " + certificate + "]");
         }
         for (String file : new String[] {certificate, key, authority}) {
             if (!file.isEmpty() && !Files.isReadable(console.file(file))) {
                 String why = Files.exists(console.file(file)) ? "permission denied" : "no such file or directory";
-                throw new Unusable("open " + file + ": " + why);
+                throw CommandFailure.of(UNUSABLE_EXIT, "open " + file + ": " + why);
             }
         }
     }
@@ -57,15 +48,15 @@ public record TlsSettings(boolean configured, String certificate, String key, St
      *
      * @param warn receives a log message and the reason when a rotated file is not taken
      */
-    public SSLContext context(Console console, BiConsumer<String, String> warn) throws Unusable {
+    public SSLContext context(Console console, BiConsumer<String, String> warn) throws CommandFailure {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(certificate.isEmpty() ? null : keys(console, warn), trust(console, warn), null);
             return context;
         } catch (IOException e) {
-            throw new Unusable("tls: " + e.getMessage());
+            throw CommandFailure.of(UNUSABLE_EXIT, "tls: " + e.getMessage());
         } catch (GeneralSecurityException e) {
-            throw new Unusable(String.valueOf(e.getMessage()));
+            throw CommandFailure.of(UNUSABLE_EXIT, String.valueOf(e.getMessage()));
         }
     }
 

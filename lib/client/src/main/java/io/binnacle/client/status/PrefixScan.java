@@ -72,7 +72,7 @@ final class PrefixScan {
         ByteString firstLeaf = null;
         for (boolean more = true; more; ) {
             if (spent() || parts.size() > BRANCHES_MAX) return List.of();
-            RangeResponse page = read(from, end(folder.prefix()), PAGE_KEYS, true);
+            RangeResponse page = read(from, KeyRanges.prefixEnd(folder.prefix()), PAGE_KEYS, true);
             more = page.getMore();
             for (int at = 0; at < page.getKvsCount(); at++) {
                 ByteString key = page.getKvs(at).getKey();
@@ -85,7 +85,7 @@ final class PrefixScan {
                     if (spent()) return List.of();
                     parts.add(measure(branch, folder.segments() + 1));
                     leafKeys -= parts.getLast().keys();
-                    from = end(branch);
+                    from = KeyRanges.prefixEnd(branch);
                 }
             }
             if (parts.isEmpty()) return List.of(); // a whole page without a branch
@@ -110,7 +110,7 @@ final class PrefixScan {
     }
 
     private Folder measure(ByteString prefix, int segments) throws RpcFailure {
-        RangeResponse sample = read(prefix, end(prefix), SAMPLE_KEYS, false);
+        RangeResponse sample = read(prefix, KeyRanges.prefixEnd(prefix), SAMPLE_KEYS, false);
         return new Folder(prefix, segments, sample.getCount(), meanBytes(sample) * sample.getCount());
     }
 
@@ -119,10 +119,6 @@ final class PrefixScan {
                 .mapToLong(pair -> pair.getKey().size() + pair.getValue().size())
                 .average()
                 .orElse(0);
-    }
-
-    private static ByteString end(ByteString prefix) {
-        return prefix.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(prefix);
     }
 
     private RangeResponse read(ByteString from, ByteString to, int limit, boolean keysOnly) throws RpcFailure {

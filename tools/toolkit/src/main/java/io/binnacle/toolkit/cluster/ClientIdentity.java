@@ -45,7 +45,7 @@ public final class ClientIdentity implements ClusterConnection.Identity {
             tls.check(console);
             if (tls.configured()) context();
             credentials();
-        } catch (TlsSettings.Unusable e) {
+        } catch (CommandFailure e) {
             throw CommandFailure.of(1, unusable(e).description());
         } catch (RpcFailure e) {
             throw CommandFailure.of(1, e.description());
@@ -80,12 +80,12 @@ public final class ClientIdentity implements ClusterConnection.Identity {
         try {
             // While a rotation is half done, the previous pair serves. Lasting damage fails the next client.
             return tls.context(console, (_, _) -> {});
-        } catch (TlsSettings.Unusable e) {
+        } catch (CommandFailure e) {
             throw unusable(e);
         }
     }
 
-    private static RpcFailure unusable(TlsSettings.Unusable cause) {
+    private static RpcFailure unusable(CommandFailure cause) {
         return new RpcFailure(Code.UNAUTHENTICATED, cause.getMessage() + ": check --cert, --key and --cacert");
     }
 
