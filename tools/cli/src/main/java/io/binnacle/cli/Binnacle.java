@@ -21,6 +21,7 @@ import io.binnacle.command.Program;
 import io.binnacle.command.ProgramStyle;
 import io.binnacle.etcdctl.ConnectionFlags;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The {@code binnacle} entry point, and its table of commands. */
 public final class Binnacle {
@@ -39,17 +40,8 @@ public final class Binnacle {
     public static int run(List<String> arguments, Console console) {
         // This build lacks these commands. Drop their flags, so that the error says that instead of "unknown flag".
         boolean absent = !arguments.isEmpty()
-                && List.of("audit", "console", "get", "export", "import", "put-back")
-                        .contains(arguments.getFirst());
-        return run(
-                absent ? arguments.subList(0, 1) : arguments,
-                console,
-                audit(),
-                console(),
-                get(),
-                export(),
-                importing(),
-                putBack());
+                && Stream.of(placeholders()).anyMatch(each -> each.name().equals(arguments.getFirst()));
+        return run(absent ? arguments.subList(0, 1) : arguments, console, placeholders());
     }
 
     /** Runs a command line in the console's build, which passes working commands for the placeholders. */
@@ -57,34 +49,24 @@ public final class Binnacle {
         return new Program(root(ofConsole), STYLE, "").run(arguments, console);
     }
 
-    /** A placeholder for the command {@code audit}, which needs the console's decompressors. */
-    public static Command audit() {
-        return absent("audit KEY FILE...", "Says who changed a key, from audit logs");
+    /** The placeholder for a command of the console, to which the console adds the rest. */
+    public static Command placeholder(String name) {
+        return Stream.of(placeholders())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
-    /** A placeholder for the command {@code console}, which says where to get the real one. */
-    public static Command console() {
-        return absent("console", "Shows a cluster and its past in the browser");
-    }
-
-    /** A placeholder for the command {@code get}, which says where to get the real one. */
-    public static Command get() {
-        return absent("get KEY", "Prints a key's value, decoded");
-    }
-
-    /** A placeholder for the command {@code export}. */
-    public static Command export() {
-        return absent("export", "Prints a namespace as YAML, or a prefix as JSON");
-    }
-
-    /** A placeholder for the command {@code import}. */
-    public static Command importing() {
-        return absent("import FILE", "Writes the keys of an exported prefix");
-    }
-
-    /** A placeholder for the command {@code put-back}. */
-    public static Command putBack() {
-        return absent("put-back", "Puts keys back from a snapshot or an earlier revision");
+    /** They say where to get the real commands. {@code audit} is among them, for the console's decompressors. */
+    private static Command[] placeholders() {
+        return new Command[] {
+            absent("audit KEY FILE...", "Says who changed a key, from audit logs"),
+            absent("console", "Shows a cluster and its past in the browser"),
+            absent("get KEY", "Prints a key's value, decoded"),
+            absent("export", "Prints a namespace as YAML, or a prefix as JSON"),
+            absent("import FILE", "Writes the keys of an exported prefix"),
+            absent("put-back", "Puts keys back from a snapshot or an earlier revision")
+        };
     }
 
     private static Command absent(String use, String summary) {

@@ -25,7 +25,7 @@ final class AuditCommand {
     private AuditCommand() {}
 
     static Command command() {
-        return Binnacle.audit().describes("""
+        return Binnacle.placeholder("audit").describes("""
             Joins the audit logs of any members, and prints each change of the key once. Then it says which
             entries the files account for and up to when they know, and names every gap.
 

@@ -48,7 +48,7 @@ final class ConsoleCommand {
     private ConsoleCommand() {}
 
     static Command command() {
-        return Binnacle.console()
+        return Binnacle.placeholder("console")
                 .describes("""
                     Prints a URL, and serves pages there that show a cluster or a snapshot: its health, keys, history
                     and what fills it. Snapshots or backups add the older past. Whoever has the URL has

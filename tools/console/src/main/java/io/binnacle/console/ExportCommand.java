@@ -19,7 +19,7 @@ final class ExportCommand {
     private ExportCommand() {}
 
     static Command command() {
-        return Binnacle.export()
+        return Binnacle.placeholder("export")
                 .describes("""
                     Prints a namespace as YAML for kubectl create, without status, ids and what controllers make,
                     or a prefix as JSON for binnacle import. Standard error names each key that is left out.\

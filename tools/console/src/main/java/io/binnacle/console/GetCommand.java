@@ -37,7 +37,7 @@ final class GetCommand {
     private GetCommand() {}
 
     static Command command() {
-        return Binnacle.get()
+        return Binnacle.placeholder("get")
                 .describes("""
                     Prints a Kubernetes object as kubectl does, and any other value as JSON, text or hex. It reads a
                     cluster, a snapshot or a store of backups, and needs no API server.\

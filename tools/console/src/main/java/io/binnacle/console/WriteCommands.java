@@ -61,7 +61,7 @@ final class WriteCommands {
     private WriteCommands() {}
 
     static Command putBack() {
-        return common(Binnacle.putBack())
+        return common(Binnacle.placeholder("put-back"))
                 .describes("""
                     Shows how a key, a prefix or a namespace differs from the past, asks, and writes the old values.
                     Without --at, the past is the newest snapshot that has it. A key that changes meanwhile is left alone.
@@ -86,7 +86,7 @@ final class WriteCommands {
     }
 
     static Command importing() {
-        return common(Binnacle.importing()).describes("""
+        return common(Binnacle.placeholder("import")).describes("""
             Shows how the keys in a file of binnacle export or etcdctl get -w json differ from the cluster's,
             asks, and writes them. The file - is standard input, and needs --yes or --dry-run.\
             """).exactly(1).runs(WriteCommands::runImport);

@@ -1,13 +1,16 @@
 package io.binnacle.client.diagnosis;
 
+import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A cluster as one observer saw it.
@@ -30,6 +33,9 @@ public record ClusterStatus(
 
     /** An active alarm, such as {@code NOSPACE}. The member may have been removed since, or be 0. */
     public record Alarm(long memberId, String type) {}
+
+    /** Something that a member's autopilot did. */
+    public record Action(Instant time, String member, String action, String reason) {}
 
     public ClusterStatus {
         members = List.copyOf(members);
@@ -81,7 +87,7 @@ public record ClusterStatus(
 
     /** The leader's id, or 0. A member that is cut off may name an earlier one, so the longest log decides. */
     public long leader() {
-        return samples(withoutStandbys()).stream()
+        return samples(withoutStandbys())
                 .filter(sample -> sample.leader() != 0)
                 .max(Comparator.comparingLong(MemberReport::committedIndex))
                 .map(MemberReport::leader)
@@ -90,7 +96,7 @@ public record ClusterStatus(
 
     /** The largest quota that a voter reports; 0 if none does. */
     public long quotaBytes() {
-        return samples(members.stream().filter(each -> !each.learner()).toList()).stream()
+        return samples(members.stream().filter(each -> !each.learner()).toList())
                 .mapToLong(MemberReport::quotaBytes)
                 .max()
                 .orElse(0);
@@ -100,10 +106,7 @@ public record ClusterStatus(
     public OptionalLong lag(MemberStatus member) {
         MemberReport own = member.sample();
         if (own == null) return OptionalLong.empty();
-        long committed = samples(members).stream()
-                .mapToLong(MemberReport::committedIndex)
-                .max()
-                .orElse(0);
+        long committed = samples().mapToLong(MemberReport::committedIndex).max().orElse(0);
         return OptionalLong.of(Math.max(0, committed - own.appliedIndex()));
     }
 
@@ -128,6 +131,26 @@ public record ClusterStatus(
                 .toList();
     }
 
+    /** What the members that answered say about themselves. */
+    public Stream<MemberReport> samples() {
+        return samples(members);
+    }
+
+    /** What the autopilots of all members did, oldest first. */
+    public List<Action> actions() {
+        List<Action> actions = new ArrayList<>();
+        for (MemberStatus member : members) {
+            AutopilotStatus autopilot =
+                    member.sample() == null ? null : member.sample().autopilot();
+            if (autopilot == null) continue;
+            for (AutopilotStatus.Taken taken : autopilot.actions()) {
+                actions.add(new Action(taken.time(), member.label(), taken.action(), taken.reason()));
+            }
+        }
+        actions.sort(Comparator.comparing(Action::time));
+        return actions;
+    }
+
     public Optional<MemberStatus> member(long id) {
         return members.stream().filter(member -> member.id() == id).findFirst();
     }
@@ -147,12 +170,7 @@ public record ClusterStatus(
         return ClusterHealth.of(findings());
     }
 
-    private static List<MemberReport> samples(List<MemberStatus> members) {
-        return members.stream()
-                .<MemberReport>mapMulti((member, samples) -> {
-                    MemberReport sample = member.sample();
-                    if (sample != null) samples.accept(sample);
-                })
-                .toList();
+    private static Stream<MemberReport> samples(List<MemberStatus> members) {
+        return members.stream().flatMap(member -> Stream.ofNullable(member.sample()));
     }
 }

@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * {@code member replace}: polls the cluster and takes each step that {@link MemberReplacement} names. Not thread-safe.
@@ -101,11 +100,7 @@ public final class ReplaceCommand {
 
     /** The successor passes over the database twice: to receive it, and to load it. */
     private static long waitNanos(Invocation call, ClusterStatus status) {
-        long bytes = status.members().stream()
-                .flatMap(each -> Stream.ofNullable(each.sample()))
-                .mapToLong(MemberReport::fileBytes)
-                .max()
-                .orElse(0);
+        long bytes = status.samples().mapToLong(MemberReport::fileBytes).max().orElse(0);
         return new TimeLimit(call.flags().nanos("wait"), call.flags().given("wait")).nanosFor(2 * bytes);
     }
 

@@ -2,7 +2,6 @@ package io.binnacle.cli.status;
 
 import static io.binnacle.base.text.ReportText.printable;
 
-import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Certificate;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.ReportText;
@@ -15,8 +14,6 @@ import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.command.TextTable;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,8 +23,6 @@ final class StatusText {
     private static final int ACTIONS_MAX = 10;
     /** The checks whose findings say nothing of the cluster's health. */
     private static final Set<String> NOTES = Set.of("standby", "version");
-
-    private record Act(String member, AutopilotStatus.Taken taken) {}
 
     private StatusText() {}
 
@@ -97,21 +92,12 @@ final class StatusText {
 
     /** The last actions of all autopilots, oldest first; empty if there were none. */
     private static String actions(ClusterStatus status) {
-        List<Act> all = new ArrayList<>();
-        for (MemberStatus member : status.members()) {
-            AutopilotStatus autopilot =
-                    member.sample() == null ? null : member.sample().autopilot();
-            if (autopilot != null) autopilot.actions().forEach(taken -> all.add(new Act(member.label(), taken)));
-        }
+        List<ClusterStatus.Action> all = status.actions();
         if (all.isEmpty()) return "";
-        all.sort(Comparator.comparing(act -> act.taken().time()));
         TextTable table = new TextTable("time", "member", "action", "reason");
-        for (Act act : all.subList(Math.max(0, all.size() - ACTIONS_MAX), all.size())) {
-            table.row(
-                    act.taken().time().truncatedTo(ChronoUnit.SECONDS).toString(),
-                    printable(act.member()),
-                    printable(act.taken().action()),
-                    printable(act.taken().reason()));
+        for (ClusterStatus.Action each : all.subList(Math.max(0, all.size() - ACTIONS_MAX), all.size())) {
+            String time = each.time().truncatedTo(ChronoUnit.SECONDS).toString();
+            table.row(time, printable(each.member()), printable(each.action()), printable(each.reason()));
         }
         return table.text();
     }

@@ -1,6 +1,5 @@
 package io.binnacle.console.cluster;
 
-import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Space;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.cli.status.PastedFlags;
@@ -13,7 +12,6 @@ import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.diagnosis.QuotaTrend;
 import io.binnacle.client.status.StatusJson;
 import io.binnacle.console.contract.Contract;
-import io.binnacle.console.contract.Contract.Action;
 import io.binnacle.console.contract.Contract.LastBackup;
 import io.binnacle.console.source.Backups;
 import io.binnacle.console.source.SnapshotHash;
@@ -24,13 +22,11 @@ import io.binnacle.restore.DatabaseFacts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Is the cluster well: {@code binnacle doctor}'s checkup, and one sentence on it. */
@@ -64,14 +60,10 @@ public record ClusterRoute(Source source, ClusterMonitor monitor, PastedFlags pa
     }
 
     private static List<Space.Prefix> prefixes(ClusterStatus status) {
-        return samples(status)
+        return status.samples()
                 .map(sample -> sample.space().prefixes())
                 .max(Comparator.comparingInt(List::size))
                 .orElse(List.of());
-    }
-
-    private static Stream<MemberReport> samples(ClusterStatus status) {
-        return status.members().stream().flatMap(member -> Stream.ofNullable(member.sample()));
     }
 
     private static Contract.Cluster snapshot(DatabaseFacts file, SnapshotHash hash, @Nullable LastBackup backup) {
@@ -112,7 +104,7 @@ public record ClusterRoute(Source source, ClusterMonitor monitor, PastedFlags pa
                         .toList(),
                 space(checkup),
                 syncMillis,
-                actions(status),
+                status.actions().reversed().stream().limit(ACTIONS_MAX).toList(),
                 monitor.events(),
                 backup);
     }
@@ -148,19 +140,5 @@ public record ClusterRoute(Source source, ClusterMonitor monitor, PastedFlags pa
                 trend.map(QuotaTrend::untilFull)
                         .map(checkup.status().time()::plus)
                         .orElse(null));
-    }
-
-    private static List<Action> actions(ClusterStatus status) {
-        List<Action> actions = new ArrayList<>();
-        for (MemberStatus member : status.members()) {
-            MemberReport sample = member.sample();
-            AutopilotStatus autopilot = sample == null ? null : sample.autopilot();
-            if (autopilot == null) continue;
-            for (AutopilotStatus.Taken taken : autopilot.actions()) {
-                actions.add(new Action(taken.time(), member.label(), taken.action(), taken.reason()));
-            }
-        }
-        actions.sort(Comparator.comparing(Action::time));
-        return actions.reversed().subList(0, Math.min(actions.size(), ACTIONS_MAX));
     }
 }

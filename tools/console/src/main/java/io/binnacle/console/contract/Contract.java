@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.diagnosis.ClusterHealth;
+import io.binnacle.client.diagnosis.ClusterStatus.Action;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Problem;
@@ -106,9 +107,6 @@ public interface Contract {
             @Nullable Long quotaBytes,
             @Nullable Long bytesPerHour,
             @Nullable Instant fullAt) {}
-
-    /** Something that a member's autopilot did. */
-    record Action(Instant time, String member, String action, String reason) {}
 
     /** How far the backups reach. With an error, the rest may be null. */
     record LastBackup(
