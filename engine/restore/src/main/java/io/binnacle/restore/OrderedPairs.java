@@ -10,4 +10,7 @@ public interface OrderedPairs extends Closeable {
     /** The next pair, or null after the last. */
     @Nullable
     KeyValue next() throws IOException;
+
+    @Override
+    default void close() throws IOException {}
 }

@@ -354,10 +354,8 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private @Nullable Call call(int stream) {
-        synchronized (this) {
-            return calls.get(stream);
-        }
+    private synchronized @Nullable Call call(int stream) {
+        return calls.get(stream);
     }
 
     private void end(int stream, Status status) {

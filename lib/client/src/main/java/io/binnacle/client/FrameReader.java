@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 
 /** Reads HTTP/2 frames from a stream into a single buffer. Not thread-safe. */
 final class FrameReader {
@@ -22,6 +23,7 @@ final class FrameReader {
     private final InputStream in;
     private final Silence silence;
     private final byte[] buffer = new byte[4 * (PAYLOAD_BYTES_MAX + HEAD_BYTES)];
+    private final ByteBuffer numbers = ByteBuffer.wrap(buffer);
     private int from;
     private int to;
     private int type;
@@ -39,10 +41,10 @@ final class FrameReader {
         from += length;
         length = 0;
         require(HEAD_BYTES);
-        int size = ((buffer[from] & 0xff) << 16) | ((buffer[from + 1] & 0xff) << 8) | (buffer[from + 2] & 0xff);
+        int size = numbers.getInt(from) >>> 8;
         type = buffer[from + 3];
         flags = buffer[from + 4];
-        stream = number(from + 5) & Integer.MAX_VALUE;
+        stream = numbers.getInt(from + 5) & Integer.MAX_VALUE;
         if (size > PAYLOAD_BYTES_MAX) throw new Malformed("a frame of " + size + " bytes");
         from += HEAD_BYTES;
         require(size);
@@ -66,13 +68,6 @@ final class FrameReader {
             if (count < 0) throw new EOFException("EOF");
             to += count;
         }
-    }
-
-    private int number(int at) {
-        return ((buffer[at] & 0xff) << 24)
-                | ((buffer[at + 1] & 0xff) << 16)
-                | ((buffer[at + 2] & 0xff) << 8)
-                | (buffer[at + 3] & 0xff);
     }
 
     int type() {
@@ -103,12 +98,12 @@ final class FrameReader {
     /** Four bytes of the payload as a number. */
     int numberAt(int offset) throws Malformed {
         if (offset + 4 > length) throw new Malformed("frame too short");
-        return number(from + offset);
+        return numbers.getInt(from + offset);
     }
 
     /** Two bytes of the payload as a number. */
     int shortAt(int offset) throws Malformed {
         if (offset + 2 > length) throw new Malformed("frame too short");
-        return ((buffer[from + offset] & 0xff) << 8) | (buffer[from + offset + 1] & 0xff);
+        return Short.toUnsignedInt(numbers.getShort(from + offset));
     }
 }

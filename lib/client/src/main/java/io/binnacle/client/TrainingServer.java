@@ -25,9 +25,7 @@ public final class TrainingServer implements AutoCloseable {
     /** Serves connections on the given socket, which is closed with this server. */
     public TrainingServer(ServerSocket listener) {
         this.listener = listener;
-        Thread thread = new Thread(this::serve, "training");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("training").daemon().start(this::serve);
     }
 
     /** {@code host:port}. */

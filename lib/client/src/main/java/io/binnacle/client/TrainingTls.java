@@ -1,5 +1,6 @@
 package io.binnacle.client;
 
+import io.binnacle.tls.Trust;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -17,7 +18,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,16 +111,12 @@ public record TrainingTls(SSLContext context, Path authority, Path certificate, 
     }
 
     private static SSLContext context(KeyStore store) throws IOException, GeneralSecurityException {
-        KeyStore authorities = KeyStore.getInstance("PKCS12");
-        authorities.load(null, null);
-        authorities.setCertificateEntry(AUTHORITY, store.getCertificate(AUTHORITY));
-        TrustManagerFactory trusted = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trusted.init(authorities);
+        TrustManager[] trust = Trust.only(List.of(store.getCertificate(AUTHORITY)));
         store.deleteEntry(AUTHORITY); // the CA's key must not be used in handshakes
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, PASSWORD.toCharArray());
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trusted.getTrustManagers(), null);
+        context.init(keys.getKeyManagers(), trust, null);
         return context;
     }
 

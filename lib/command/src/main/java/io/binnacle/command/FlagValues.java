@@ -1,11 +1,13 @@
 package io.binnacle.command;
 
+import io.binnacle.base.Check;
 import io.binnacle.base.text.GoNumbers;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The values of a command's flags, with defaults for those not given. Not thread-safe. */
 public final class FlagValues {
@@ -28,20 +30,10 @@ public final class FlagValues {
         Flag flag = known(name);
         given.remove(name);
         try {
-            values.put(
-                    flag.name(),
-                    flag.type().parse(flag.initial().isEmpty() ? empty(flag.type()) : flag.initial(), days));
+            values.put(flag.name(), flag.type().parse(flag.initial(), days));
         } catch (GoNumbers.Malformed e) {
             throw new IllegalArgumentException("initial value of --" + flag.name(), e);
         }
-    }
-
-    private static String empty(FlagType type) {
-        return switch (type) {
-            case BOOL -> "false";
-            case STRING, STRINGS -> "";
-            case INT, UINT, UINT32, DURATION -> "0";
-        };
     }
 
     /** Parses and sets a flag's value and marks it as given. A list flag appends to previously given values. */
@@ -50,8 +42,7 @@ public final class FlagValues {
         Object value = flag.type().parse(text, days);
         if (flag.type() == FlagType.STRINGS && given.contains(name)) {
             List<String> more = FlagType.strings(value);
-            value = java.util.stream.Stream.concat(strings(name).stream(), more.stream())
-                    .toList();
+            value = Stream.concat(strings(name).stream(), more.stream()).toList();
         }
         values.put(name, value);
         given.add(name);
@@ -106,8 +97,6 @@ public final class FlagValues {
     }
 
     private Object value(String name) {
-        Object value = values.get(known(name).name());
-        if (value == null) throw new IllegalArgumentException("no value for --" + name);
-        return value;
+        return Check.present(values.get(known(name).name()));
     }
 }

@@ -121,7 +121,7 @@ final class HelpText {
             case BOOL -> text.equals("false") ? "" : " (default " + text + ")";
             case STRING -> text.isEmpty() ? "" : " (default " + GoQuote.quote(text) + ")";
             case STRINGS -> text.isEmpty() ? "" : " (default [" + text + "])";
-            case INT, UINT, UINT32, DURATION -> text.isEmpty() || text.equals("0") ? "" : " (default " + text + ")";
+            case INT, UINT, UINT32, DURATION -> text.equals("0") ? "" : " (default " + text + ")";
         };
     }
 

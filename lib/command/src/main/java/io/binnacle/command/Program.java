@@ -1,8 +1,8 @@
 package io.binnacle.command;
 
 import io.binnacle.base.text.GoQuote;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -164,23 +164,19 @@ public final class Program {
 
     /** The commands that are within two edits of the word or start with it, in the order they were added. */
     private List<String> suggestions(String word) {
-        List<String> near = new ArrayList<>();
-        for (Command child : root.children()) {
-            if (!child.hidden()
-                    && (edits(word, child.name()) <= 2
-                            || child.name()
-                                    .toLowerCase(java.util.Locale.ROOT)
-                                    .startsWith(word.toLowerCase(java.util.Locale.ROOT)))) {
-                near.add(child.name());
-            }
-        }
-        return near;
+        String start = word.toLowerCase(Locale.ROOT);
+        return root.children().stream()
+                .filter(child -> !child.hidden())
+                .map(Command::name)
+                .filter(name ->
+                        edits(word, name) <= 2 || name.toLowerCase(Locale.ROOT).startsWith(start))
+                .toList();
     }
 
     /** Levenshtein distance, ignoring case. */
     private static int edits(String left, String right) {
-        String a = left.toLowerCase(java.util.Locale.ROOT);
-        String b = right.toLowerCase(java.util.Locale.ROOT);
+        String a = left.toLowerCase(Locale.ROOT);
+        String b = right.toLowerCase(Locale.ROOT);
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) row[j] = j;
         for (int i = 1; i <= a.length(); i++) {
@@ -205,13 +201,7 @@ public final class Program {
             command = next;
         }
         if (command == root && !call.arguments().isEmpty()) {
-            call.err()
-                    .print("Unknown help topic ["
-                            + String.join(
-                                    " ",
-                                    call.arguments().stream()
-                                            .map(w -> "`" + w + "`")
-                                            .toList()) + "]\n");
+            call.err().line("Unknown help topic [`" + String.join("` `", call.arguments()) + "`]");
             call.err().print(help.usage(root, false));
             return;
         }

@@ -14,7 +14,6 @@ import java.util.UUID;
  * are written as JSON with single quotes. Immutable.
  */
 public record InventedObject(Node.Mapping tree) {
-    private static final Decoder DECODER = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY);
 
     /** Has only its identity. The type is the API version and the kind, such as {@code apps/v1 Deployment}. */
     public static InventedObject blank(KubernetesKey key, String type, UUID uid, Instant now) {
@@ -88,9 +87,7 @@ public record InventedObject(Node.Mapping tree) {
     }
 
     private static Node.Mapping parse(String json) {
-        Node parsed = DECODER.decode(Bytes.EMPTY, Bytes.utf8(json.replace('\'', '"')), 0)
-                .revealed()
-                .tree();
+        Node parsed = Content.read(Bytes.utf8(json.replace('\'', '"'))).tree();
         Check.that(parsed instanceof Node.Mapping, "not a JSON object: %s", json);
         return (Node.Mapping) parsed;
     }

@@ -154,21 +154,14 @@ public final class PemFile {
      */
     public static PublicKey publicKey(Bytes text) throws InvalidKeyException {
         for (Block block : blocks(text)) {
-            switch (block.label) {
-                case "PUBLIC KEY" -> {
-                    return x509(block.der.toByteArray());
-                }
-                case "RSA PUBLIC KEY" -> {
-                    return x509(Der.of(Der.SEQUENCE, RSA, Der.bits(block.der.toByteArray())));
-                }
-                case "CERTIFICATE" -> {
-                    try {
-                        return certificates(text).getFirst().getPublicKey();
-                    } catch (CertificateException malformed) {
-                        throw new InvalidKeyException(malformed.getMessage(), malformed);
-                    }
-                }
-                default -> {} // skipped, as above
+            byte[] der = block.der.toByteArray();
+            if (block.label.equals("PUBLIC KEY")) return x509(der);
+            if (block.label.equals("RSA PUBLIC KEY")) return x509(Der.of(Der.SEQUENCE, RSA, Der.bits(der)));
+            try {
+                if (block.label.equals("CERTIFICATE"))
+                    return certificates(text).getFirst().getPublicKey();
+            } catch (CertificateException malformed) {
+                throw new InvalidKeyException(malformed.getMessage(), malformed);
             }
         }
         throw new InvalidKeyException("failed to find a public key in the PEM input");

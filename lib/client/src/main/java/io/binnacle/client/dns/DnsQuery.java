@@ -2,6 +2,7 @@ package io.binnacle.client.dns;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * A DNS query (RFC 1035) for the records of one name and type.
@@ -34,8 +35,6 @@ record DnsQuery(int id, String name, int type) {
                 .putShort((short) DATAGRAM_BYTES_MAX)
                 .putInt(0)
                 .putShort((short) 0);
-        byte[] bytes = new byte[out.position()];
-        out.flip().get(bytes);
-        return bytes;
+        return Arrays.copyOf(out.array(), out.position());
     }
 }

@@ -4,15 +4,12 @@ package io.binnacle.client.dns;
 public final class LookupFailure extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final String message;
-
     public LookupFailure(String message) {
         super(message);
-        this.message = message;
     }
 
     @Override
     public String getMessage() {
-        return message;
+        return String.valueOf(super.getMessage());
     }
 }

@@ -42,7 +42,7 @@ public final class ReverseResolver {
         if (!found.values().isEmpty()) return found;
         // a fresh object, since each one remembers its name
         String name = IpLiterals.parse(IpLiterals.format(address)).getCanonicalHostName();
-        return IpLiterals.parseOrNull(name) == null ? Found.of(List.of(relative(name))) : found;
+        return IpLiterals.parseOrNull(name) == null ? Found.of(List.of(DomainName.relative(name))) : found;
     }
 
     Found<String> lookUp(InetAddress address) {
@@ -56,7 +56,7 @@ public final class ReverseResolver {
         }
         List<String> names = answer.names().stream()
                 .filter(DomainName::isValid)
-                .map(ReverseResolver::relative)
+                .map(DomainName::relative)
                 .toList();
         return names.isEmpty()
                 ? Found.none("lookup " + name + ": DNS response contained records which contain invalid names")
@@ -69,7 +69,7 @@ public final class ReverseResolver {
             int comment = line.indexOf('#');
             List<String> words = ResolverSettings.words(comment < 0 ? line : line.substring(0, comment));
             if (words.isEmpty() || !address.equals(IpLiterals.parseOrNull(words.getFirst()))) continue;
-            for (String name : words.subList(1, words.size())) names.add(relative(name));
+            for (String name : words.subList(1, words.size())) names.add(DomainName.relative(name));
         }
         return names;
     }
@@ -83,9 +83,5 @@ public final class ReverseResolver {
             name.append(bytes.length == 4 ? value + "." : "%x.%x.".formatted(value & 0xf, value >> 4));
         }
         return name + (bytes.length == 4 ? "in-addr.arpa." : "ip6.arpa.");
-    }
-
-    private static String relative(String name) {
-        return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
     }
 }

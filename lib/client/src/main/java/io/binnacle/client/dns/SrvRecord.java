@@ -11,6 +11,6 @@ public record SrvRecord(int priority, int weight, int port, String target) {
 
     /** The host name without the trailing dot. */
     public String host() {
-        return target.endsWith(".") ? target.substring(0, target.length() - 1) : target;
+        return DomainName.relative(target);
     }
 }

@@ -156,14 +156,6 @@ public record BulkRoutes(Source source, Plans plans) {
         Iterator<KeyValue> pairs = sorted.entrySet().stream()
                 .map(one -> new KeyValue(one.getKey(), 0, 0, 1, one.getValue(), 0))
                 .iterator();
-        return new OrderedPairs() {
-            @Override
-            public @Nullable KeyValue next() {
-                return pairs.hasNext() ? pairs.next() : null;
-            }
-
-            @Override
-            public void close() {}
-        };
+        return () -> pairs.hasNext() ? pairs.next() : null;
     }
 }

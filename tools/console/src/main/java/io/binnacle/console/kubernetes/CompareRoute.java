@@ -12,7 +12,6 @@ import io.binnacle.console.source.Stat;
 import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.mvcc.index.KeyRange;
-import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.restore.Difference.Kind;
 import java.io.IOException;
 import java.util.HashMap;
@@ -103,10 +102,10 @@ public record CompareRoute(Source source) {
     private static Map<Bytes, Bytes> values(RevisionView moment, Set<Bytes> keys) throws IOException {
         Map<Bytes, Bytes> values = new HashMap<>();
         if (moment.origin() == Origin.BACKUP && !keys.isEmpty()) {
-            try (OrderedPairs pairs = moment.pairs(KeyRange.ALL, keys::contains)) {
-                for (KeyValue pair; (pair = pairs.next()) != null; )
-                    values.put(pair.key().compact(), pair.value().compact());
-            }
+            moment.each(
+                    KeyRange.ALL,
+                    keys::contains,
+                    pair -> values.put(pair.key().compact(), pair.value().compact()));
             return values;
         }
         for (Bytes key : keys) {

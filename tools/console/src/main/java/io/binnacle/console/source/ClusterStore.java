@@ -238,15 +238,9 @@ final class ClusterStore implements Store {
     public OrderedPairs pairs(long revision, KeyRange range, Predicate<Bytes> keys) {
         Scan scan = scan(range, keys);
         Deque<KeyValue> page = new ArrayDeque<>();
-        return new OrderedPairs() {
-            @Override
-            public @Nullable KeyValue next() throws IOException {
-                while (page.isEmpty() && !scan.done()) page.addAll(scan.next(revision));
-                return page.poll();
-            }
-
-            @Override
-            public void close() {}
+        return () -> {
+            while (page.isEmpty() && !scan.done()) page.addAll(scan.next(revision));
+            return page.poll();
         };
     }
 

@@ -1,9 +1,9 @@
 package io.binnacle.console.source;
 
+import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.KeyRange;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,48 +36,37 @@ public final class PackedIndex {
     /** Each key is packed as the length that it shares with the one before, the rest of it, and its numbers. */
     private record Block(Bytes first, Bytes packed, int keys, long bytes) {
         static Block of(List<Stat> stats) {
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            ProtoWriter out = new ProtoWriter(1024);
             Bytes previous = Bytes.EMPTY;
             long bytes = 0;
             for (Stat stat : stats) {
                 Bytes key = stat.key();
                 int shared = Math.max(0, previous.asByteBuffer().mismatch(key.asByteBuffer()));
-                write(out, shared, key.length() - shared);
-                out.write(key.array(), key.offset() + shared, key.length() - shared);
-                write(out, stat.bytes(), stat.modRevision(), stat.version(), stat.lease());
+                out.varint(shared);
+                out.varint(key.length() - shared);
+                out.raw(key.slice(shared, key.length()));
+                out.varint(stat.bytes());
+                out.varint(stat.modRevision());
+                out.varint(stat.version());
+                out.varint(stat.lease());
                 previous = key;
                 bytes += stat.bytes();
             }
-            return new Block(stats.getFirst().key(), Bytes.of(out.toByteArray()), stats.size(), bytes);
+            return new Block(stats.getFirst().key(), out.toBytes(), stats.size(), bytes);
         }
 
         List<Stat> stats() {
             List<Stat> stats = new ArrayList<>(keys);
-            ByteBuffer in = packed.asByteBuffer();
+            ProtoReader in = new ProtoReader(packed);
             byte[] key = {};
-            while (in.hasRemaining()) {
-                int shared = (int) read(in);
-                key = Arrays.copyOf(key, shared + (int) read(in));
-                in.get(key, shared, key.length - shared);
-                stats.add(new Stat(Bytes.of(key), (int) read(in), read(in), read(in), read(in)));
+            while (!in.atEnd()) {
+                int shared = (int) in.varint();
+                Bytes rest = in.bytes();
+                key = Arrays.copyOf(key, shared + rest.length());
+                rest.copyTo(key, shared);
+                stats.add(new Stat(Bytes.of(key), (int) in.varint(), in.varint(), in.varint(), in.varint()));
             }
             return stats;
-        }
-
-        private static void write(ByteArrayOutputStream out, long... numbers) {
-            for (long number : numbers) {
-                for (; number >>> 7 != 0; number >>>= 7) out.write((int) number | 0x80);
-                out.write((int) number);
-            }
-        }
-
-        private static long read(ByteBuffer in) {
-            long number = 0;
-            for (int shift = 0; ; shift += 7) {
-                byte part = in.get();
-                number |= (part & 0x7fL) << shift;
-                if (part >= 0) return number;
-            }
         }
     }
 

@@ -13,7 +13,6 @@ import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesPrefixes;
-import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The order, the filter and the pages of a table of objects. */
@@ -125,14 +123,6 @@ class ObjectListTest {
                 .filter(pair -> list.range().contains(pair.getKey()))
                 .map(pair -> new KeyValue(pair.getKey(), 1, 1, 1, pair.getValue(), 0))
                 .iterator();
-        return list.page(new Shown(1, null, Origin.CLUSTER), new OrderedPairs() {
-            @Override
-            public @Nullable KeyValue next() {
-                return pairs.hasNext() ? pairs.next() : null;
-            }
-
-            @Override
-            public void close() {}
-        });
+        return list.page(new Shown(1, null, Origin.CLUSTER), () -> pairs.hasNext() ? pairs.next() : null);
     }
 }
