@@ -15,6 +15,11 @@ import org.junit.jupiter.api.Test;
 class AgentThreadTest {
 
     private final Clock clock = new SystemClock();
+    private final AtomicReference<Throwable> fatal = new AtomicReference<>();
+
+    private AgentThread start(Agent agent, int spins) {
+        return new AgentThread(agent, clock, (unused, why) -> fatal.set(why), spins).start();
+    }
 
     @Test
     void noWakeUpIsLostHoweverItFallsBetweenTurns() throws Exception {
@@ -25,8 +30,7 @@ class AgentThreadTest {
             next.countDown();
             return 1;
         });
-        AtomicReference<Throwable> fatal = new AtomicReference<>();
-        try (AgentThread thread = new AgentThread(agent, clock, (unused, why) -> fatal.set(why), 20).start()) {
+        try (AgentThread thread = start(agent, 20)) {
             for (int round = 0; round < 20_000; round++) {
                 CountDownLatch done = new CountDownLatch(1);
                 queue.add(done);
@@ -49,7 +53,7 @@ class AgentThreadTest {
             turns.countDown();
             return 1;
         });
-        AgentThread thread = new AgentThread(agent, clock, (stopped, failure) -> {}, 0).start();
+        AgentThread thread = start(agent, 0);
         try (thread) {
             assertThat(turns.await(30, TimeUnit.SECONDS)).isTrue();
         }
@@ -58,7 +62,6 @@ class AgentThreadTest {
     @Test
     void aFailureReachesTheFatalHandlerAndTheAgentIsClosedOnItsThread() throws Exception {
         CountDownLatch closed = new CountDownLatch(1);
-        AtomicReference<Throwable> fatal = new AtomicReference<>();
         Agent failing = new Agent() {
             @Override
             public String name() {
@@ -76,7 +79,7 @@ class AgentThreadTest {
             }
         };
         AgentGroup group = new AgentGroup("group", List.of(failing));
-        try (AgentThread thread = new AgentThread(group, clock, (unused, why) -> fatal.set(why), 0).start()) {
+        try (AgentThread thread = start(group, 0)) {
             assertThat(closed.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(fatal.get()).hasMessage("broken");
             thread.wake();
@@ -87,17 +90,14 @@ class AgentThreadTest {
     void anAgentThatDoesNotEndItsTurnKeepsNoOtherFromEnding() throws Exception {
         CountDownLatch inTurn = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        AgentThread hangs = new AgentThread(
-                        agent(() -> {
-                            inTurn.countDown();
-                            goOn.await();
-                            return 0;
-                        }),
-                        clock,
-                        (stopped, failure) -> {},
-                        0)
-                .start();
-        AgentThread other = new AgentThread(agent(() -> 0), clock, (stopped, failure) -> {}, 0).start();
+        AgentThread hangs = start(
+                agent(() -> {
+                    inTurn.countDown();
+                    goOn.await();
+                    return 0;
+                }),
+                0);
+        AgentThread other = start(agent(() -> 0), 0);
         inTurn.await();
 
         assertThat(AgentThread.end(List.of(hangs, other), TimeUnit.SECONDS.toNanos(1)))

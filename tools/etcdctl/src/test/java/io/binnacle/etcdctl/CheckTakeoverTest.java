@@ -32,17 +32,15 @@ class CheckTakeoverTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "3.4.37|to 3.5 first",
-                "3.5.4|to 3.5.33 first",
-                "3.6.0|to 3.6.14 first",
-                "3.7.0|to 3.7.1 first",
-                "3.8.0|newer than",
-                "4.0.0|unrecognized version",
-                "x|unrecognized version"
-            })
+    @CsvSource({
+        "3.4.37, to 3.5 first",
+        "3.5.4, to 3.5.33 first",
+        "3.6.0, to 3.6.14 first",
+        "3.7.0, to 3.7.1 first",
+        "3.8.0, newer than",
+        "4.0.0, unrecognized version",
+        "x, unrecognized version"
+    })
     void othersAreBroughtToAnotherFirst(String version, String told) {
         assertThat(obstacles(StatusResponse.newBuilder().setVersion(version)))
                 .singleElement()

@@ -66,7 +66,8 @@ class ClaimTest {
         call.send(encoded(WatchResponse.newBuilder().setHeader(header(8)).addEvents(gone)));
     }
 
-    private boolean acquires(Claim[] made) throws Exception {
+    /** The revision at which the claim is held, or 0 if it is lost. */
+    private long acquire() throws Exception {
         try (ScriptedMember member = new ScriptedMember(List.of(
                 ScriptedMember.unary(
                         "KV",
@@ -75,18 +76,14 @@ class ClaimTest {
                                 TxnResponse.newBuilder().setHeader(header(5)).setSucceeded(true)))),
                 ScriptedMember.unary("KV", "Range", this::range),
                 ScriptedMember.watch((call, message) -> watch(call))))) {
-            made[0] = new Claim(member.client, "l", 7);
-            return made[0].acquire(ByteString.EMPTY) != null;
+            Claim claim = new Claim(member.client, "l", 7);
+            return claim.acquire(ByteString.EMPTY) == null ? 0 : claim.revision();
         }
     }
 
     @Test
     void aClaimIsHeldOnceNoOlderOneIsThere() throws Exception {
-        Claim[] claim = new Claim[1];
-
-        assertThat(acquires(claim)).isTrue();
-
-        assertThat(claim[0].revision())
+        assertThat(acquire())
                 .as("behind all that was done under the older claim")
                 .isEqualTo(8);
     }
@@ -95,7 +92,7 @@ class ClaimTest {
     void aClaimWaitsOnWhereACompactionOvertakesItsWatch() throws Exception {
         overtaken = true;
 
-        assertThat(acquires(new Claim[1])).isTrue();
+        assertThat(acquire()).isEqualTo(8);
 
         assertThat(olderGone).isTrue();
     }
@@ -104,13 +101,13 @@ class ClaimTest {
     void aClaimIsLostWithTheLeaseThatEndedWhileItWaited() throws Exception {
         ownCreated = 0;
 
-        assertThat(acquires(new Claim[1])).isFalse();
+        assertThat(acquire()).isZero();
     }
 
     @Test
     void aKeyThatWasMadeAnewIsAnotherClaim() throws Exception {
         ownCreated = 7;
 
-        assertThat(acquires(new Claim[1])).isFalse();
+        assertThat(acquire()).isZero();
     }
 }

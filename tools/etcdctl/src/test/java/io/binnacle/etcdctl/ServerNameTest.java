@@ -65,13 +65,11 @@ class ServerNameTest {
 
     /** The outcome of calling a member whose certificate has these names. */
     private String call(String host, String commonName, String... names) throws Exception {
-        return call(
-                host,
-                1,
-                make(
-                        new Subject("", commonName, List.of(names), false, List.of(Subject.SERVER)),
-                        authority,
-                        Duration.ofHours(1)));
+        return call(host, 1, issue(commonName, List.of(names), Subject.SERVER));
+    }
+
+    private Made issue(String commonName, List<String> names, String... usages) throws GeneralSecurityException {
+        return make(new Subject("", commonName, names, false, List.of(usages)), authority, Duration.ofHours(1));
     }
 
     /**
@@ -142,20 +140,14 @@ class ServerNameTest {
 
     @Test
     void aForgottenCertificateIsAskedForEachTime() throws Exception {
-        Made own = make(
-                new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER)),
-                authority,
-                Duration.ofHours(1));
+        Made own = issue("member", List.of("localhost"), Subject.SERVER);
 
         assertThat(call("localhost", 10, own)).contains("remote error: tls: certificate required");
     }
 
     @Test
     void theMemoryOfAMemberIsAskedForWithTheSameCertificates() throws Exception {
-        Made own = make(
-                new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER, Subject.CLIENT)),
-                authority,
-                Duration.ofHours(1));
+        Made own = issue("member", List.of("localhost"), Subject.SERVER, Subject.CLIENT);
         Bytes metrics = Bytes.utf8("a 1\nprocess_resident_memory_bytes 1.5e+06\n");
         var member = server.builder().http(exchange -> exchange.respond(200, Metadata.EMPTY, metrics));
         serve(member, own, true);

@@ -29,6 +29,10 @@ class WatcherTest {
 
     private static final long NEWEST = 9;
 
+    private static final WatchCreateRequest FROM_4 =
+            WatchCreateRequest.newBuilder().setStartRevision(4).build();
+
+    private final AtomicInteger watches = new AtomicInteger();
     private final List<Long> starts = new CopyOnWriteArrayList<>();
 
     /**
@@ -56,9 +60,7 @@ class WatcherTest {
     void aWatchResumesAfterTheLastEventSoThatNoneComesTwiceAndNoneIsMissing() throws Exception {
         List<Long> seen = new ArrayList<>();
         try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.watch(this::serve)));
-                Watcher watcher = Watcher.patient(
-                        member.client,
-                        WatchCreateRequest.newBuilder().setStartRevision(4).build())) {
+                Watcher watcher = Watcher.patient(member.client, FROM_4)) {
             while (seen.size() < 6) {
                 for (Event event : Objects.requireNonNull(watcher.next()).getEventsList()) {
                     seen.add(event.getKv().getModRevision());
@@ -78,21 +80,16 @@ class WatcherTest {
     @Test
     void aWatchWhoseTokenGrewOldGoesOnAfterALogin() throws Exception {
         AtomicInteger logins = new AtomicInteger();
-        AtomicInteger watches = new AtomicInteger();
-        try (ScriptedMember member = new ScriptedMember(
-                        List.of(ScriptedMember.login(logins), ScriptedMember.watch((call, message) -> {
-                            if (watches.incrementAndGet() == 1) {
-                                refused(
-                                        call,
-                                        "rpc error: code = Unauthenticated desc = etcdserver: invalid auth" + " token");
-                            } else {
-                                serve(call, message);
-                            }
-                        })),
-                        new Credentials("", "u", "pw"));
-                Watcher watcher = Watcher.patient(
-                        member.client,
-                        WatchCreateRequest.newBuilder().setStartRevision(4).build())) {
+        var watch = ScriptedMember.watch((call, message) -> {
+            if (watches.incrementAndGet() == 1) {
+                refused(call, "rpc error: code = Unauthenticated desc = etcdserver: invalid auth token");
+            } else {
+                serve(call, message);
+            }
+        });
+        Credentials user = new Credentials("", "u", "pw");
+        try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.login(logins), watch), user);
+                Watcher watcher = Watcher.patient(member.client, FROM_4)) {
             assertThat(Objects.requireNonNull(watcher.next()).getEventsCount()).isEqualTo(2);
         }
 
@@ -111,7 +108,6 @@ class WatcherTest {
 
     @Test
     void theImpatientEndWhereNobodyHasALeaderAndOthersWait() throws Exception {
-        AtomicInteger watches = new AtomicInteger();
         try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.watch((call, message) -> {
             if (watches.incrementAndGet() < 4) {
                 call.finish(new Status(Code.UNAVAILABLE, "etcdserver: no leader"));
@@ -119,12 +115,10 @@ class WatcherTest {
                 serve(call, message);
             }
         })))) {
-            WatchCreateRequest request =
-                    WatchCreateRequest.newBuilder().setStartRevision(4).build();
-            try (Watcher watcher = Watcher.impatient(member.client, request)) {
+            try (Watcher watcher = Watcher.impatient(member.client, FROM_4)) {
                 assertThatThrownBy(watcher::next).hasMessage("etcdserver: no leader");
             }
-            try (Watcher watcher = Watcher.patient(member.client, request)) {
+            try (Watcher watcher = Watcher.patient(member.client, FROM_4)) {
                 assertThat(watcher.next()).isNotNull();
             }
         }

@@ -9,12 +9,13 @@ import org.junit.jupiter.api.Test;
 
 /** Complete values are found wherever the input is split, and invalid JSON is reported as in Go. */
 class JsonValuesTest {
+    private static final String END = new JsonValues.End().toString();
 
     @Test
     void valuesAreFoundWhereverThePiecesAreCut() {
         String text = " {\"a\":[1,-2.5e+3,true,\"x\\u00e9\\\"}\"],\"b\":{}}{} [ ] \"s\" 12\nnull ";
-        List<String> whole = List.of(
-                "{\"a\":[1,-2.5e+3,true,\"x\\u00e9\\\"}\"],\"b\":{}}", "{}", "[ ]", "\"s\"", "12", "null", "end");
+        List<String> whole =
+                List.of("{\"a\":[1,-2.5e+3,true,\"x\\u00e9\\\"}\"],\"b\":{}}", "{}", "[ ]", "\"s\"", "12", "null", END);
 
         for (int size = 1; size <= text.length(); size++) {
             assertThat(all(text, size)).as("pieces of %d", size).isEqualTo(whole);
@@ -44,7 +45,7 @@ class JsonValuesTest {
         refused("\u0001", "invalid character '\\x01' looking for beginning of value");
         refused("[".repeat(10_001), "invalid character '[' exceeded max depth");
         assertThat(all("{} x", 1)).containsExactly("{}", "invalid character 'x' looking for beginning of value");
-        assertThat(all("01", 1)).containsExactly("0", "1", "end");
+        assertThat(all("01", 1)).containsExactly("0", "1", END);
     }
 
     private static void refused(String text, String why) {
@@ -63,38 +64,19 @@ class JsonValuesTest {
     private static List<String> all(String text, int size) {
         JsonValues values = new JsonValues(1 << 20);
         List<String> found = new ArrayList<>();
-        Bytes bytes = Bytes.utf8(text);
-        for (int at = 0; at < bytes.length() && !ends(found); at += size) {
-            values.feed(bytes.slice(at, Math.min(bytes.length(), at + size)));
-            drain(values, found);
-        }
-        values.ended();
-        if (!ends(found)) drain(values, found);
-        return found;
-    }
-
-    private static boolean ends(List<String> found) {
-        return !found.isEmpty() && found.getLast().startsWith("invalid");
-    }
-
-    private static void drain(JsonValues values, List<String> found) {
+        Bytes rest = Bytes.utf8(text);
         while (true) {
             switch (values.next()) {
                 case JsonValues.Value(Bytes json) -> found.add(json.toUtf8());
                 case JsonValues.Unfinished unused -> {
-                    return;
+                    Bytes piece = rest.slice(0, Math.min(rest.length(), size));
+                    rest = rest.slice(piece.length(), rest.length());
+                    values.feed(piece);
+                    if (piece.isEmpty()) values.ended();
                 }
-                case JsonValues.End unused -> {
-                    found.add("end");
-                    return;
-                }
-                case JsonValues.Broken(String reason) -> {
-                    found.add(reason);
-                    return;
-                }
-                case JsonValues.TooLong(int bytes) -> {
-                    found.add("too long: " + bytes);
-                    return;
+                case JsonValues.Next last -> {
+                    found.add(last instanceof JsonValues.Broken(String reason) ? reason : last.toString());
+                    return found;
                 }
             }
         }

@@ -52,15 +52,18 @@ class RecoveryTest {
 
     private static final long AHEAD_OF_THE_CLOCK = 1L << 50;
 
-    @TempDir
-    private Path temp;
+    private final Path temp;
+    private Path data;
+    private Path wal;
 
-    /** The directory of p, whose log ends with a put that is not known to be committed. */
-    private void makeSurvivor(Path data, Path wal) throws Exception {
-        makeSurvivor(data, wal, 5);
+    RecoveryTest(@TempDir Path temp) {
+        this.temp = temp;
+        data = temp.resolve("data");
+        wal = data.resolve(DataLayout.WAL);
     }
 
-    private void makeSurvivor(Path data, Path wal, long term) throws Exception {
+    /** The directory of p, whose log ends with a put that is not known to be committed. */
+    private void makeSurvivor(long term) throws Exception {
         Path empty = temp.resolve("empty.db");
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {});
         BoltBackend.open(DISK, empty, config, new SystemClock(), () -> {}).close();
@@ -81,7 +84,7 @@ class RecoveryTest {
         }
     }
 
-    private String recover(int expected, Path data, Path wal, String... more) {
+    private String recover(int expected, String... more) {
         List<String> line =
                 new ArrayList<>(List.of("recover", "--data-dir=" + data, "--wal-dir=" + wal, "--bump-revision=1000"));
         line.addAll(more.length == 0 ? List.of("--lost=q,r") : List.of(more));
@@ -94,11 +97,9 @@ class RecoveryTest {
 
     @Test
     void aSurvivorThatWasOutvotedOrWhoseLogIsDamagedIsLeftAsItIs() throws Exception {
-        Path data = temp.resolve("data");
-        Path wal = data.resolve(DataLayout.WAL);
-        makeSurvivor(data, wal);
+        makeSurvivor(5);
         Path guard = Files.writeString(data.resolve("member/guard.json"), "{\"damage\":\"outvoted\"}");
-        assertThat(recover(1, data, wal))
+        assertThat(recover(1))
                 .contains("distrusts its data (outvoted)")
                 .endsWith("run: " + DataPart.GUARD.command(data) + "\n");
 
@@ -108,16 +109,15 @@ class RecoveryTest {
             log.seek(200);
             log.writeLong(-1);
         }
-        assertThat(recover(1, data, wal)).contains("Choose another survivor or a backup");
+        assertThat(recover(1)).contains("Choose another survivor or a backup");
         assertThat(DISK.list(data)).containsExactly(DataLayout.MEMBER);
     }
 
     @ParameterizedTest
     @CsvSource({"data/member/wal, 0", "data/member/wal, 1", "data/member/wal, 2", "log, 1", "log, 2", "log, 3"})
     void aSecondRunEndsWhatTheFirstBeganAndAThirdChangesNothing(String walName, int stepsDone) throws Exception {
-        Path data = temp.resolve("data");
-        Path wal = temp.resolve(walName);
-        makeSurvivor(data, wal, AHEAD_OF_THE_CLOCK);
+        wal = temp.resolve(walName);
+        makeSurvivor(AHEAD_OF_THE_CLOCK);
         Survivor old = Survivor.read(data, wal);
         DataDirectory directory = new DataDirectory(data, wal);
         if (stepsDone >= 1)
@@ -128,8 +128,8 @@ class RecoveryTest {
             Files.move(temp.resolve("log.restore.part"), wal);
         }
 
-        assertThat(recover(0, data, wal)).contains("Recovered, at revision 1002.");
-        assertThat(recover(0, data, wal)).contains("needs no recovery");
+        assertThat(recover(0)).contains("Recovered, at revision 1002.");
+        assertThat(recover(0)).contains("needs no recovery");
 
         Survivor now = Survivor.read(data, wal);
         assertThat(now.others()).isEmpty();
@@ -155,10 +155,10 @@ class RecoveryTest {
     void theTermPassesThoseOfLostMembersAndOfAnEarlierRecoveryOfTheSameData() throws Exception {
         long reached = 5_000_000; // by the lost members, in months of elections
         for (String copy : List.of("first", "second")) {
-            Path data = temp.resolve(copy);
-            Path wal = data.resolve(DataLayout.WAL);
-            makeSurvivor(data, wal);
-            recover(0, data, wal);
+            data = temp.resolve(copy);
+            wal = data.resolve(DataLayout.WAL);
+            makeSurvivor(5);
+            recover(0);
 
             Survivor now = Survivor.read(data, wal);
             assertThat(now.term()).as("the term of the %s recovery", copy).isGreaterThan(reached);
@@ -169,16 +169,14 @@ class RecoveryTest {
 
     @Test
     void aRecoveryThatAnEarlierReleaseBeganEndsWithAHighTerm() throws Exception {
-        Path data = temp.resolve("data");
-        Path wal = data.resolve(DataLayout.WAL);
-        makeSurvivor(data, wal);
+        makeSurvivor(5);
         Survivor old = Survivor.read(data, wal);
         new Recovery(data, wal, Once.NONE).stage(old, old.self().peerUrls(), 1000);
         Path marker = data.resolve(DataLayout.RECOVERY);
         Files.writeString(marker, String.join("\n", Files.readAllLines(marker).subList(0, 2)));
         new DataDirectory(data, wal).setAside(Instant.EPOCH);
 
-        recover(0, data, wal);
+        recover(0);
 
         assertThat(Survivor.read(data, wal).term()).isGreaterThan(old.term());
     }
@@ -186,12 +184,10 @@ class RecoveryTest {
     @ParameterizedTest
     @CsvSource({"https://p:2, true", "http://p.shop:1, true", "http://drill-p:1, false"})
     void aPodKeepsTheIdsUnlessItsVolumeIsACopyFromAnotherHost(String url, boolean keeps) throws Exception {
-        Path data = temp.resolve("data");
-        Path wal = data.resolve(DataLayout.WAL);
-        makeSurvivor(data, wal);
+        makeSurvivor(5);
         Survivor old = Survivor.read(data, wal);
 
-        recover(0, data, wal, "--once=a", "--name=p", "--only-on=p", "--peer-urls=" + url);
+        recover(0, "--once=a", "--name=p", "--only-on=p", "--peer-urls=" + url);
 
         Survivor now = Survivor.read(data, wal);
         assertThat(now.self().peerUrls()).containsExactly(url);
@@ -201,18 +197,16 @@ class RecoveryTest {
 
     @Test
     void inAStatefulSetEachIdRecoversOnePodOnce() throws Exception {
-        Path data = temp.resolve("data");
-        Path wal = data.resolve(DataLayout.WAL);
         RestoreIds ids = new RestoreIds(DISK, data);
-        assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("holds no data");
-        makeSurvivor(data, wal);
-        assertThat(recover(1, data, wal, "--once=a")).contains("needs --only-on and --name");
-        assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=q")).contains("Another pod");
-        assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("at revision 1002");
+        assertThat(recover(0, "--once=a", "--name=p", "--only-on=p")).contains("holds no data");
+        makeSurvivor(5);
+        assertThat(recover(1, "--once=a")).contains("needs --only-on and --name");
+        assertThat(recover(0, "--once=a", "--name=p", "--only-on=q")).contains("Another pod");
+        assertThat(recover(0, "--once=a", "--name=p", "--only-on=p")).contains("at revision 1002");
         ids.confirm(List.of());
-        assertThat(recover(0, data, wal, "--once=b", "--name=p", "--only-on=p")).contains("at revision 2002");
-        assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("already done");
-        assertThat(recover(1, data, wal, "--once=a", "--name=p", "--only-on=q")).contains("give it a new id");
+        assertThat(recover(0, "--once=b", "--name=p", "--only-on=p")).contains("at revision 2002");
+        assertThat(recover(0, "--once=a", "--name=p", "--only-on=p")).contains("already done");
+        assertThat(recover(1, "--once=a", "--name=p", "--only-on=q")).contains("give it a new id");
         assertThat(ids.read()).filteredOn(RestoreIds::isValid).containsExactly("a", "b");
         assertThat(ids.isPending()).isTrue();
 
