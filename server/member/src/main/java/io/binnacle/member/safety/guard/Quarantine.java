@@ -87,8 +87,7 @@ final class Quarantine {
     }
 
     private List<Long> otherVoters() {
-        return member.membership().members().stream()
-                .filter(each -> !each.learner() && each.id() != member.id())
+        return member.membership().otherVoters(member.id()).stream()
                 .map(Member::id)
                 .toList();
     }

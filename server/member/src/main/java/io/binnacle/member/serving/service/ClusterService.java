@@ -12,7 +12,6 @@ import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.api.kv.ResponseHeader;
-import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.cluster.Reconfiguration;
 import io.binnacle.member.replication.cluster.Reconfiguration.Caller;
 import io.binnacle.member.replication.cluster.Reconfiguration.Result;
@@ -97,12 +96,8 @@ public final class ClusterService {
 
     private void answerList(Call call) {
         if (call.ended() || !services.requireUser(call)) return;
-        reply(
-                call,
-                MemberListResponse.newBuilder()
-                        .addAllMembers(
-                                Member.messages(services.member().membership().members()))
-                        .build());
+        List<Member> members = services.member().membership().members();
+        reply(call, MemberListResponse.newBuilder().addAllMembers(Member.messages(members)));
     }
 
     /** The caller's deadline on the member's clock. */
@@ -122,7 +117,7 @@ public final class ClusterService {
                 call.loop().execute(() -> {
                     switch (result) {
                         case Result.Changed(List<Member> members) ->
-                            reply(call, response.apply(Member.messages(members)).build());
+                            reply(call, response.apply(Member.messages(members)));
                         case Result.Refused(Refusal why) -> Services.refuse(call, why);
                     }
                 });
@@ -136,9 +131,9 @@ public final class ClusterService {
     }
 
     /** This service's responses carry no revision. */
-    private void reply(Call call, Message response) {
+    private void reply(Call call, Message.Builder response) {
         ResponseHeader full = services.header(0);
         ResponseHeader header = new ResponseHeader(full.clusterId(), full.memberId(), 0, full.raftTerm());
-        call.reply(Services.headed(header, Bytes.of(response.toByteArray())));
+        call.reply(Services.headed(header, Services.encode(response)));
     }
 }

@@ -4,7 +4,7 @@ import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
-import io.binnacle.base.Bytes;
+import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.commands.Outcome;
@@ -43,10 +43,8 @@ final class DowngradeCalls {
             return;
         }
         services.afterBarrier(call, () -> {
-            Refusal refusal = judge(services.member().membership(), target);
-            if (refusal != null) {
-                Services.refuse(call, refusal);
-            } else if (request.getAction() == DowngradeRequest.DowngradeAction.ENABLE) {
+            if (Services.refused(call, judge(services.member().membership(), target))) return;
+            if (request.getAction() == DowngradeRequest.DowngradeAction.ENABLE) {
                 enable(call, target);
             } else {
                 answer(call);
@@ -62,19 +60,15 @@ final class DowngradeCalls {
     }
 
     private void enable(Call call, SemVer target) {
-        DowngradeInfoSetRequest set = DowngradeInfoSetRequest.newBuilder()
+        var set = DowngradeInfoSetRequest.newBuilder()
                 .setEnabled(true)
-                .setVer(target.minorOnly().toString())
-                .build();
-        propose(
-                call,
-                set,
-                outcome -> call.loop().execute(() -> {
-                    switch (outcome) {
-                        case Outcome.Done unused -> answer(call);
-                        case Outcome.Refused(Refusal why) -> Services.refuse(call, why);
-                    }
-                }));
+                .setVer(target.minorOnly().toString());
+        propose(call, set, outcome -> {
+            switch (outcome) {
+                case Outcome.Done unused -> answer(call);
+                case Outcome.Refused(Refusal why) -> Services.refuse(call, why);
+            }
+        });
     }
 
     /** As in etcd, reports success whatever goes wrong, even if there is nothing to cancel. */
@@ -83,23 +77,20 @@ final class DowngradeCalls {
             answer(call);
             return;
         }
-        propose(
-                call,
-                DowngradeInfoSetRequest.newBuilder().setEnabled(false).build(),
-                outcome -> call.loop().execute(() -> answer(call)));
+        propose(call, DowngradeInfoSetRequest.newBuilder().setEnabled(false), outcome -> answer(call));
     }
 
-    private void propose(Call call, DowngradeInfoSetRequest set, Consumer<Outcome> then) {
+    /** Passes the outcome on, on the call's event loop. */
+    private void propose(Call call, DowngradeInfoSetRequest.Builder set, Consumer<Outcome> then) {
         Identity who = services.identify(call);
         if (who == null) return;
-        services.member().proposals().propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(set.toByteArray()), who, then::accept);
+        Completion onLoop = outcome -> call.loop().execute(() -> then.accept(outcome));
+        services.member().proposals().propose(Kind.DOWNGRADE_INFO_SET, Services.encode(set), who, onLoop);
     }
 
     private void answer(Call call) {
         SemVer version = services.member().membership().clusterVersion();
-        DowngradeResponse response = DowngradeResponse.newBuilder()
-                .setVersion(version == null ? "" : version.majorMinor())
-                .build();
-        services.reply(call, 0, Bytes.of(response.toByteArray()));
+        String text = version == null ? "" : version.majorMinor();
+        services.reply(call, 0, Services.encode(DowngradeResponse.newBuilder().setVersion(text)));
     }
 }

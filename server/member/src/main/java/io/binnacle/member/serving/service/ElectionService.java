@@ -12,7 +12,6 @@ import io.binnacle.api.v3electionpb.ProclaimRequest;
 import io.binnacle.api.v3electionpb.ProclaimResponse;
 import io.binnacle.api.v3electionpb.ResignRequest;
 import io.binnacle.api.v3electionpb.ResignResponse;
-import io.binnacle.base.Bytes;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
@@ -84,11 +83,8 @@ public final class ElectionService {
                 call.finish(RefusalStatus.ELECTION_NO_LEADER);
                 return;
             }
-            LeaderResponse response = LeaderResponse.newBuilder()
-                    .setHeader(found.getHeader())
-                    .setKv(found.getKvs(0))
-                    .build();
-            call.reply(Bytes.of(response.toByteArray()));
+            call.reply(Services.encode(
+                    LeaderResponse.newBuilder().setHeader(found.getHeader()).setKv(found.getKvs(0))));
         });
     }
 

@@ -129,11 +129,7 @@ public final class KvService {
         if (who == null) return;
         Published now = services.member().database().hold();
         try {
-            Refusal denied = now.auth().mayRead(who, request.key(), request.rangeEnd());
-            if (denied != null) {
-                Services.refuse(call, denied);
-                return;
-            }
+            if (Services.refused(call, now.auth().mayRead(who, request.key(), request.rangeEnd()))) return;
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readRange(call, request, true))) return;
             long began = call.loop().nanoTime();
             long keys = KvExecutor.keysToVisit(now.kv(), request);
@@ -231,10 +227,7 @@ public final class KvService {
                     new Permissions(now.auth(), services.member().published().leases()).txn(who, request);
             // even if it touches no key
             if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
-            if (denied != null) {
-                Services.refuse(call, denied);
-                return;
-            }
+            if (Services.refused(call, denied)) return;
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readTxn(call, request, true))) return;
             ReadReply reply = new ReadReply(services, call, () -> readTxn(call, request, false), () -> {});
             if (longReads.onLoop(now.kv(), KvExecutor.keysToVisit(now.kv(), request))) {
@@ -254,9 +247,7 @@ public final class KvService {
     }
 
     private static boolean refused(Call call, @Nullable KvRefusal why) {
-        if (why == null) return false;
-        Services.refuse(call, KvRefusals.of(why));
-        return true;
+        return why != null && Services.refused(call, KvRefusals.of(why));
     }
 
     /** Proposes the request's original bytes, or a re-encoding if some member would decode them differently. */

@@ -99,10 +99,7 @@ public final class LeaseService {
                 }
                 Refusal hidden =
                         new Permissions(now, services.member().published().leases()).leaseKeysVisible(who, keys);
-                if (hidden != null) {
-                    Services.refuse(call, hidden);
-                    return;
-                }
+                if (Services.refused(call, hidden)) return;
                 response.setTTL(ttl).setGrantedTTL(granted);
                 for (Bytes key : keys) response.addKeys(ByteString.copyFrom(key.asByteBuffer()));
             }
@@ -128,10 +125,7 @@ public final class LeaseService {
                 services.member().published().leases());
         for (Lease lease : services.member().published().leases().all()) {
             all.add(new Listed(lease.id(), lease.expiryNanos()));
-            Refusal hidden = permissions.leaseKeysVisible(who, lease.keys());
-            if (hidden == null) continue;
-            Services.refuse(call, hidden);
-            return;
+            if (Services.refused(call, permissions.leaseKeysVisible(who, lease.keys()))) return;
         }
         all.sort(Comparator.comparingLong(Listed::expiryNanos).thenComparingLong(Listed::id));
         ProtoWriter response = new ProtoWriter(all.size() * LISTED_BYTES_MAX);

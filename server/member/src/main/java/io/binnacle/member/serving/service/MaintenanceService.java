@@ -17,7 +17,6 @@ import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.wire.ProtoWriter;
-import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.backend.DefragmentJob;
 import io.binnacle.backend.StoreHash;
@@ -45,6 +44,7 @@ import io.binnacle.rpc.RpcMethod;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,34 +79,19 @@ public final class MaintenanceService {
     }
 
     public List<RpcMethod> methods() {
+        Predicate<Bytes> onLearners = any -> true;
+        // Unlike other learners, a standby gives its hash, so that an operator can compare it with the voters.
+        Predicate<Bytes> onStandby = any -> services.member().isStandby();
         return List.of(
                 services.method(NAME, "Alarm", AlarmRequest.getDefaultInstance(), this::alarm),
-                statusMethod(),
+                services.method(NAME, "Status", StatusRequest.getDefaultInstance(), onLearners, this::status),
                 services.method(NAME, "Defragment", DefragmentRequest.getDefaultInstance(), this::defragment),
                 services.method(NAME, "Hash", HashRequest.getDefaultInstance(), this::hash),
-                hashKvMethod(),
+                services.method(NAME, "HashKV", HashKVRequest.getDefaultInstance(), onStandby, this::hashKv),
                 services.method(NAME, "MoveLeader", MoveLeaderRequest.getDefaultInstance(), this::moveLeader),
                 services.method(NAME, "Downgrade", DowngradeRequest.getDefaultInstance(), downgrades::handle),
                 new RpcMethod(
                         NAME, "Snapshot", CallKind.SERVER_STREAM, call -> new SnapshotCall(services, call, offload)));
-    }
-
-    /** Learners serve this method too. */
-    private RpcMethod statusMethod() {
-        StrictWalk walk = StrictWalk.of(StatusRequest.class);
-        Services.Unary status = Services.parsing(StatusRequest.getDefaultInstance(), this::status);
-        return new RpcMethod(NAME, "Status", CallKind.UNARY, call -> services.unary(call, walk, any -> true, status));
-    }
-
-    /** Unlike other learners, a standby serves this method, so that an operator can compare it with the voters. */
-    private RpcMethod hashKvMethod() {
-        StrictWalk walk = StrictWalk.of(HashKVRequest.class);
-        Services.Unary hash = Services.parsing(HashKVRequest.getDefaultInstance(), this::hashKv);
-        return new RpcMethod(
-                NAME,
-                "HashKV",
-                CallKind.UNARY,
-                call -> services.unary(call, walk, any -> services.member().isStandby(), hash));
     }
 
     private void alarm(Call call, AlarmRequest request) {

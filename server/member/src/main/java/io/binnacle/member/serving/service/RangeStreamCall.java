@@ -9,9 +9,9 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.serving.admission.RefusalStatus;
+import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.KvRefusals;
-import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.RangeStream;
 import io.binnacle.mvcc.RequestCheck;
@@ -85,10 +85,8 @@ final class RangeStreamCall implements CallReceiver {
     private boolean permitted(Range request) {
         Identity who = services.identify(call);
         if (who == null) return false;
-        Refusal denied = services.member().published().auth().mayRead(who, request.key(), request.rangeEnd());
-        if (denied == null) return true;
-        Services.refuse(call, denied);
-        return false;
+        AuthView auth = services.member().published().auth();
+        return !Services.refused(call, auth.mayRead(who, request.key(), request.rangeEnd()));
     }
 
     @Override

@@ -23,7 +23,6 @@ import io.binnacle.member.serving.admission.WaitingRequests;
 import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Member;
-import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.state.health.MemberState;
@@ -67,10 +66,6 @@ public final class Services {
     private final ClientRequests clients = new ClientRequests();
     /** The larger responses to writes, until their event loops take them. Any one response fits. */
     private final Allowance queuedBytes = new Allowance(HeapShares.PROCESS.responseBytes());
-    /** The cached result of {@link #isLearner}, valid until the membership changes. */
-    private volatile LearnerCheck lastCheck;
-
-    private record LearnerCheck(Membership.@Nullable State state, boolean learner) {}
 
     /** Takes the member, how to identify callers, and the limits. Calls over {@code slowNanos} are logged. */
     public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps, long slowNanos) {
@@ -97,7 +92,6 @@ public final class Services {
         this.identities = identities;
         this.maxRequestBytes = maxRequestBytes;
         this.maxTxnOps = maxTxnOps;
-        this.lastCheck = new LearnerCheck(null, false);
         this.anonymous = new AnonymousCalls(member, maxRequestBytes, this::afterBarrier);
         this.space = new SpaceGuard(member);
         this.memory = new IndexMemory(member, space, indexBytes);
@@ -174,9 +168,15 @@ public final class Services {
 
     /** A unary method that learners do not serve. Its handler gets the request validated and parsed. */
     <T extends Message> RpcMethod method(String service, String name, T prototype, BiConsumer<UnaryCall, T> handler) {
+        return method(service, name, prototype, message -> false, handler);
+    }
+
+    /** The same for a method that learners serve if the message matches the predicate. */
+    <T extends Message> RpcMethod method(
+            String service, String name, T prototype, Predicate<Bytes> onLearner, BiConsumer<UnaryCall, T> handler) {
         StrictWalk walk = StrictWalk.of(prototype.getClass());
         Unary parsed = parsing(prototype, handler);
-        return new RpcMethod(service, name, CallKind.UNARY, call -> unary(call, walk, parsed));
+        return new RpcMethod(service, name, CallKind.UNARY, call -> unary(call, walk, onLearner, parsed));
     }
 
     /** Parses each request for the handler, and rejects the call if that fails. */
@@ -194,13 +194,8 @@ public final class Services {
 
     /** Whether this member is a learner, which serves only a few kinds of request. */
     boolean isLearner() {
-        LearnerCheck now = lastCheck;
-        Membership.State state = member.membership();
-        if (state.equals(now.state())) return now.learner();
-        Member self = state.member(member.id());
-        boolean learner = self != null && self.learner();
-        lastCheck = new LearnerCheck(state, learner);
-        return learner;
+        Member self = member.membership().member(member.id());
+        return self != null && self.learner();
     }
 
     /** Records a range read executed by the store. */
@@ -280,6 +275,12 @@ public final class Services {
         call.finish(RefusalStatus.of(why));
     }
 
+    /** Rejects the call if a check has given a reason to, and returns whether it did. */
+    static boolean refused(Call call, @Nullable Refusal why) {
+        if (why != null) refuse(call, why);
+        return why != null;
+    }
+
     /** Identifies the caller. If the token is invalid, rejects the call and returns null. */
     @Nullable
     Identity identify(Call call) {
@@ -307,11 +308,7 @@ public final class Services {
     /** Rejects the call unless the caller has admin permission. */
     boolean administers(Call call) {
         Identity who = identify(call);
-        if (who == null) return false;
-        Refusal refusal = member.published().auth().mayAdminister(who);
-        if (refusal == null) return true;
-        refuse(call, refusal);
-        return false;
+        return who != null && !refused(call, member.published().auth().mayAdminister(who));
     }
 
     /** Rejects the call if authentication is enabled and the caller is anonymous. */

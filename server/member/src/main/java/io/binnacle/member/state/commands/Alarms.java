@@ -90,7 +90,7 @@ public final class Alarms {
     public static Alarms restore(Backend backend, MemberCounts counts) {
         Alarms alarms = new Alarms(backend, counts);
         for (Bytes key : Records.all(backend, Bucket.ALARM).keySet()) {
-            AlarmMember member = Stored.parse("alarm", key, key, AlarmMember.parser());
+            AlarmMember member = Records.parse("alarm", key, key, AlarmMember.parser());
             alarms.raised.put(idOf(member), member);
         }
         alarms.publish();

@@ -60,13 +60,14 @@ public final class AuthStore {
         NavigableMap<String, User> users = new TreeMap<>();
         Records.all(backend, Bucket.AUTH_USERS)
                 .forEach((key, value) ->
-                        users.put(RawText.of(key), Stored.parse("authUsers", key, value, User.parser())));
+                        users.put(RawText.of(key), Records.parse("authUsers", key, value, User.parser())));
         NavigableMap<String, Role> roles = new TreeMap<>();
         Records.all(backend, Bucket.AUTH_ROLES)
                 .forEach((key, value) ->
-                        roles.put(RawText.of(key), Stored.parse("authRoles", key, value, Role.parser())));
+                        roles.put(RawText.of(key), Records.parse("authRoles", key, value, Role.parser())));
         if (revision != null && revision.length() != Long.BYTES) {
-            throw Stored.damaged("auth", REVISION_KEY, new IOException(revision.length() + " bytes instead of 8"));
+            throw new Records.CorruptRecord(
+                    "auth", REVISION_KEY, new IOException(revision.length() + " bytes instead of 8"));
         }
         long at = revision == null ? 0 : revision.longAt(0);
         SimpleTokens tokens = new SimpleTokens(tokenTtlNanos, HeapShares.PROCESS.tokenBytes());
@@ -138,12 +139,8 @@ public final class AuthStore {
         if (view.users().containsKey(request.getName())) return Refusal.USER_EXISTS;
         if (!isStorable(request.getName())) return Refusal.REQUEST_TOO_LARGE;
         UserAddOptions options = request.getOptions();
-        ByteString password = ByteString.EMPTY;
-        if (!options.getNoPassword()) {
-            ByteString decoded = hashOf(request.getHashedPassword());
-            if (decoded == null) return Refusal.NO_PASSWORD_USER;
-            password = decoded;
-        }
+        ByteString password = options.getNoPassword() ? ByteString.EMPTY : hashOf(request.getHashedPassword());
+        if (password == null) return Refusal.NO_PASSWORD_USER;
         putUser(User.newBuilder()
                 .setName(stored(request.getName()))
                 .setPassword(password)
@@ -167,12 +164,9 @@ public final class AuthStore {
     Refusal changePassword(AuthUserChangePasswordRequest request) {
         User user = view.users().get(request.getName());
         if (user == null) return Refusal.USER_NOT_FOUND;
-        ByteString password = ByteString.EMPTY;
-        if (!user.getOptions().getNoPassword()) {
-            ByteString decoded = hashOf(request.getHashedPassword());
-            if (decoded == null) return Refusal.NO_PASSWORD_USER;
-            password = decoded;
-        }
+        ByteString password =
+                user.getOptions().getNoPassword() ? ByteString.EMPTY : hashOf(request.getHashedPassword());
+        if (password == null) return Refusal.NO_PASSWORD_USER;
         putUser(user.toBuilder().setPassword(password).build());
         return null;
     }

@@ -98,7 +98,7 @@ public final class Leases implements LeaseBook {
         Leases leases = new Leases(backend, ttlSecondsMin, counts);
         Records.each(backend, Bucket.LEASE, (key, value) -> {
             io.binnacle.api.leasepb.Lease stored =
-                    Stored.parse("lease", key, value, io.binnacle.api.leasepb.Lease.parser());
+                    Records.parse("lease", key, value, io.binnacle.api.leasepb.Lease.parser());
             long ttl = Math.max(stored.getTTL(), ttlSecondsMin);
             leases.add(new Lease(stored.getID(), ttl, stored.getRemainingTTL(), backend.appliedIndex()));
         });

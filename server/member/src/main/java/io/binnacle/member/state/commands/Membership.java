@@ -43,8 +43,8 @@ public final class Membership {
 
         /** The member with the given id, or null. */
         public @Nullable Member member(long id) {
-            for (Member member : members) {
-                if (member.id() == id) return member;
+            for (int at = 0; at < members.size(); at++) { // no iterator, since every request comes here
+                if (members.get(at).id() == id) return members.get(at);
             }
             return null;
         }
@@ -56,6 +56,16 @@ public final class Membership {
 
         public int voters() {
             return (int) members.stream().filter(member -> !member.learner()).count();
+        }
+
+        /** All members but this one. */
+        public List<Member> others(long id) {
+            return members.stream().filter(member -> member.id() != id).toList();
+        }
+
+        /** All voters but this one. */
+        public List<Member> otherVoters(long id) {
+            return others(id).stream().filter(member -> !member.learner()).toList();
         }
 
         /** Whether this member votes and no other does. */
@@ -100,7 +110,7 @@ public final class Membership {
         try {
             return reading.of(record);
         } catch (IOException malformed) {
-            throw Stored.damaged(bucket, key, malformed);
+            throw new Records.CorruptRecord(bucket, key, malformed);
         }
     }
 

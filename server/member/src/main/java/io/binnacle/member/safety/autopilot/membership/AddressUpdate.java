@@ -71,7 +71,8 @@ public final class AddressUpdate extends Duty {
 
     @Override
     protected void round() {
-        List<Member> voters = voters();
+        // Only another member can tell at which address this one is found.
+        List<Member> voters = member.membership().otherVoters(member.id());
         if (voters.isEmpty() && member.setup().cluster().pod() != null) {
             updateAlone();
         } else if (!voters.isEmpty() && !MembershipRules.isSame(from, advertised) && from.equals(listed())) {
@@ -96,13 +97,6 @@ public final class AddressUpdate extends Duty {
     private List<String> listed() {
         Member self = member.membership().member(member.id());
         return self == null ? advertised : self.peerUrls();
-    }
-
-    /** Only another member can tell at which address this one is found. */
-    private List<Member> voters() {
-        return member.membership().members().stream()
-                .filter(each -> !each.learner() && each.id() != member.id())
-                .toList();
     }
 
     private void ask(Member voter) {

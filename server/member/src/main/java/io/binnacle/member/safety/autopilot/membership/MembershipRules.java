@@ -182,9 +182,7 @@ record MembershipRules(
                         .thenComparingInt(each -> -ordinalAt(each.peerUrls()).orElseThrow()))
                 .orElse(null);
         if (next == null) return null;
-        List<Member> rest = cluster.members().stream()
-                .filter(each -> !each.learner() && each.id() != next.id())
-                .toList();
+        List<Member> rest = cluster.otherVoters(next.id());
         if (2 * rest.stream().filter(votes).count() <= rest.size()) return null;
         return new Change(Action.SCALE_DOWN, next, text(next) + " leaves, as replicas is " + known.replicas());
     }

@@ -58,9 +58,7 @@ final class Fetches {
     }
 
     private List<Member> donors() {
-        return member.membership().members().stream()
-                .filter(each -> each.id() != member.id() && !each.learner())
-                .toList();
+        return member.membership().otherVoters(member.id());
     }
 
     /** The outcome arrives through the inbox of this duty. */

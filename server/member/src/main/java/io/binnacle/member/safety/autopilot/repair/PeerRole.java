@@ -27,8 +27,8 @@ enum PeerRole {
      * exist, which costs nothing: etcd answers 404, and a willing donor 410.
      */
     static void ask(LocalMember member, PeerCalls calls, Consumer<Map<Long, PeerRole>> then) {
-        List<Member> peers = member.membership().members().stream()
-                .filter(each -> each.id() != member.id() && !each.peerUrls().isEmpty())
+        List<Member> peers = member.membership().others(member.id()).stream()
+                .filter(each -> !each.peerUrls().isEmpty())
                 .toList();
         Map<Long, PeerRole> roles = new ConcurrentHashMap<>();
         Countdown gathering = new Countdown(peers.size(), () -> then.accept(roles));
