@@ -19,8 +19,6 @@ import io.binnacle.mvcc.index.KeyRevision;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,7 +74,7 @@ public final class IndexMemory {
     private static boolean anyKeepsValue(List<Op> branch) {
         for (int at = 0; at < branch.size(); at++) {
             Op op = branch.get(at);
-            if (op instanceof Txn ? flatten(op).stream().anyMatch(IndexMemory::keepsValue) : keepsValue(op))
+            if (op instanceof Txn ? SpaceGuard.flatten(op).stream().anyMatch(IndexMemory::keepsValue) : keepsValue(op))
                 return true;
         }
         return false;
@@ -84,19 +82,6 @@ public final class IndexMemory {
 
     private static boolean keepsValue(Op op) {
         return op instanceof Put put && put.ignoreValue();
-    }
-
-    /** A write and the operations of all its branches, since nobody knows yet which will run. */
-    private static List<Op> flatten(Op write) {
-        if (!(write instanceof Txn)) return List.of(write);
-        List<Op> all = new ArrayList<>();
-        all.add(write);
-        for (int at = 0; at < all.size(); at++) {
-            if (!(all.get(at) instanceof Txn txn)) continue;
-            all.addAll(txn.success());
-            all.addAll(txn.failure());
-        }
-        return Collections.unmodifiableList(all);
     }
 
     /**
@@ -109,7 +94,7 @@ public final class IndexMemory {
         MemoryUse use = use();
         long wanted = 0;
         long copied = 0;
-        for (Op op : flatten(write)) {
+        for (Op op : SpaceGuard.flatten(write)) {
             if (op instanceof DeleteRange delete) {
                 KeyRange range = KeyRange.of(delete.key(), delete.rangeEnd());
                 wanted += index.countLive(range) * MemoryUse.DELETION_BYTES;

@@ -8,8 +8,8 @@ import io.binnacle.base.text.HumanBytes;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.mvcc.index.KeyRevision;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +80,7 @@ public final class SpaceGuard {
     /** The prefix for which a write is refused, empty for all keys. If null, the write counts against the limits. */
     public @Nullable String refusal(Op write) {
         Bytes prefix = runaway(write);
-        if (prefix == null && !limits.isEmpty()) prefix = exceeded(puts(write));
+        if (prefix == null && !limits.isEmpty()) prefix = exceeded(flatten(write));
         return prefix == null ? null : KeyLayout.name(prefix);
     }
 
@@ -92,7 +92,8 @@ public final class SpaceGuard {
         List<Bytes> prefixes = refused;
         if (prefixes.isEmpty()) return null;
         boolean critical = member.database().backend().usedBytes() >= marks.critical();
-        for (Put put : puts(write)) {
+        for (Op op : flatten(write)) {
+            if (!(op instanceof Put put)) continue;
             boolean vital = keys.isVital(put.key());
             for (Bytes prefix : prefixes) {
                 if (!put.key().startsWith(prefix) || (vital && prefix.isEmpty())) continue;
@@ -102,12 +103,12 @@ public final class SpaceGuard {
         return null;
     }
 
-    private @Nullable Bytes exceeded(List<Put> puts) {
+    private @Nullable Bytes exceeded(List<Op> ops) {
         long[] growths = new long[limits.size()];
         for (int at = 0; at < growths.length; at++) {
             Limit limit = limits.get(at);
-            for (Put put : puts) {
-                if (put.key().startsWith(limit.prefix)) growths[at] += growth(put);
+            for (Op op : ops) {
+                if (op instanceof Put put && put.key().startsWith(limit.prefix)) growths[at] += growth(put);
             }
             if (growths[at] > 0 && growths[at] > limit.bytesMax - limit.bytes.get()) return reach(limit);
         }
@@ -135,20 +136,17 @@ public final class SpaceGuard {
         return bytes - old.length() > SLACK_BYTES ? bytes - old.length() : 0;
     }
 
-    /** The puts of all branches, since nobody knows yet which will run. */
-    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it, and a copy would cost each write
-    private static List<Put> puts(Op write) {
-        if (write instanceof Put put) return List.of(put);
-        List<Put> puts = new ArrayList<>();
-        ArrayDeque<Op> open = new ArrayDeque<>(List.of(write));
-        for (Op op = open.poll(); op != null; op = open.poll()) {
-            if (op instanceof Put put) puts.add(put);
-            if (op instanceof Txn txn) {
-                open.addAll(txn.success());
-                open.addAll(txn.failure());
-            }
+    /** A write and the operations of all its branches, since nobody knows yet which will run. */
+    public static List<Op> flatten(Op write) {
+        if (!(write instanceof Txn)) return List.of(write);
+        List<Op> all = new ArrayList<>();
+        all.add(write);
+        for (int at = 0; at < all.size(); at++) {
+            if (!(all.get(at) instanceof Txn txn)) continue;
+            all.addAll(txn.success());
+            all.addAll(txn.failure());
         }
-        return puts;
+        return Collections.unmodifiableList(all);
     }
 
     /** What the last survey has learned about the keys. */
