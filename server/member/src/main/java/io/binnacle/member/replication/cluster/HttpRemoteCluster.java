@@ -1,7 +1,6 @@
 package io.binnacle.member.replication.cluster;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.json.Json;
 import io.binnacle.base.url.ResolvedUrls;
 import io.binnacle.member.replication.transport.RemoteCluster;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
@@ -105,9 +104,7 @@ public final class HttpRemoteCluster implements RemoteCluster {
         Bytes body = ask(peerUrls, "/version");
         if (body == null) return null;
         try {
-            Json answer = Json.parse(body);
-            return new Versions(
-                    answer.get("etcdserver").text(), answer.get("etcdcluster").text());
+            return Versions.parse(body);
         } catch (IOException malformed) {
             warn("failed to unmarshal response", peerUrls, malformed.getMessage());
             return null;

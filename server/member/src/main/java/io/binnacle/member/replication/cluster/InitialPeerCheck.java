@@ -2,6 +2,7 @@ package io.binnacle.member.replication.cluster;
 
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.startup.StartError;
+import io.binnacle.member.replication.transport.RemoteCluster.Versions;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.SemVer;
 import java.util.List;
@@ -84,14 +85,12 @@ public final class InitialPeerCheck {
     }
 
     private static Map<Long, SemVer> versions(LocalMember member, OtherMembers others) throws InterruptedException {
-        List<Member> peers = member.membership().members().stream()
-                .filter(each -> each.id() != member.id())
-                .toList();
+        List<Member> peers = member.membership().others(member.id());
         Map<Long, SemVer> versions = new ConcurrentSkipListMap<>();
         CountDownLatch answered = new CountDownLatch(peers.size());
         for (Member peer : peers) {
             others.versions(peer, ANSWER_NANOS_MAX, reply -> {
-                if (reply instanceof Reply.Got(OtherMembers.Versions(String server, String unused))) {
+                if (reply instanceof Reply.Got(Versions(String server, String unused))) {
                     SemVer version = SemVer.parse(server);
                     if (version != null) versions.put(peer.id(), version);
                 }

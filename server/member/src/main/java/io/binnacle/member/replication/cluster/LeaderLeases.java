@@ -75,7 +75,7 @@ public final class LeaderLeases {
     }
 
     private <T> void caughtUp(Loop loop, Runnable next, Consumer<Reply<T>> then) {
-        ApplyWait.await(
+        LoopWait.untilApplied(
                 member.applying(), loop, next, () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED)));
     }
 
@@ -92,7 +92,7 @@ public final class LeaderLeases {
                         why -> then.accept(new Reply.Refused<>(why)));
             // wait for revocation, or for a new leader that may have renewed it
             case Leases.Renewal.Expired(Lease lease) ->
-                RevocationWait.await(
+                LoopWait.untilRevoked(
                         lease,
                         loop,
                         member.setup().timing().requestTimeoutNanos(),

@@ -18,7 +18,6 @@ import io.binnacle.member.state.commands.Lease;
 import io.binnacle.member.state.commands.Leases;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.HttpExchange;
-import io.binnacle.rpc.Metadata;
 import java.util.function.Consumer;
 
 /**
@@ -64,12 +63,7 @@ final class LeaseHttp {
         if (exchange.ended()) return;
         switch (LeaderLeases.renewHere(member, id)) {
             case Leases.Renewal.Renewed(long ttl) ->
-                respond(
-                        exchange,
-                        LeaseKeepAliveResponse.newBuilder()
-                                .setID(id)
-                                .setTTL(ttl)
-                                .build());
+                respond(exchange, LeaseKeepAliveResponse.newBuilder().setID(id).setTTL(ttl));
             case Leases.Renewal.Unknown() -> PeerHttp.error(exchange, 404, NOT_FOUND);
             case Leases.Renewal.Checkpointed() ->
                 LeaderLeases.forgetCheckpoint(
@@ -82,7 +76,7 @@ final class LeaseHttp {
 
     /** An expired lease counts as gone only once it is revoked. If that takes too long, the caller must retry. */
     private void whenRevoked(HttpExchange exchange, Lease lease) {
-        RevocationWait.await(
+        LoopWait.untilRevoked(
                 lease,
                 exchange.loop(),
                 member.setup().timing().requestTimeoutNanos(),
@@ -114,11 +108,7 @@ final class LeaseHttp {
                         .setTTL(times.ttlSeconds())
                         .setGrantedTTL(times.grantedSeconds());
                 for (Bytes key : times.keys()) response.addKeys(ByteString.copyFrom(key.asByteBuffer()));
-                respond(
-                        exchange,
-                        LeaseInternalResponse.newBuilder()
-                                .setLeaseTimeToLiveResponse(response)
-                                .build());
+                respond(exchange, LeaseInternalResponse.newBuilder().setLeaseTimeToLiveResponse(response));
             }
             case Reply.Refused(Refusal why)
             when why == Refusal.LEASE_NOT_FOUND -> PeerHttp.error(exchange, 404, NOT_FOUND);
@@ -149,15 +139,15 @@ final class LeaseHttp {
     }
 
     private void caughtUp(HttpExchange exchange, Runnable then) {
-        ApplyWait.await(
+        LoopWait.untilApplied(
                 member.applying(),
                 exchange.loop(),
                 then,
                 () -> PeerHttp.error(exchange, 408, "waiting for node to catch up its applied index has timed out"));
     }
 
-    private static void respond(HttpExchange exchange, MessageLite message) {
-        exchange.respond(200, Metadata.of("Content-Type", "application/protobuf"), Bytes.of(message.toByteArray()));
+    private static void respond(HttpExchange exchange, MessageLite.Builder message) {
+        exchange.respond(200, OtherMembers.PROTOBUF, Bytes.of(message.build().toByteArray()));
     }
 
     /** Makes the caller retry. */

@@ -11,6 +11,7 @@ import io.binnacle.api.leasepb.LeaseInternalRequest;
 import io.binnacle.api.leasepb.LeaseInternalResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
+import io.binnacle.member.replication.transport.RemoteCluster.Versions;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.replication.transport.http.PeerAnswer.Answered;
 import io.binnacle.member.state.commands.Member;
@@ -29,15 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OtherMembers {
 
-    private static final Metadata PROTOBUF = Metadata.of("Content-Type", "application/protobuf");
-
-    /**
-     * The versions a member reports.
-     *
-     * @param server its binary's version
-     * @param cluster its view of the cluster version, or {@code not_decided} if there is none yet
-     */
-    public record Versions(String server, String cluster) {}
+    static final Metadata PROTOBUF = Metadata.of("Content-Type", "application/protobuf");
 
     /**
      * The leader's view of a lease.
@@ -97,11 +90,7 @@ public final class OtherMembers {
     }
 
     public void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then) {
-        Reading<Versions> reading = answer -> {
-            Json json = Json.parse(answer.body());
-            return new Reply.Got<>(new Versions(
-                    json.get("etcdserver").text(), json.get("etcdcluster").text()));
-        };
+        Reading<Versions> reading = answer -> new Reply.Got<>(Versions.parse(answer.body()));
         ask(of, "GET", "/version", Metadata.EMPTY, Bytes.EMPTY, timeoutNanos, reading, then);
     }
 

@@ -29,6 +29,11 @@ public final class PeerHttp {
     /** The headers of a member that asks for a member list, and knows that a standby's may be old. */
     public static final Metadata ANY_LIST = Metadata.of(READS_MARK, "true");
 
+    /** The header of a body in JSON. */
+    public static final Metadata JSON = Metadata.of("Content-Type", "application/json");
+
+    private static final Metadata ERROR =
+            Metadata.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff");
     private static final String PROMOTE = "/members/promote/";
     /** A peer's request carries no deadline. This one is only a bound, far above the time that a promotion takes. */
     private static final long PROMOTION_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -57,8 +62,7 @@ public final class PeerHttp {
 
     /** Routes these endpoints and passes all other requests to {@code otherwise}. */
     public HttpHandler routes(HttpHandler otherwise) {
-        HttpHandler version =
-                exchange -> exchange.respond(200, Metadata.of("Content-Type", "application/json"), versions(member));
+        HttpHandler version = exchange -> exchange.respond(200, JSON, versions(member));
         return HttpRoutes.builder(otherwise)
                 .exact("/version", PeerGuard.unlessForeign(member, allow("GET", version)))
                 .exact("/members", allow("GET", this::members))
@@ -85,11 +89,9 @@ public final class PeerHttp {
         return exchange -> {
             if (exchange.method().equals(method)) {
                 handler.handle(exchange);
-                return;
+            } else {
+                exchange.respond(405, Metadata.of("Allow", method).and(ERROR), Bytes.utf8("Method Not Allowed\n"));
             }
-            Metadata headers = Metadata.of(
-                    "Allow", method, "Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff");
-            exchange.respond(405, headers, Bytes.utf8("Method Not Allowed\n"));
         };
     }
 
@@ -100,9 +102,9 @@ public final class PeerHttp {
     private void members(HttpExchange exchange) {
         Bytes list = list(member.membership().members());
         if (!member.isStandby()) {
-            exchange.respond(200, ofCluster("Content-Type", "application/json"), list);
+            exchange.respond(200, ofCluster(JSON), list);
         } else if (takesAnyList(exchange.headers())) {
-            exchange.respond(200, ofCluster("Content-Type", "application/json", STANDBY, "true"), list);
+            exchange.respond(200, ofCluster(JSON.and(Metadata.of(STANDBY, "true"))), list);
         } else {
             errorOfCluster(exchange, 503, "a standby's member list may be out of date; ask a voter");
         }
@@ -117,25 +119,17 @@ public final class PeerHttp {
         return Bytes.utf8(JsonObject.array(members.stream().map(Member::json).toList()) + "\n");
     }
 
-    private Metadata ofCluster(String... more) {
-        Metadata.Builder headers = Metadata.builder();
-        for (int at = 0; at < more.length; at += 2) headers.add(more[at], more[at + 1]);
-        return headers.add("X-Etcd-Cluster-Id", Member.hex(member.clusterId())).build();
+    private Metadata ofCluster(Metadata headers) {
+        return headers.and(Metadata.of("X-Etcd-Cluster-Id", Member.hex(member.clusterId())));
     }
 
     /** Sends a plain-text error in the format of Go's HTTP library. */
     public static void error(HttpExchange exchange, int status, String text) {
-        exchange.respond(
-                status,
-                Metadata.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
-                Bytes.utf8(text + "\n"));
+        exchange.respond(status, ERROR, Bytes.utf8(text + "\n"));
     }
 
     private void errorOfCluster(HttpExchange exchange, int status, String text) {
-        exchange.respond(
-                status,
-                ofCluster("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),
-                Bytes.utf8(text + "\n"));
+        exchange.respond(status, ofCluster(ERROR), Bytes.utf8(text + "\n"));
     }
 
     private void promote(HttpExchange exchange) {
@@ -162,7 +156,7 @@ public final class PeerHttp {
                 result -> exchange.loop().execute(() -> {
                     switch (result) {
                         case Reconfiguration.Result.Changed(List<Member> members) ->
-                            exchange.respond(200, ofCluster("Content-Type", "application/json"), list(members));
+                            exchange.respond(200, ofCluster(JSON), list(members));
                         case Reconfiguration.Result.Refused(Refusal why) -> refusePromotion(exchange, id, why);
                     }
                 }));
@@ -181,7 +175,7 @@ public final class PeerHttp {
             default ->
                 exchange.respond(
                         500,
-                        ofCluster("Content-Type", "application/json"),
+                        ofCluster(JSON),
                         new JsonObject().put("message", "Internal Server Error").toBytes());
         }
     }
@@ -201,7 +195,7 @@ public final class PeerHttp {
                         () -> exchange.loop()
                                 .execute(() -> exchange.respond(
                                         200,
-                                        ofCluster("Content-Type", "text/plain"),
+                                        ofCluster(Metadata.of("Content-Type", "text/plain")),
                                         Bytes.utf8(Boolean.toString(
                                                 member.membership().downgrade().enabled())))),
                         why -> exchange.loop()

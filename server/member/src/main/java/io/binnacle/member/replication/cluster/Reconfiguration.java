@@ -96,28 +96,14 @@ public final class Reconfiguration {
     /** Adds a member. Here and below, {@code deadlineNanos} is the caller's deadline on this member's clock. */
     public void add(Member newcomer, long deadlineNanos, Caller then) {
         Refusal refusal = mayAdd(check(HEALTHY_NANOS), newcomer.learner(), newcomer.toJson());
-        if (refusal != null) {
-            then.accept(new Result.Refused(refusal));
-            return;
-        }
-        propose(
-                newcomer.learner() ? ConfChangeType.ADD_LEARNER_NODE : ConfChangeType.ADD_NODE,
-                newcomer.id(),
-                newcomer.toJson(),
-                Leadership.ANY_TERM,
-                deadlineNanos,
-                then,
-                then);
+        ConfChangeType type = newcomer.learner() ? ConfChangeType.ADD_LEARNER_NODE : ConfChangeType.ADD_NODE;
+        proposeUnless(refusal, type, newcomer.id(), newcomer.toJson(), deadlineNanos, then);
     }
 
     /** Removes a member, possibly this one. */
     public void remove(long id, long deadlineNanos, Caller then) {
         Refusal refusal = mayRemove(check(HEALTHY_NANOS), id);
-        if (refusal != null) {
-            then.accept(new Result.Refused(refusal));
-            return;
-        }
-        propose(ConfChangeType.REMOVE_NODE, id, null, Leadership.ANY_TERM, deadlineNanos, then, then);
+        proposeUnless(refusal, ConfChangeType.REMOVE_NODE, id, null, deadlineNanos, then);
     }
 
     /**
@@ -126,12 +112,21 @@ public final class Reconfiguration {
      */
     public void update(long id, List<String> peerUrls, long deadlineNanos, Caller then) {
         Bytes updated = new Member(id, peerUrls, false, "", List.of()).toJson();
-        Refusal refusal = mayUpdate(id, updated);
-        if (refusal != null) {
+        proposeUnless(mayUpdate(id, updated), ConfChangeType.UPDATE_NODE, id, updated, deadlineNanos, then);
+    }
+
+    private void proposeUnless(
+            @Nullable Refusal refusal,
+            ConfChangeType type,
+            long id,
+            @Nullable Bytes context,
+            long deadlineNanos,
+            Caller then) {
+        if (refusal == null) {
+            propose(type, id, context, Leadership.ANY_TERM, deadlineNanos, then, then);
+        } else {
             then.accept(new Result.Refused(refusal));
-            return;
         }
-        propose(ConfChangeType.UPDATE_NODE, id, updated, Leadership.ANY_TERM, deadlineNanos, then, then);
     }
 
     /**
@@ -159,7 +154,7 @@ public final class Reconfiguration {
                 }
             }
         };
-        ApplyWait.await(
+        LoopWait.untilApplied(
                 member.applying(),
                 loop,
                 () -> member.raft().matches(matches -> {

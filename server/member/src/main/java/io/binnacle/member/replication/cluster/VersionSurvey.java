@@ -1,6 +1,7 @@
 package io.binnacle.member.replication.cluster;
 
 import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.transport.RemoteCluster.Versions;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.SemVer;
 import java.util.Collections;
@@ -46,9 +47,9 @@ final class VersionSurvey {
         }
     }
 
-    private @Nullable SemVer versionOf(Member of, Reply<OtherMembers.Versions> reply) {
+    private @Nullable SemVer versionOf(Member of, Reply<Versions> reply) {
         return switch (reply) {
-            case Reply.Got(OtherMembers.Versions(String server, String unused)) -> parsed(of, server);
+            case Reply.Got(Versions(String server, String unused)) -> parsed(of, server);
             case Reply.Refused(var why) -> failed(of, why.toString());
             case Reply.Unreachable(String why) -> failed(of, why);
         };

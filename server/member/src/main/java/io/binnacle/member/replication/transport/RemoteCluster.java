@@ -1,6 +1,9 @@
 package io.binnacle.member.replication.transport;
 
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
 import io.binnacle.member.state.commands.Member;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +41,15 @@ public interface RemoteCluster {
      * @param server its own version, {@code X.Y.Z}
      * @param cluster its view of the cluster version, or {@code not_decided}
      */
-    record Versions(String server, String cluster) {}
+    record Versions(String server, String cluster) {
+
+        /** Reads the response to {@code GET /version}. */
+        public static Versions parse(Bytes body) throws IOException {
+            Json json = Json.parse(body);
+            return new Versions(
+                    json.get("etcdserver").text(), json.get("etcdcluster").text());
+        }
+    }
 
     /**
      * Fetches the members from the first URL that gives a usable response ({@code GET /members}).

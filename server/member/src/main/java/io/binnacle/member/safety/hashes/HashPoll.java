@@ -8,6 +8,7 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.replication.cluster.Countdown;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerGuard;
+import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.cluster.Reply;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
@@ -38,7 +39,7 @@ public final class HashPoll {
 
     /** Asks as etcd's checks do: a peer answers at once, from a cache if it can. */
     public static HashPoll plain(LocalMember member, PeerCalls calls) {
-        return new HashPoll(member, calls, Metadata.of("Content-Type", "application/json"), 0);
+        return new HashPoll(member, calls, PeerHttp.JSON, 0);
     }
 
     /** Has each Binnacle peer catch up and then read all its keys, which take about this many bytes. */

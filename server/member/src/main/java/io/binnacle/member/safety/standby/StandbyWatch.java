@@ -5,6 +5,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.PeerCalls;
+import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.safety.hashes.HashPoll;
@@ -14,7 +15,6 @@ import io.binnacle.member.state.commands.Member;
 import io.binnacle.mvcc.CompactionHashes;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
-import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,9 +143,6 @@ public final class StandbyWatch extends Duty implements HttpHandler {
                 data.toString(),
                 wal.equals(data.resolve(DataLayout.WAL)) ? "" : wal.toString(),
                 Member.messages(member.membership().members()));
-        exchange.respond(
-                200,
-                Metadata.of("Content-Type", "application/json"),
-                status.toJson().toBytes());
+        exchange.respond(200, PeerHttp.JSON, status.toJson().toBytes());
     }
 }

@@ -12,6 +12,7 @@ import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.member.replication.transport.RemoteCluster.Versions;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.safety.hashes.HashHttp;
 import io.binnacle.member.safety.hashes.HashPoll;
@@ -188,8 +189,8 @@ class PeerAnswersTest {
 
     @Test
     void versionsAndHashesAreUnderstood() {
-        assertThat(this.<OtherMembers.Versions>told(then -> others.versions(self, 1, then)))
-                .isEqualTo(new Reply.Got<>(new OtherMembers.Versions(SemVer.SERVER.toString(), "3.7.0")));
+        assertThat(this.<Versions>told(then -> others.versions(self, 1, then)))
+                .isEqualTo(new Reply.Got<>(new Versions(SemVer.SERVER.toString(), "3.7.0")));
         KeysHash own = KeysHash.of(member.database().hash(0));
         assertThat(hash(this::call, own.revision())).isEqualTo(new Reply.Got<>(own));
         assertThat(hash(this::call, 99)).isEqualTo(new Reply.Refused<>(Refusal.FUTURE_REVISION));
@@ -249,8 +250,7 @@ class PeerAnswersTest {
                 then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, Bytes.utf8("<html>")));
         OtherMembers broken = new OtherMembers(html);
 
-        assertThat(this.<OtherMembers.Versions>told(then -> broken.versions(self, 1, then)))
-                .isInstanceOf(Reply.Unreachable.class);
+        assertThat(this.<Versions>told(then -> broken.versions(self, 1, then))).isInstanceOf(Reply.Unreachable.class);
         assertThat(hash(html, 1)).isInstanceOf(Reply.Unreachable.class);
         assertThat(this.<List<Member>>told(then -> broken.promote(self, 1, null, 1, then)))
                 .isInstanceOf(Reply.Unreachable.class);

@@ -42,9 +42,8 @@ public final class MembershipRoute implements HttpHandler {
     }
 
     private void take(HttpExchange exchange, Bytes body) {
-        Consumer<MembershipResponse> then = answer -> exchange.loop()
-                .execute(
-                        () -> exchange.respond(200, Metadata.of("Content-Type", "application/json"), answer.toBytes()));
+        Consumer<MembershipResponse> then =
+                answer -> exchange.loop().execute(() -> exchange.respond(200, PeerHttp.JSON, answer.toBytes()));
         try {
             switch (MembershipRequest.of(body)) {
                 case MembershipRequest.Replace asker ->

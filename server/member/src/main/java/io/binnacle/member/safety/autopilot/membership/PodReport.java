@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.replication.cluster.PeerCalls;
+import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.rpc.HttpExchange;
@@ -119,6 +120,6 @@ record PodReport(
                 .list("leader", leader)
                 .put("stopping", stopping())
                 .put("leaving", stop == Stop.LEAVING);
-        exchange.respond(200, Metadata.of("Content-Type", "application/json"), json.toBytes());
+        exchange.respond(200, PeerHttp.JSON, json.toBytes());
     }
 }

@@ -142,8 +142,7 @@ final class DatabaseDonor implements Agent {
                 pinned.revision(),
                 next.database.length(),
                 member.membership().members());
-        exchange.loop()
-                .execute(() -> exchange.respond(200, Metadata.of("Content-Type", "application/json"), offer.toJson()));
+        exchange.loop().execute(() -> exchange.respond(200, PeerHttp.JSON, offer.toJson()));
         member.agents().wakeCore();
     }
 
