@@ -8,6 +8,7 @@ import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.backend.Backend;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
+import io.binnacle.member.replication.transport.http.RaftMessages;
 import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.EntryType;
@@ -17,7 +18,6 @@ import io.binnacle.wal.SnapFiles;
 import io.binnacle.wal.Wal;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -142,7 +142,7 @@ public final class LogWriter {
             if (batch.snapshot() != null) {
                 receive(batch, batch.snapshot());
             } else {
-                wal.append(stateOf(batch), recordsOf(batch.entries()));
+                wal.append(stateOf(batch), RaftMessages.toWire(batch.entries()));
             }
             turn.add(batch);
         }
@@ -201,10 +201,10 @@ public final class LogWriter {
      */
     private void receive(Message batch, Snapshot received) throws IOException {
         wal.persist();
-        ConfState members = recordOf(received.meta().confState());
+        ConfState members = RaftMessages.toWire(received.meta().confState());
         write(received.data(), new SnapshotMetadata(members, received.index(), received.term()));
         wal.snapshot(new WalSnapshot(received.index(), received.term(), members));
-        wal.append(stateOf(batch), recordsOf(batch.entries()));
+        wal.append(stateOf(batch), RaftMessages.toWire(batch.entries()));
         wal.persist();
         newestSnapshot = received.index();
         wal.release(received.index());
@@ -222,7 +222,7 @@ public final class LogWriter {
             return;
         }
         newestSnapshot = task.index();
-        ConfState members = recordOf(task.members());
+        ConfState members = RaftMessages.toWire(task.members());
         wal.persist();
         write(task.document(), new SnapshotMetadata(members, task.index(), task.term()));
         wal.snapshot(new WalSnapshot(task.index(), task.term(), members));
@@ -253,16 +253,6 @@ public final class LogWriter {
         return new HardState(batch.term(), batch.vote(), batch.commit());
     }
 
-    private static List<Entry> recordsOf(EntrySlice entries) {
-        if (entries.isEmpty()) return List.of();
-        List<Entry> records = new ArrayList<>(entries.size());
-        for (int at = 0; at < entries.size(); at++) {
-            io.binnacle.raft.Entry entry = entries.get(at);
-            records.add(new Entry(entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data()));
-        }
-        return Collections.unmodifiableList(records);
-    }
-
     /** Converts WAL records to Raft entries. */
     public static EntrySlice entriesOf(List<Entry> records) {
         EntryType[] types = EntryType.values();
@@ -273,15 +263,5 @@ public final class LogWriter {
                     types[record.type()], record.typeSet(), record.term(), record.index(), record.data());
         }
         return EntrySlice.of(entries);
-    }
-
-    private static ConfState recordOf(io.binnacle.raft.ConfState members) {
-        return new ConfState(
-                members.voters(),
-                members.learners(),
-                members.votersOutgoing(),
-                members.learnersNext(),
-                members.autoLeave(),
-                members.autoLeaveSet());
     }
 }

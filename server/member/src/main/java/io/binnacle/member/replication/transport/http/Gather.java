@@ -66,9 +66,6 @@ final class Gather {
 
     /** Consumes the eight bytes that {@link #has} just reported as available, as a big-endian number. */
     long takeNumber() {
-        Bytes bytes = take(Long.BYTES);
-        long number = 0;
-        for (int index = 0; index < Long.BYTES; index++) number = (number << 8) | (bytes.at(index) & 0xff);
-        return number;
+        return take(Long.BYTES).longAt(0);
     }
 }

@@ -7,7 +7,8 @@ import io.binnacle.member.replication.transport.TransportInbox;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
-import io.binnacle.rpc.HttpClient;
+import io.binnacle.rpc.HttpClientCall;
+import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Loop;
@@ -73,10 +74,6 @@ final class PeerLink {
 
     LocalPeer self() {
         return around.self();
-    }
-
-    HttpClient http() {
-        return around.http();
     }
 
     Clock clock() {
@@ -213,6 +210,18 @@ final class PeerLink {
     }
 
     // Called by the link's components.
+
+    /** Begins a request to the peer. Call on the link's event loop. */
+    HttpClientCall open(
+            HttpTarget target, String method, String path, Metadata headers, long length, HttpClientReceiver receiver) {
+        return around.http().open(loop, target, method, path, headers, length, limits().connectNanos(), receiver);
+    }
+
+    /** Begins a post, which the peer answers with 204 or an error message. */
+    HttpClientCall post(HttpTarget target, String path, String type, long length, PostAnswer.Outcome outcome) {
+        return open(
+                target, "POST", path, self().postHeaders(type), length, new PostAnswer(this, target, path, outcome));
+    }
 
     /** Adds the ids of both ends to a log line. */
     LoggingEventBuilder withIds(LoggingEventBuilder line) {

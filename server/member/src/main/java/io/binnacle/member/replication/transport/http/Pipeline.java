@@ -95,16 +95,7 @@ final class Pipeline {
 
         void open() {
             posts.add(this);
-            HttpClientCall opened = link.http()
-                    .open(
-                            link.loop(),
-                            target,
-                            "POST",
-                            PATH,
-                            link.self().postHeaders("application/protobuf"),
-                            body.length(),
-                            link.limits().connectNanos(),
-                            new PostAnswer(link, target, PATH, this));
+            HttpClientCall opened = link.post(target, PATH, "application/protobuf", body.length(), this);
             call = opened;
             opened.write(body);
             opened.endBody();

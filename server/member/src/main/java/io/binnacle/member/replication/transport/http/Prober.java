@@ -73,36 +73,27 @@ final class Prober {
             answered(0, "i/o timeout");
         }
         sentNanos = loop.nanoTime();
-        call = link.http()
-                .open(
-                        loop,
-                        link.urls().pick(),
-                        "GET",
-                        "/raft/probing",
-                        Metadata.EMPTY,
-                        0,
-                        link.limits().connectNanos(),
-                        new HttpClientReceiver() {
-                            private String text = "";
+        call = link.open(link.urls().pick(), "GET", "/raft/probing", Metadata.EMPTY, 0, new HttpClientReceiver() {
+            private String text = "";
 
-                            @Override
-                            public void head(int status, Metadata headers) {}
+            @Override
+            public void head(int status, Metadata headers) {}
 
-                            @Override
-                            public void chunk(Bytes bytes) {
-                                if (text.length() < 1024) text += bytes.toUtf8();
-                            }
+            @Override
+            public void chunk(Bytes bytes) {
+                if (text.length() < 1024) text += bytes.toUtf8();
+            }
 
-                            @Override
-                            public void end() {
-                                answered(loop.nanoTime() - sentNanos, understand(text, loop.nanoTime() - sentNanos));
-                            }
+            @Override
+            public void end() {
+                answered(loop.nanoTime() - sentNanos, understand(text, loop.nanoTime() - sentNanos));
+            }
 
-                            @Override
-                            public void failed(String why) {
-                                answered(0, why);
-                            }
-                        });
+            @Override
+            public void failed(String why) {
+                answered(0, why);
+            }
+        });
     }
 
     /** Validates a probe response. Returns the error, or an empty string if there is none. */

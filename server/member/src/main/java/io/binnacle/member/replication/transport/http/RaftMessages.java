@@ -17,8 +17,8 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the core's messages and entries to and from the wire format. */
-final class RaftMessages {
+/** Converts the core's messages and entries to and from the wire format, which the log uses too. */
+public final class RaftMessages {
 
     /** A stream keep-alive with no sender or recipient. Never passed to Raft. */
     static final io.binnacle.raft.Message LINK_HEARTBEAT =
@@ -117,7 +117,7 @@ final class RaftMessages {
                 message.vote());
     }
 
-    private static List<Entry> toWire(EntrySlice entries) {
+    public static List<Entry> toWire(EntrySlice entries) {
         if (entries.isEmpty()) return List.of();
         List<Entry> wire = new ArrayList<>(entries.size());
         for (int at = 0; at < entries.size(); at++) wire.add(toWire(entries.get(at)));
@@ -130,19 +130,18 @@ final class RaftMessages {
 
     private static @Nullable Snapshot toWire(io.binnacle.raft.@Nullable Snapshot snapshot) {
         if (snapshot == null) return null;
-        ConfState members = snapshot.meta().confState();
-        return new Snapshot(
-                snapshot.data(),
-                new SnapshotMetadata(
-                        new io.binnacle.api.raftpb.ConfState(
-                                members.voters(),
-                                members.learners(),
-                                members.votersOutgoing(),
-                                members.learnersNext(),
-                                members.autoLeave(),
-                                members.autoLeaveSet()),
-                        snapshot.index(),
-                        snapshot.term()));
+        var metadata = new SnapshotMetadata(toWire(snapshot.meta().confState()), snapshot.index(), snapshot.term());
+        return new Snapshot(snapshot.data(), metadata);
+    }
+
+    public static io.binnacle.api.raftpb.ConfState toWire(ConfState members) {
+        return new io.binnacle.api.raftpb.ConfState(
+                members.voters(),
+                members.learners(),
+                members.votersOutgoing(),
+                members.learnersNext(),
+                members.autoLeave(),
+                members.autoLeaveSet());
     }
 
     /** The size of an append request's full encoding, which metrics use regardless of the encoding sent. */

@@ -72,16 +72,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         link.events().snapshotSending(link.id());
         earliestNanos = begunNanos;
         progressNanos = begunNanos;
-        HttpClientCall opened = link.http()
-                .open(
-                        loop,
-                        target,
-                        "POST",
-                        PATH,
-                        link.self().postHeaders("application/octet-stream"),
-                        -1,
-                        link.limits().connectNanos(),
-                        new PostAnswer(link, target, PATH, this));
+        HttpClientCall opened = link.post(target, PATH, "application/octet-stream", -1, this);
         call = opened;
         opened.onWritable(this::pump);
         opened.write(SnapshotEnvelope.of(message));

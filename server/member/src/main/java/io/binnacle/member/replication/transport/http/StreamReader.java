@@ -54,16 +54,8 @@ final class StreamReader {
         dialledNanos = loop.nanoTime();
         Attempt next = new Attempt(link.urls().pick());
         attempt = next;
-        next.call = link.http()
-                .open(
-                        loop,
-                        next.target,
-                        "GET",
-                        "/raft/stream/" + kind.path() + "/" + link.self().hexId(),
-                        link.self().streamHeaders(link.id()),
-                        0,
-                        link.limits().connectNanos(),
-                        next);
+        String path = "/raft/stream/" + kind.path() + "/" + link.self().hexId();
+        next.call = link.open(next.target, "GET", path, link.self().streamHeaders(link.id()), 0, next);
         next.lookLater();
     }
 
