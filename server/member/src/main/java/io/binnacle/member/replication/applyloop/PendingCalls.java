@@ -68,11 +68,6 @@ public final class PendingCalls {
         bytes.addAndGet(-entry.length());
     }
 
-    /** Total bytes of entries in flight. */
-    long bytes() {
-        return bytes.get();
-    }
-
     /** Adds a call. All calls added this way must have the same timeout. */
     public void add(Proposal proposal) {
         byId.put(proposal.id(), proposal);

@@ -36,7 +36,7 @@ public final class AutoCompactor extends Duty {
     /** Alternates between waiting and checking whether a compaction is due. */
     private interface Schedule {
         /** Called with the current revision when a wait begins. */
-        void begun(long revision);
+        default void begun(long revision) {}
 
         long stepNanos();
 
@@ -45,33 +45,35 @@ public final class AutoCompactor extends Duty {
 
         /** Called after a successful compaction. */
         void compacted(long nowNanos, long revision);
-
-        /** The name in log lines. */
-        String name();
-
-        /** The name and value of the retention field in log lines. */
-        String keptField();
-
-        Object kept();
     }
 
-    private final Schedule schedule;
+    /** The mode's name in log lines, and the name and value of their retention field. */
+    private record Wording(String mode, String keptField, Object kept) {}
 
-    private AutoCompactor(LocalMember member, Schedule schedule) {
+    private final Schedule schedule;
+    private final Wording wording;
+
+    private AutoCompactor(LocalMember member, Schedule schedule, Wording wording) {
         super("auto-compactor", member, schedule.stepNanos());
         this.schedule = schedule;
+        this.wording = wording;
         sample();
     }
 
     /** The core agent for a policy; none if it is {@link CompactionPolicy.Off}. */
     public static Optional<Agent> duty(LocalMember member, CompactionPolicy policy) {
-        Optional<Schedule> chosen = switch (policy) {
+        return switch (policy) {
             case CompactionPolicy.Off() -> Optional.empty();
-            case CompactionPolicy.Periodic(long nanos) ->
-                Optional.of(new Periods(nanos, member.clock().nanoTime()));
-            case CompactionPolicy.Revisions(long count) -> Optional.of(new Revisions(count));
+            case CompactionPolicy.Periodic(long nanos) -> {
+                Wording wording = new Wording("periodic", "compact-period", GoDuration.format(nanos));
+                yield Optional.of(new AutoCompactor(
+                        member, new Periods(nanos, member.clock().nanoTime()), wording));
+            }
+            case CompactionPolicy.Revisions(long count) -> {
+                Wording wording = new Wording("revision", "revision-compaction-retention", count);
+                yield Optional.of(new AutoCompactor(member, new Revisions(count), wording));
+            }
         };
-        return chosen.map(schedule -> new AutoCompactor(member, schedule));
     }
 
     @Override
@@ -82,7 +84,7 @@ public final class AutoCompactor extends Duty {
             sample();
             return;
         }
-        line(LOG.atInfo(), revision).log("starting auto " + schedule.name() + " compaction");
+        line(LOG.atInfo(), revision).log("starting auto " + wording.mode() + " compaction");
         Consumer<Outcome> finished = await(outcome -> {
             finish(revision, began, outcome);
             sample();
@@ -101,23 +103,22 @@ public final class AutoCompactor extends Duty {
             line(LOG.atWarn(), revision)
                     .addKeyValue("retry-interval", GoDuration.format(schedule.stepNanos()))
                     .addKeyValue("error", why.text())
-                    .log("failed auto " + schedule.name() + " compaction");
+                    .log("failed auto " + wording.mode() + " compaction");
             return;
         }
         long now = member.clock().nanoTime();
         schedule.compacted(now, revision);
         line(LOG.atInfo(), revision)
                 .addKeyValue("took", GoDuration.format(now - beganNanos))
-                .log("completed auto " + schedule.name() + " compaction");
+                .log("completed auto " + wording.mode() + " compaction");
     }
 
     private LoggingEventBuilder line(LoggingEventBuilder level, long revision) {
-        return level.addKeyValue("revision", revision).addKeyValue(schedule.keptField(), schedule.kept());
+        return level.addKeyValue("revision", revision).addKeyValue(wording.keptField(), wording.kept());
     }
 
     /** Retains one period of history. */
     private static final class Periods implements Schedule {
-        private final long periodNanos;
         private final long intervalNanos;
         private final long stepNanos;
         private final int notesMax;
@@ -127,7 +128,6 @@ public final class AutoCompactor extends Duty {
         private long lastRevision;
 
         Periods(long periodNanos, long nowNanos) {
-            this.periodNanos = periodNanos;
             this.intervalNanos = Math.min(periodNanos, INTERVAL_NANOS_MAX);
             this.stepNanos = Math.max(STEP_NANOS_MIN, intervalNanos / STEPS);
             this.notesMax = (int) Math.clamp(periodNanos / stepNanos + 1, 1L, NOTES_MAX);
@@ -159,21 +159,6 @@ public final class AutoCompactor extends Duty {
             lastNanos = nowNanos;
             lastRevision = revision;
         }
-
-        @Override
-        public String name() {
-            return "periodic";
-        }
-
-        @Override
-        public String keptField() {
-            return "compact-period";
-        }
-
-        @Override
-        public Object kept() {
-            return GoDuration.format(periodNanos);
-        }
     }
 
     /** Retains a fixed number of revisions. */
@@ -183,11 +168,6 @@ public final class AutoCompactor extends Duty {
 
         Revisions(long count) {
             this.count = count;
-        }
-
-        @Override
-        public void begun(long revision) {
-            // only the revision at the end of the wait matters
         }
 
         @Override
@@ -204,21 +184,6 @@ public final class AutoCompactor extends Duty {
         @Override
         public void compacted(long nowNanos, long revision) {
             lastRevision = revision;
-        }
-
-        @Override
-        public String name() {
-            return "revision";
-        }
-
-        @Override
-        public String keptField() {
-            return "revision-compaction-retention";
-        }
-
-        @Override
-        public Object kept() {
-            return count;
         }
     }
 }

@@ -18,10 +18,6 @@ public final class ClientCheckpoint implements AutoCloseable {
         this.permits = permits;
     }
 
-    void whenSettled(Runnable then) {
-        checkpoint.onSettled(then);
-    }
-
     /** The database as of one entry. Read it only while its state is ready. */
     public Checkpoint database() {
         return checkpoint;

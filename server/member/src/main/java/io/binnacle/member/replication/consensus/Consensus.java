@@ -168,14 +168,9 @@ final class Consensus implements Agent {
         return committed;
     }
 
-    /** The number of this member's proposals in flight. */
-    int pendingProposals() {
-        return pending.size();
-    }
-
-    /** The bytes of those proposals. */
-    long pendingBytes() {
-        return pending.reservedBytes();
+    /** This member's proposals in flight. */
+    PendingCalls pending() {
+        return pending;
     }
 
     /** Whether apply is so far behind that new requests are refused. Favoured ones tolerate twice the lag. */

@@ -47,13 +47,7 @@ public final class LocalMember {
                 parts.consensus(), new RequestIds(id, parts.clock().wallMillis()), parts.clock(), waker, setup);
         this.publication = new Publication(this);
         this.agents = new MemberAgents(parts, publication, waker);
-        this.raft = new RaftControl(
-                parts.consensus(),
-                proposals,
-                parts.transport(),
-                waker,
-                parts.clock(),
-                setup.timing().requestTimeoutNanos());
+        this.raft = new RaftControl(parts, proposals, waker, setup.timing().requestTimeoutNanos());
         this.applying = new ApplyAccess(parts, waker, setup.timing().requestTimeoutNanos());
         this.database = new MemberDatabase(
                 parts, setup.storage().dataDir().resolve(DataLayout.DATABASE), applying, proposals, id);

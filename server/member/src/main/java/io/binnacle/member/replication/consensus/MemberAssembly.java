@@ -284,12 +284,10 @@ public final class MemberAssembly {
     private Agent logFiles(ApplyLoop apply) {
         LogPurge purge = new LogPurge(
                 clock,
-                setup.log().walDir(),
+                setup.log(),
                 world.disk(),
                 snapFiles,
-                () -> apply.published().appliedIndex(),
-                setup.log().snapshotsMax(),
-                setup.log().walsMax());
+                () -> apply.published().appliedIndex());
         return new AgentGroup("wal-files", List.of(log.wal().pipeline(), purge));
     }
 

@@ -178,7 +178,7 @@ public final class MemberDatabase {
         boolean taken = applying.onApply(() -> {
             ClientCheckpoint checkpoint =
                     new ClientCheckpoint(parts.backend().checkpoint(), store().revision(), clientCheckpoints);
-            checkpoint.whenSettled(() -> then.accept(checkpoint));
+            checkpoint.database().onSettled(() -> then.accept(checkpoint));
         });
         if (!taken) clientCheckpoints.release();
         return taken;

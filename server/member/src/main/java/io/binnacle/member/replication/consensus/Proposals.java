@@ -90,11 +90,11 @@ public final class Proposals {
 
     /** The number of this member's proposals in flight. */
     public int pending() {
-        return consensus.pendingProposals();
+        return consensus.pending().size();
     }
 
     /** The bytes of those proposals. */
     public long pendingBytes() {
-        return consensus.pendingBytes();
+        return consensus.pending().reservedBytes();
     }
 }

@@ -34,19 +34,20 @@ public final class RaftControl {
     private final Clock clock;
     private final long timeoutNanos;
 
-    RaftControl(
-            Consensus consensus,
-            Proposals proposals,
-            Transport transport,
-            Waker waker,
-            Clock clock,
-            long timeoutNanos) {
-        this.consensus = consensus;
+    RaftControl(MemberParts parts, Proposals proposals, Waker waker, long timeoutNanos) {
+        this.consensus = parts.consensus();
         this.proposals = proposals;
-        this.transport = transport;
+        this.transport = parts.transport();
         this.waker = waker;
-        this.clock = clock;
+        this.clock = parts.clock();
         this.timeoutNanos = timeoutNanos;
+    }
+
+    /** Has the consensus agent run a task. Returns false if its inbox is full or it has stopped. */
+    private boolean submit(Runnable task) {
+        boolean taken = consensus.execute(task);
+        if (taken) waker.wake();
+        return taken;
     }
 
     /** Who leads, as this member sees it. */
@@ -79,11 +80,7 @@ public final class RaftControl {
             return;
         }
         long deadline = clock.nanoTime() + timeoutNanos;
-        if (consensus.execute(() -> consensus.reads().add(reader, deadline))) {
-            waker.wake();
-        } else {
-            reader.refused(Refusal.TOO_MANY_REQUESTS);
-        }
+        if (!submit(() -> consensus.reads().add(reader, deadline))) reader.refused(Refusal.TOO_MANY_REQUESTS);
     }
 
     /** The same, with a function for each outcome. */
@@ -140,10 +137,9 @@ public final class RaftControl {
 
     /** Transfers leadership only if this member still leads in the given term. */
     public void transferLeadership(long to, long term) {
-        boolean taken = consensus.execute(() -> {
+        submit(() -> {
             if (Leadership.stands(term, consensus.raft())) consensus.raft().transferLeader(to);
         });
-        if (taken) waker.wake();
     }
 
     /**
@@ -151,11 +147,8 @@ public final class RaftControl {
      * consensus inbox is full. Calls back on this thread or an agent's.
      */
     public void heir(LongPredicate eligible, LongConsumer then) {
-        if (consensus.execute(() -> then.accept(Succession.heir(consensus.raft(), transport, eligible)))) {
-            waker.wake();
-        } else {
+        if (!submit(() -> then.accept(Succession.heir(consensus.raft(), transport, eligible))))
             then.accept(NodeId.NONE);
-        }
     }
 
     /** The voters and learners that the core counts. Use only on the core thread. */
@@ -187,11 +180,10 @@ public final class RaftControl {
 
     /** Starts an election without waiting for the timeout, unless there is a leader or votes are being counted. */
     public void campaign() {
-        boolean taken = consensus.execute(() -> {
+        submit(() -> {
             RaftNode raft = consensus.raft();
             if (raft.leader() == NodeId.NONE && raft.role() != Role.CANDIDATE) raft.campaign();
         });
-        if (taken) waker.wake();
     }
 
     /**
@@ -222,12 +214,7 @@ public final class RaftControl {
      * Reports the Raft status for operators, or null if the consensus inbox is full. Calls back on an agent's thread.
      */
     public void status(Consumer<@Nullable Status> then) {
-        boolean taken = consensus.execute(() -> then.accept(consensus.raft().status()));
-        if (taken) {
-            waker.wake();
-        } else {
-            then.accept(null);
-        }
+        if (!submit(() -> then.accept(consensus.raft().status()))) then.accept(null);
     }
 
     /**
@@ -265,11 +252,7 @@ public final class RaftControl {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Departure departure = consensus.departure();
         boolean needed = leadership().local() || departure.isNeeded();
-        if (needed && consensus.execute(() -> departure.begin(eligible, done))) {
-            waker.wake();
-        } else {
-            done.complete(null);
-        }
+        if (!needed || !submit(() -> departure.begin(eligible, done))) done.complete(null);
         return done;
     }
 

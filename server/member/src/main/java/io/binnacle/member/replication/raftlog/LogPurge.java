@@ -3,10 +3,10 @@ package io.binnacle.member.replication.raftlog;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
+import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.wal.SnapFiles;
 import io.binnacle.wal.Wal;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -24,30 +24,19 @@ public final class LogPurge implements Agent {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Clock clock;
-    private final Path wal;
+    private final MemberSetup.Log log;
     private final Disk disk;
     private final SnapFiles snapFiles;
     private final LongSupplier appliedIndex;
-    private final int snapshotsMax;
-    private final int walsMax;
     private long nextNanos;
 
     /** A limit of 0 keeps everything. */
-    public LogPurge(
-            Clock clock,
-            Path wal,
-            Disk disk,
-            SnapFiles snapFiles,
-            LongSupplier appliedIndex,
-            int snapshotsMax,
-            int walsMax) {
+    public LogPurge(Clock clock, MemberSetup.Log log, Disk disk, SnapFiles snapFiles, LongSupplier appliedIndex) {
         this.appliedIndex = appliedIndex;
         this.clock = clock;
-        this.wal = wal;
+        this.log = log;
         this.disk = disk;
         this.snapFiles = snapFiles;
-        this.snapshotsMax = snapshotsMax;
-        this.walsMax = walsMax;
         this.nextNanos = clock.nanoTime() + PERIOD_NANOS;
     }
 
@@ -61,8 +50,8 @@ public final class LogPurge implements Agent {
         if (clock.nanoTime() - nextNanos < 0) return 0;
         nextNanos = clock.nanoTime() + PERIOD_NANOS;
         int removed = 0;
-        if (snapshotsMax > 0) removed += report(snapFiles.purge(snapshotsMax, appliedIndex.getAsLong()));
-        if (walsMax > 0) removed += report(Wal.purge(disk, wal, walsMax));
+        if (log.snapshotsMax() > 0) removed += report(snapFiles.purge(log.snapshotsMax(), appliedIndex.getAsLong()));
+        if (log.walsMax() > 0) removed += report(Wal.purge(disk, log.walDir(), log.walsMax()));
         return removed;
     }
 

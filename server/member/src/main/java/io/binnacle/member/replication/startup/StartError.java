@@ -16,35 +16,29 @@ public final class StartError extends Exception {
     private final transient @Nullable Loss loss;
 
     public StartError(String message) {
-        super(message);
-        this.exitCode = REFUSED;
-        this.file = "";
-        this.loss = null;
+        this(message, null, REFUSED, "", null);
     }
 
     /** Creates the error that a rejoin can cure. */
     StartError(Loss loss) {
-        super(loss.evidence());
-        this.exitCode = REFUSED;
-        this.file = "";
-        this.loss = loss;
+        this(loss.evidence(), null, REFUSED, "", loss);
     }
 
     public StartError(String message, Throwable cause) {
-        this(message, cause, REFUSED, "");
+        this(message, cause, REFUSED, "", null);
     }
 
-    private StartError(String message, Throwable cause, int exitCode, String file) {
+    private StartError(String message, @Nullable Throwable cause, int exitCode, String file, @Nullable Loss loss) {
         super(message, cause);
         this.exitCode = exitCode;
         this.file = file;
-        this.loss = null;
+        this.loss = loss;
     }
 
     /** Creates the error for a database that cannot be opened, a case in which etcd panics. */
     static StartError database(Path file, Throwable cause) {
         return new StartError(
-                "failed to open database " + file + ": " + cause.getMessage(), cause, PANIC, file.toString());
+                "failed to open database " + file + ": " + cause.getMessage(), cause, PANIC, file.toString(), null);
     }
 
     /** The file that could not be opened; empty for other errors. */

@@ -120,17 +120,12 @@ final class AuthCommands {
                 role(OddText.parse(request, AuthRoleGetRequest.parser()).getRole(), view);
             case AUTH_USER_LIST ->
                 shown(AuthUserListResponse.newBuilder()
-                        .addAllUsers(names(view.users().keySet()))
-                        .build());
+                        .addAllUsers(names(view.users().keySet())));
             case AUTH_ROLE_LIST ->
                 shown(AuthRoleListResponse.newBuilder()
-                        .addAllRoles(names(view.roles().keySet()))
-                        .build());
+                        .addAllRoles(names(view.roles().keySet())));
             case AUTH_STATUS ->
-                shown(AuthStatusResponse.newBuilder()
-                        .setEnabled(view.enabled())
-                        .setAuthRevision(view.revision())
-                        .build());
+                shown(AuthStatusResponse.newBuilder().setEnabled(view.enabled()).setAuthRevision(view.revision()));
             default -> throw new IllegalArgumentException("not a user or role request: " + kind);
         };
     }
@@ -146,7 +141,7 @@ final class AuthCommands {
         if (user.getOptions().getNoPassword()) return new Outcome.Refused(Refusal.NO_PASSWORD_USER);
         if (request.getSimpleToken().isEmpty()) return OK;
         String token = store.tokens().assign(request.getSimpleToken(), index, request.getName(), nowNanos);
-        return shown(AuthenticateResponse.newBuilder().setToken(token).build());
+        return shown(AuthenticateResponse.newBuilder().setToken(token));
     }
 
     /** A user who was deleted or whose password has changed must log in again. */
@@ -158,9 +153,7 @@ final class AuthCommands {
     private static Outcome user(String name, AuthView view) {
         User user = view.users().get(name);
         if (user == null) return new Outcome.Refused(Refusal.USER_NOT_FOUND);
-        return shown(AuthUserGetResponse.newBuilder()
-                .addAllRoles(names(user.getRolesList()))
-                .build());
+        return shown(AuthUserGetResponse.newBuilder().addAllRoles(names(user.getRolesList())));
     }
 
     private static Outcome role(String name, AuthView view) {
@@ -174,7 +167,7 @@ final class AuthCommands {
         } else {
             response.addAllPerm(role.getKeyPermissionList());
         }
-        return shown(response.build());
+        return shown(response);
     }
 
     private static Outcome changed(@Nullable Refusal refusal) {
@@ -186,7 +179,7 @@ final class AuthCommands {
         return names.stream().map(RawText::shown).toList();
     }
 
-    private static Outcome shown(Message response) {
-        return new Outcome.Done(0, Bytes.of(response.toByteArray()));
+    private static Outcome shown(Message.Builder response) {
+        return new Outcome.Done(0, Bytes.of(response.build().toByteArray()));
     }
 }

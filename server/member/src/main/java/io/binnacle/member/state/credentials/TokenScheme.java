@@ -19,7 +19,9 @@ public sealed interface TokenScheme {
     Identity identify(String token, AuthView auth, long nowNanos, long wallMillis);
 
     /** The index that must be applied locally before the token can be validated; 0 for none. */
-    long waitsFor(String token);
+    default long waitsFor(String token) {
+        return 0;
+    }
 
     /** Tokens made of random letters and the login entry's index. Every member knows them until it restarts. */
     final class Simple implements TokenScheme {
@@ -58,11 +60,6 @@ public sealed interface TokenScheme {
         public @Nullable Identity identify(String token, AuthView auth, long nowNanos, long wallMillis) {
             return null;
         }
-
-        @Override
-        public long waitsFor(String token) {
-            return 0;
-        }
     }
 
     /** Tokens signed with a key held by the members or by an external issuer ({@link JwtTokens}). */
@@ -71,11 +68,6 @@ public sealed interface TokenScheme {
         @Override
         public @Nullable Identity identify(String token, AuthView auth, long nowNanos, long wallMillis) {
             return keys.identify(token, wallMillis);
-        }
-
-        @Override
-        public long waitsFor(String token) {
-            return 0;
         }
     }
 }

@@ -47,9 +47,9 @@ class PendingCallsTest {
         few.add(new Proposal(2, small, 100, Leadership.ANY_TERM, unused -> {}));
         few.add(new Proposal(3, small, 300, Leadership.ANY_TERM, unused -> {}));
         few.expire(200, unused -> Refusal.TIMEOUT);
-        assertThat(few.bytes()).isEqualTo(40);
+        assertThat(few.reservedBytes()).isEqualTo(40);
         few.refuseAll(Refusal.STOPPED);
-        assertThat(few.bytes()).isZero();
+        assertThat(few.reservedBytes()).isZero();
     }
 
     @Test
