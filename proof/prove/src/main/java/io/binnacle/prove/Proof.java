@@ -26,6 +26,7 @@ import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.rotation.RotationProof;
 import io.binnacle.prove.swap.SwapProof;
 import io.binnacle.prove.transcript.Replayer;
@@ -148,25 +149,9 @@ public enum Proof {
                             .run(seed % 2 == 0, seed % 4 < 2);
                 case EXTREMES -> new ExtremesProof(server, newer.server(), directory, seed).run(count);
                 case FRAMES -> new FramesProof(server, directory, seed).run(count);
-                case SIM ->
-                    command(
-                            "bin/sim",
-                            "--quiet",
-                            "--keep-going",
-                            "--from",
-                            Long.toString(seed),
-                            "--count",
-                            Integer.toString(count));
-                case SOAK ->
-                    command(
-                            "bin/sim",
-                            "--quiet",
-                            "--soak",
-                            Integer.toString(count),
-                            "--from",
-                            Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
-                case MUTATIONS ->
-                    command("proof/sim/mutations/run", "--fresh", Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
+                case SIM -> command("bin/sim --quiet --keep-going --from " + seed + " --count " + count);
+                case SOAK -> command("bin/sim --quiet --soak " + count + " --from " + seed * SEEDS_PER_SOAK_MINUTE);
+                case MUTATIONS -> command("proof/sim/mutations/run --fresh " + seed * SEEDS_PER_SOAK_MINUTE);
                 case PACKAGES -> PackagesProof.run(directory, seed);
                 case LEADER -> RestartProofs.leaderKills(server, directory, count);
                 case MIXED -> mixed(server, seed, directory);
@@ -174,7 +159,7 @@ public enum Proof {
                 case ROLLING -> rolling(server, seed, directory);
                 case PARTITION -> partitions(newer, server, directory);
                 case KUBERNETES -> KubernetesProof.run(server, seed);
-                case NODE -> command("proof/node/run", "--seed", Long.toString(seed));
+                case NODE -> command("proof/node/run --seed " + seed);
                 case INCIDENTS ->
                     IncidentsProof.run(IncidentsProof.rows(), List.of(server, newer.server()), newer, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);
@@ -189,9 +174,9 @@ public enum Proof {
     }
 
     /** Runs a command from this repository that prints its own progress and exits with 0 on success. */
-    private static Optional<String> command(String... words) throws IOException {
-        List<String> command = new ArrayList<>(List.of(words));
-        command.set(0, Repository.root().resolve(words[0]).toString());
+    private static Optional<String> command(String line) throws IOException {
+        List<String> command = new ArrayList<>(List.of(line.split(" ", -1)));
+        command.set(0, Repository.root().resolve(command.getFirst()).toString());
         Process process = new ProcessBuilder(command).inheritIO().start();
         try {
             if (process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
@@ -202,9 +187,8 @@ public enum Proof {
             process.destroyForcibly();
             return Optional.of(command + " did not end within " + COMMAND_MINUTES_MAX + " minutes");
         } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
             process.destroyForcibly();
-            throw new IllegalStateException("interrupted while running " + command, interrupted);
+            throw Waiting.interrupted(interrupted);
         }
     }
 
@@ -259,12 +243,12 @@ public enum Proof {
 
     public static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory)
             throws IOException, StartFailure {
-        List<String> script = CtlScenario.script();
+        List<String> script = CtlScenario.script("scenario.txt");
         Map<String, String> expected = new CtlScenario(
-                        tools, tools.server(), Files.createDirectory(directory.resolve("expected")))
+                        tools, tools.server(), null, Files.createDirectory(directory.resolve("expected")))
                 .run(script);
         Map<String, String> actual =
-                new CtlScenario(tools, server, Files.createDirectory(directory.resolve("actual"))).run(script);
+                new CtlScenario(tools, server, null, Files.createDirectory(directory.resolve("actual"))).run(script);
         StringBuilder wrong = new StringBuilder();
         expected.forEach((command, output) -> {
             if (!output.equals(actual.get(command))) {

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import io.binnacle.base.Skip;
 import io.binnacle.prove.cluster.Namespaces;
+import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -9,8 +10,10 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Test prerequisites. If one is missing, the test is skipped with a one-line message, or fails when {@code CI=true}.
@@ -61,6 +64,11 @@ public final class Needs {
         return present(OurServer.find(), "the launcher that BINNACLE_SERVER names");
     }
 
+    /** Our server on 64 processors, under a memory limit that the JVM is told by {@code MaxRAM}. */
+    public static ServerCommand ourServerWithin(int limitMiB) {
+        return new Hardware(64, limitMiB).runs(ourServer());
+    }
+
     /** Runs without the AOT cache, which would load classes that the server does not use. */
     public static ServerCommand ourServerLoggingClassesTo(Path log) {
         return ourServer().under("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xlog:class+load:file=" + log);
@@ -75,6 +83,11 @@ public final class Needs {
             case "ours" -> ourServer();
             default -> throw new IllegalArgumentException("no server " + kind);
         };
+    }
+
+    /** One server for each of these kinds, which are separated by spaces. */
+    public static List<ServerCommand> servers(String kinds) {
+        return Stream.of(kinds.split(" ", -1)).map(Needs::server).toList();
     }
 
     public static Namespaces namespaces(int size) {

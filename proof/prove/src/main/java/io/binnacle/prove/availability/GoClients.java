@@ -1,19 +1,18 @@
 package io.binnacle.prove.availability;
 
 import io.binnacle.prove.process.RealEtcd;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,7 +25,6 @@ final class GoClients implements AutoCloseable {
     // longer than any one step cuts a member off from its leader, shorter than all steps
     private static final int LEASE_SECONDS = 25;
     private static final Pattern MOD_REVISION = Pattern.compile("\"mod_revision\":(\\d+)");
-    private static final Pattern LEASE = Pattern.compile("lease ([0-9a-f]+) granted");
 
     private final List<String> etcdctl;
     private final String lease;
@@ -40,8 +38,7 @@ final class GoClients implements AutoCloseable {
         this.etcdctl = List.of(etcd.ctl(), "--endpoints=" + String.join(",", addresses));
         this.prefix = prefix;
         this.heard = directory.resolve("watch.out");
-        this.lease = first(LEASE, tool("lease", "grant", Integer.toString(LEASE_SECONDS)))
-                .orElseThrow(() -> new IllegalStateException("etcdctl printed no lease id"));
+        this.lease = tool("lease", "grant", Integer.toString(LEASE_SECONDS)).split(" ", -1)[1]; // "lease ID granted"
         this.watch = watchFrom(1);
         this.keepAlive = start(directory.resolve("keep-alive.out"), "lease", "keep-alive", lease);
     }
@@ -95,19 +92,11 @@ final class GoClients implements AutoCloseable {
     }
 
     private List<Long> revisions() {
-        try {
-            return MOD_REVISION
-                    .matcher(Files.readString(heard))
-                    .results()
-                    .map(each -> Long.valueOf(each.group(1)))
-                    .toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    private static Optional<String> first(Pattern pattern, String text) {
-        return pattern.matcher(text).results().findFirst().map((MatchResult found) -> found.group(1));
+        return MOD_REVISION
+                .matcher(Texts.read(heard))
+                .results()
+                .map(each -> Long.valueOf(each.group(1)))
+                .toList();
     }
 
     @Override

@@ -5,9 +5,7 @@ import io.binnacle.prove.client.RandomWrites;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.HistoryClients;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerLog;
 import io.binnacle.prove.process.StartFailure;
-import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,8 +87,7 @@ public final class MixedProof {
         cluster.requireEqualHashes();
         // etcd keeps its whole log for 30 s after sending a snapshot, so only its first one is certain.
         if (cluster.process(leader).log().contains("skip compaction since there is an inflight snapshot")) return;
-        ServerLog log = cluster.process(member).log();
-        Waiting.until("a snapshot at m" + member, Duration.ofSeconds(10), () -> log.contains("applied snapshot"));
+        cluster.process(member).log().await("applied snapshot", Duration.ofSeconds(10));
     }
 
     private void work(int requests) {

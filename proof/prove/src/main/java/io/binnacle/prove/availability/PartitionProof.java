@@ -1,10 +1,7 @@
 package io.binnacle.prove.availability;
 
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.prove.client.CallResult;
+import io.binnacle.base.Check;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
@@ -12,6 +9,7 @@ import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.cluster.SteadyWriters;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
@@ -51,7 +49,8 @@ public final class PartitionProof {
             throws StartFailure, IOException {
         List<ServerCommand> commands = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) commands.add(network.inside(i, command));
-        Cluster cluster = Cluster.found(directory, commands, network.hosts(), List.of());
+        var setups = ServerSetup.cluster(member -> directory.resolve("m" + member), network.hosts(), List.of());
+        Cluster cluster = Cluster.start(setups, commands);
         return Drill.run(cluster, new Drill.Writers(4, Duration.ofMillis(500), 60, RESUME_MAX), drill -> {
             try (GoClients clients = new GoClients(etcd, cluster.addresses(), SteadyWriters.PREFIX, directory)) {
                 new PartitionProof(drill, network).play(commands);
@@ -78,16 +77,14 @@ public final class PartitionProof {
         network.isolate(leader);
         drill.timeOutage("leader cut off");
         try (EtcdClient alone = EtcdClient.impatient(cluster.address(leader), HOLD)) {
-            PutRequest put = Kv.put("alone", "").build();
-            RangeRequest read = Kv.get("alone").build();
-            if (alone.put(put) instanceof CallResult.Done<PutResponse>
-                    || alone.range(read) instanceof CallResult.Done<RangeResponse>) {
-                throw new IllegalStateException("a member that was cut off answered a linearizable request");
-            }
-            if (!(alone.range(read.toBuilder().setSerializable(true).build())
-                    instanceof CallResult.Done<RangeResponse>)) {
-                throw new IllegalStateException("a member that was cut off did not answer a serializable read");
-            }
+            Check.that(
+                    alone.put("alone", "").found().isEmpty()
+                            && alone.get("alone").found().isEmpty(),
+                    "a member that was cut off answered a linearizable request");
+            RangeRequest stale = Kv.get("alone").setSerializable(true).build();
+            Check.that(
+                    alone.range(stale).found().isPresent(),
+                    "a member that was cut off did not answer a serializable read");
         }
         network.heal();
         cluster.awaitLeader();

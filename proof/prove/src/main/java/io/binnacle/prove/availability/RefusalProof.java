@@ -13,7 +13,6 @@ import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
-import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
@@ -49,9 +48,9 @@ import java.util.Map;
 public final class RefusalProof {
     private static final Duration CALL_MAX = Duration.ofSeconds(12);
     private static final Duration HEALTHY_AFTER = Duration.ofSeconds(6);
-    private static final Message READ = Kv.get("k").build();
-    private static final Message STALE_READ = Kv.get("k").setSerializable(true).build();
-    private static final Message PUT = Kv.put("k", "").build();
+    private static final Message.Builder READ = Kv.get("k");
+    private static final Message.Builder STALE_READ = Kv.get("k").setSerializable(true);
+    private static final Message.Builder PUT = Kv.put("k", "");
 
     private final ServerCommand server;
     private final RealEtcd tools;
@@ -91,17 +90,17 @@ public final class RefusalProof {
         return answers;
     }
 
-    private void ask(String who, int member, Message request) {
+    private void ask(String who, int member, Message.Builder request) {
         ask(who, member, request, Map.of());
     }
 
-    private void ask(String who, int member, Message request, Map<String, String> metadata) {
+    private void ask(String who, int member, Message.Builder request, Map<String, String> metadata) {
         ask(who, member, Methods.path(request), request, metadata);
     }
 
-    private void ask(String who, int member, String path, Message request, Map<String, String> metadata) {
+    private void ask(String who, int member, String path, Message.Builder request, Map<String, String> metadata) {
         try (RawCalls calls = new RawCalls(cluster.address(member))) {
-            String end = switch (calls.unary(path, request.toByteArray(), metadata, CALL_MAX)) {
+            String end = switch (calls.unary(path, request.build().toByteArray(), metadata, CALL_MAX)) {
                 case Outcome.Message _ -> "done";
                 case Outcome.End(int code, String message) -> code + " " + (code == 4 ? "" : message);
                 case Outcome.Silence _ -> "silence";
@@ -117,66 +116,52 @@ public final class RefusalProof {
         }
     }
 
-    private static MemberAddRequest add(boolean learner, String... urls) {
-        return MemberAddRequest.newBuilder()
-                .setIsLearner(learner)
-                .addAllPeerURLs(List.of(urls))
-                .build();
+    private static Message.Builder add(boolean learner, String... urls) {
+        return MemberAddRequest.newBuilder().setIsLearner(learner).addAllPeerURLs(List.of(urls));
     }
 
-    private static Message remove(long id) {
-        return MemberRemoveRequest.newBuilder().setID(id).build();
+    private static Message.Builder remove(long id) {
+        return MemberRemoveRequest.newBuilder().setID(id);
     }
 
-    private static Message promote(long id) {
-        return MemberPromoteRequest.newBuilder().setID(id).build();
+    private static Message.Builder promote(long id) {
+        return MemberPromoteRequest.newBuilder().setID(id);
     }
 
-    private static Message moveTo(long id) {
-        return MoveLeaderRequest.newBuilder().setTargetID(id).build();
+    private static Message.Builder moveTo(long id) {
+        return MoveLeaderRequest.newBuilder().setTargetID(id);
     }
 
-    private static Message keepAlive(long id) {
-        return LeaseKeepAliveRequest.newBuilder().setID(id).build();
+    private static Message.Builder keepAlive(long id) {
+        return LeaseKeepAliveRequest.newBuilder().setID(id);
     }
 
-    private static Message revoke(long id) {
-        return LeaseRevokeRequest.newBuilder().setID(id).build();
+    private static Message.Builder revoke(long id) {
+        return LeaseRevokeRequest.newBuilder().setID(id);
     }
 
-    private static Message timeToLive(long id) {
-        return LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+    private static Message.Builder timeToLive(long id) {
+        return LeaseTimeToLiveRequest.newBuilder().setID(id);
     }
 
-    private static Message update(long id, String url) {
-        return MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url).build();
+    private static Message.Builder update(long id, String url) {
+        return MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url);
     }
 
-    private static Message downgrade(DowngradeAction action, String version) {
-        return DowngradeRequest.newBuilder()
-                .setAction(action)
-                .setVersion(version)
-                .build();
+    private static Message.Builder downgrade(DowngradeAction action, String version) {
+        return DowngradeRequest.newBuilder().setAction(action).setVersion(version);
     }
 
-    private static Message grant(long id) {
-        return LeaseGrantRequest.newBuilder().setID(id).setTTL(60).build();
+    private static Message.Builder grant(long id) {
+        return LeaseGrantRequest.newBuilder().setID(id).setTTL(60);
     }
 
-    private List<Member> list(int through) {
-        return cluster.client(through).members().orThrow().getMembersList();
-    }
-
-    private long id(int through, int member) {
-        return list(through).stream()
-                .filter(each -> each.getName().equals("m" + member))
-                .findFirst()
-                .orElseThrow()
-                .getID();
+    private long id(int member) {
+        return cluster.node(member).memberId();
     }
 
     private void alone() {
-        long id = id(0, 0);
+        long id = id(0);
         ask("alone", 0, remove(id));
         ask("alone", 0, promote(id));
         ask("alone", 0, promote(7));
@@ -184,7 +169,7 @@ public final class RefusalProof {
     }
 
     private void membership(String who, int member) {
-        long other = id(member, (member + 1) % 3);
+        long other = id((member + 1) % 3);
         ask(who, member, add(false));
         ask(who, member, add(false, "http://127.0.0.1:1", "nonsense"));
         ask(who, member, add(true, "http://127.0.0.1:1/path"));
@@ -203,35 +188,35 @@ public final class RefusalProof {
         ask("learner", 3, STALE_READ);
         ask("learner", 3, "/etcdserverpb.KV/RangeStream", STALE_READ, Map.of());
         ask("learner", 3, PUT);
-        ask("learner", 3, PutRequest.getDefaultInstance());
-        ask("learner", 3, Kv.delete("k").build());
-        ask("learner", 3, TxnRequest.getDefaultInstance());
-        ask("learner", 3, CompactionRequest.newBuilder().setRevision(1).build());
-        ask("learner", 3, WatchRequest.getDefaultInstance());
+        ask("learner", 3, PutRequest.newBuilder());
+        ask("learner", 3, Kv.delete("k"));
+        ask("learner", 3, TxnRequest.newBuilder());
+        ask("learner", 3, CompactionRequest.newBuilder().setRevision(1));
+        ask("learner", 3, WatchRequest.newBuilder());
         ask("learner", 3, grant(0));
         ask("learner", 3, revoke(5));
         ask("learner", 3, keepAlive(5));
         ask("learner", 3, timeToLive(5));
-        ask("learner", 3, LeaseLeasesRequest.getDefaultInstance());
-        ask("learner", 3, MemberListRequest.getDefaultInstance());
+        ask("learner", 3, LeaseLeasesRequest.newBuilder());
+        ask("learner", 3, MemberListRequest.newBuilder());
         ask("learner", 3, add(false, "http://127.0.0.1:1"));
         ask("learner", 3, remove(777));
         ask("learner", 3, promote(777));
-        ask("learner", 3, StatusRequest.getDefaultInstance());
-        ask("learner", 3, AlarmRequest.getDefaultInstance());
-        ask("learner", 3, HashRequest.getDefaultInstance());
-        ask("learner", 3, HashKVRequest.getDefaultInstance());
-        ask("learner", 3, DefragmentRequest.getDefaultInstance());
-        ask("learner", 3, MoveLeaderRequest.getDefaultInstance());
-        ask("learner", 3, DowngradeRequest.getDefaultInstance());
-        ask("learner", 3, HealthCheckRequest.getDefaultInstance());
+        ask("learner", 3, StatusRequest.newBuilder());
+        ask("learner", 3, AlarmRequest.newBuilder());
+        ask("learner", 3, HashRequest.newBuilder());
+        ask("learner", 3, HashKVRequest.newBuilder());
+        ask("learner", 3, DefragmentRequest.newBuilder());
+        ask("learner", 3, MoveLeaderRequest.newBuilder());
+        ask("learner", 3, DowngradeRequest.newBuilder());
+        ask("learner", 3, HealthCheckRequest.newBuilder());
     }
 
     /** Adding a second learner is rejected, as is promoting one that has never connected. */
     private void promotion(int leader, int follower) {
         ask("leader", leader, add(true, "http://127.0.0.1:1"));
         ask("follower", follower, add(true, "http://127.0.0.1:1"));
-        long learner = id(leader, 3);
+        long learner = id(3);
         ask("leader", leader, moveTo(learner));
         ask("leader", leader, remove(learner));
         cluster.awaitEnd(3);
@@ -251,10 +236,9 @@ public final class RefusalProof {
     }
 
     private void leadership(int leader, int follower) {
-        Message unknown = moveTo(7);
-        ask("leader", leader, unknown);
-        ask("follower", follower, unknown);
-        long self = id(leader, leader);
+        ask("leader", leader, moveTo(7));
+        ask("follower", follower, moveTo(7));
+        long self = id(leader);
         ask("leader", leader, moveTo(self));
         ask("follower", follower, moveTo(self));
     }
@@ -266,22 +250,14 @@ public final class RefusalProof {
             }
         }
         ask("follower", follower, downgrade(DowngradeAction.VALIDATE, "3.6.0"));
-        Message cancel =
-                DowngradeRequest.newBuilder().setAction(DowngradeAction.CANCEL).build();
-        ask("follower", follower, cancel);
-        ask(
-                "follower",
-                follower,
-                DowngradeRequest.newBuilder().setActionValue(9).build());
+        ask("follower", follower, downgrade(DowngradeAction.CANCEL, ""));
+        ask("follower", follower, DowngradeRequest.newBuilder().setActionValue(9));
     }
 
     private void leases(int follower) {
         ask("follower", follower, grant(5));
         ask("follower", follower, grant(5));
-        ask(
-                "follower",
-                follower,
-                LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true).build());
+        ask("follower", follower, LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true));
         ask("follower", follower, timeToLive(6));
         ask("follower", follower, keepAlive(5));
         ask("follower", follower, keepAlive(6));
@@ -290,8 +266,8 @@ public final class RefusalProof {
 
     /** With one of three members down, changes that need all three must be rejected. */
     private void oneMissing(int leader, int missing) {
-        long away = id(leader, missing);
-        long self = id(leader, leader);
+        long away = id(missing);
+        long self = id(leader);
         cluster.kill(missing);
         Waiting.until(
                 "m" + missing + " is detected as down", Duration.ofSeconds(20), () -> cluster.awaitLeader() == leader);
@@ -303,7 +279,7 @@ public final class RefusalProof {
     }
 
     private void noQuorum(int leader, int follower) {
-        long self = id(leader, leader);
+        long self = id(leader);
         cluster.kill(follower);
         Map<String, String> led = Map.of("hasleader", "true");
         Waiting.until(
@@ -313,7 +289,7 @@ public final class RefusalProof {
         ask("leaderless", leader, READ, led);
         ask("leaderless", leader, PUT, led);
         ask("leaderless", leader, keepAlive(5), led);
-        ask("leaderless", leader, WatchRequest.getDefaultInstance(), led);
+        ask("leaderless", leader, WatchRequest.newBuilder(), led);
         ask("leaderless", leader, STALE_READ, led);
         ask("leaderless", leader, STALE_READ);
         ask("leaderless", leader, READ);
@@ -321,15 +297,12 @@ public final class RefusalProof {
         ask("leaderless", leader, timeToLive(5));
         ask("leaderless", leader, keepAlive(5));
         ask("leaderless", leader, promote(self));
-        ask(
-                "leaderless",
-                leader,
-                MemberListRequest.newBuilder().setLinearizable(true).build());
+        ask("leaderless", leader, MemberListRequest.newBuilder().setLinearizable(true));
         ask("leaderless", leader, add(false, "http://127.0.0.1:1"));
         ask("leaderless", leader, remove(self));
         ask("leaderless", leader, moveTo(self));
-        ask("leaderless", leader, AlarmRequest.getDefaultInstance());
+        ask("leaderless", leader, AlarmRequest.newBuilder());
         ask("leaderless", leader, downgrade(DowngradeAction.VALIDATE, "3.6.0"));
-        ask("leaderless", leader, HashKVRequest.getDefaultInstance());
+        ask("leaderless", leader, HashKVRequest.newBuilder());
     }
 }

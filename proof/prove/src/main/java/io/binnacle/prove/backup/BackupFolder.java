@@ -74,6 +74,16 @@ record BackupFolder(Path directory, Set<String> acknowledged) {
         return new InProcessTool(Etcdbrctl::run).run(line, directory, EmbeddedWriter.PATIENCE);
     }
 
+    /** Runs a command on the store, with these further flags. It must succeed. Returns its output. */
+    String require(String command, String... more) {
+        return run(command, flags(more)).output();
+    }
+
+    /** Stores what has changed since the last time. */
+    void backUp(String endpoints) {
+        run("snapshot", writerFlags(endpoints, "--once")).output();
+    }
+
     /** Starts a command as a process whose output becomes the {@link #log}. */
     Process start(String command, List<String> flags) throws IOException {
         String launcher = Repository.launcher("etcdbrctl");
@@ -98,8 +108,7 @@ record BackupFolder(Path directory, Set<String> acknowledged) {
     /** Throws unless a restore to this target yields the moment. */
     void requireRestores(RandomHistory.Moment moment, String target) throws IOException {
         Path data = directory.resolve("trial");
-        run("restore", flags("--data-dir=" + data, "--bump-revision=0", "--mark-compacted=false", target))
-                .output();
+        require("restore", "--data-dir=" + data, "--bump-revision=0", "--mark-compacted=false", target);
         FileHash found = FileHash.of(data, moment.compactRevision());
         Check.that(
                 found.equals(new FileHash(moment.revision(), moment.hash())), "%s was restored as %s", moment, found);

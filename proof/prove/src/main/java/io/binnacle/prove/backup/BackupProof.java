@@ -110,7 +110,8 @@ public final class BackupProof {
 
     private void goOn(Path data, Facts expected)
             throws IOException, InterruptedException, CommandFailure, StartFailure {
-        ServerSetup setup = ServerSetup.continuing(data, "default", "http://localhost:2380", SERVER_FLAGS);
+        ServerSetup setup =
+                ServerSetup.continuing(data, "default", "http://localhost:2380").withFlags(SERVER_FLAGS);
         RandomHistory.Moment last;
         try (ServerProcess _ = ServerProcess.start(source, setup);
                 RandomHistory history = new RandomHistory(setup.clientAddress(), random.nextLong())) {

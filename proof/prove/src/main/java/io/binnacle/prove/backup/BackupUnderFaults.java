@@ -60,7 +60,7 @@ final class BackupUnderFaults {
     Outcome run() throws IOException, InterruptedException, CommandFailure, StartFailure {
         List<Episode> episodes = new ArrayList<>(List.of(Episode.values()));
         Collections.shuffle(episodes, random);
-        folder.run("snapshot", folder.writerFlags(cluster.address(0), "--once")).output();
+        folder.backUp(cluster.address(0));
         for (Episode episode : episodes) {
             history.steps(3);
             if (episode == Episode.BACKUP_KILLED) killBackup();

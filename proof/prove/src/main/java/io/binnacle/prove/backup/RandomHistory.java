@@ -6,7 +6,6 @@ import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
@@ -145,9 +144,7 @@ final class RandomHistory implements AutoCloseable {
     }
 
     private void deletePrefix(String prefix) {
-        DeleteRangeRequest request =
-                Kv.delete(prefix).setRangeEnd(Kv.bytes(prefix + "~")).build();
-        EtcdClient.await("a deletion", () -> client.delete(request));
+        EtcdClient.await("a deletion", () -> client.call(Kv.delete(prefix, prefix + "~")));
     }
 
     private void shortLease() {

@@ -1,22 +1,19 @@
 package io.binnacle.prove.cases;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
 import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Tool;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -67,12 +64,12 @@ final class CaseActions {
             case "copy" -> Files.copy(files.resolve(words[0]), directory.resolve(words[1]));
             case "keep" ->
                 Files.copy(directory.resolve(rest), files.resolve(rest), StandardCopyOption.REPLACE_EXISTING);
-            case "truncate" -> damage(words[0], file -> file.setLength(Long.parseLong(words[1])));
+            case "truncate" -> MemberDamage.cut(directory.resolve(words[0]), Long.parseLong(words[1]));
             case "patch" ->
-                damage(words[0], file -> {
-                    file.seek(Long.parseLong(words[1]));
-                    file.write(HexFormat.of().parseHex(words[2]));
-                });
+                MemberDamage.write(
+                        directory.resolve(words[0]),
+                        Long.parseLong(words[1]),
+                        hex(words[2]).toByteArray());
             case "addlearner" -> bed.id("added", bed.add(rest));
             case "mirror" -> mirror(rest);
             case "settled" -> bed.settled();
@@ -94,8 +91,8 @@ final class CaseActions {
             case "run" -> before(rest);
             case "watchers" ->
                 Waiting.until(action, STEP_MAX, () -> bed.page("/metrics").contains(WATCHERS + rest + "\n"));
-            case "lines" -> Waiting.until(action, STEP_MAX, () -> lines(run.stdout()) >= Integer.parseInt(rest));
-            case "errlines" -> Waiting.until(action, STEP_MAX, () -> lines(run.stderr()) >= Integer.parseInt(rest));
+            case "lines" -> Waiting.until(action, STEP_MAX, () -> lines(run.output()) >= Integer.parseInt(rest));
+            case "errlines" -> Waiting.until(action, STEP_MAX, () -> lines(run.errors()) >= Integer.parseInt(rest));
             case "keys" ->
                 Waiting.until(
                         action, STEP_MAX, () -> keys(rest.split(" ", -1)[0]) == Long.parseLong(rest.split(" ", -1)[1]));
@@ -108,18 +105,15 @@ final class CaseActions {
         }
     }
 
-    private static int lines(byte[] output) {
-        int count = 0;
-        for (byte b : output) count += b == '\n' ? 1 : 0;
-        return count;
+    private static long lines(String output) {
+        return output.chars().filter(letter -> letter == '\n').count();
     }
 
     private void tool(String program, List<String> arguments) {
         RunningTool run = start(program, arguments);
         Integer exit = run.await(STEP_MAX);
         if (exit == null || exit != 0) {
-            throw new IllegalStateException(program + " " + arguments + " ended with " + exit + ": "
-                    + new String(run.stderr(), java.nio.charset.StandardCharsets.UTF_8));
+            throw new IllegalStateException(program + " " + arguments + " ended with " + exit + ": " + run.errors());
         }
     }
 
@@ -160,20 +154,14 @@ final class CaseActions {
 
     private void alarm(AlarmType type) {
         try (EtcdClient client = bed.client(0)) {
-            long member = client.status().orThrow().getHeader().getMemberId();
-            AlarmRequest request = AlarmRequest.newBuilder()
-                    .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                    .setMemberID(member)
-                    .setAlarm(type)
-                    .build();
-            client.alarm(request).orThrow();
+            client.call(Kv.alarm(true, type, client.awaitHeader().getMemberId()))
+                    .orThrow();
         }
     }
 
     private void put(ByteString key, ByteString value) {
         try (EtcdClient client = bed.client(0)) {
-            client.put(PutRequest.newBuilder().setKey(key).setValue(value).build())
-                    .orThrow();
+            client.write(PutRequest.newBuilder().setKey(key).setValue(value));
         }
     }
 
@@ -183,21 +171,10 @@ final class CaseActions {
 
     private long keys(String prefix) {
         try (EtcdClient client = bed.client(0)) {
-            RangeRequest request = Kv.count(prefix).build();
-            return client.range(request) instanceof CallResult.Done<RangeResponse>(RangeResponse response)
-                    ? response.getCount()
-                    : -1;
-        }
-    }
-
-    private interface Change {
-        void apply(RandomAccessFile file) throws IOException;
-    }
-
-    private void damage(String name, Change change) throws IOException {
-        try (RandomAccessFile file =
-                new RandomAccessFile(directory.resolve(name).toFile(), "rw")) {
-            change.apply(file);
+            return client.range(Kv.count(prefix).build())
+                    .found()
+                    .map(RangeResponse::getCount)
+                    .orElse(-1L);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.prove.client;
 
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The result of a call.
@@ -22,6 +23,14 @@ public sealed interface CallResult<T> {
     /** The response, or empty if the call failed. */
     default Optional<T> found() {
         return this instanceof Done<T>(T response) ? Optional.of(response) : Optional.empty();
+    }
+
+    /** What the response means, or the same failure. */
+    default <R> CallResult<R> map(Function<T, R> meaning) {
+        return switch (this) {
+            case Done<T>(T response) -> new Done<>(meaning.apply(response));
+            case Failed<T>(int code, String message) -> new Failed<>(code, message);
+        };
     }
 
     /** Returns the response, or throws if the call failed. */

@@ -78,6 +78,9 @@ public final class EtcdClient implements AutoCloseable {
     private static final Pattern NEEDS_LOGIN =
             Pattern.compile("(etcdserver|auth): (user name is empty|invalid auth token|revision .* is old)");
 
+    /** Every response begins with its header, and this one has nothing else. */
+    private static final Parser<CompactionResponse> HEADER_ONLY = CompactionResponse.parser();
+
     private final RawCalls calls;
     private final Duration callMax;
     private final @Nullable AuthenticateRequest login;
@@ -98,21 +101,13 @@ public final class EtcdClient implements AutoCloseable {
 
     /** A client on the same connection that logs in as this user whenever a unary call needs it. */
     public EtcdClient as(String user, String password, Duration callMax) {
-        return new EtcdClient(
-                calls,
-                "",
-                callMax,
-                AuthenticateRequest.newBuilder()
-                        .setName(user)
-                        .setPassword(password)
-                        .build());
+        var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password);
+        return new EtcdClient(calls, "", callMax, request.build());
     }
 
     /** Shows the header of every later response, those of streams too, to this witness. It must be thread-safe. */
     public EtcdClient showingHeadersTo(Consumer<ResponseHeader> witness) {
-        // Every response begins with its header, and this one has nothing else.
-        calls.showTo(bytes ->
-                witness.accept(parsed(CompactionResponse.parser(), bytes).getHeader()));
+        calls.showTo(bytes -> witness.accept(parsed(HEADER_ONLY, bytes).getHeader()));
         return this;
     }
 
@@ -153,6 +148,16 @@ public final class EtcdClient implements AutoCloseable {
     /** Calls the method that takes this request, for a caller that does not read the response. */
     public CallResult<Empty> call(Message.Builder request) {
         return call(request.build(), Empty.parser());
+    }
+
+    /** Sends a put, a deletion or a transaction that must succeed, and returns the revision after it. */
+    public long write(Message.Builder request) {
+        return call(request.build(), HEADER_ONLY).orThrow().getHeader().getRevision();
+    }
+
+    /** Sends a read that must succeed. */
+    public RangeResponse read(RangeRequest.Builder request) {
+        return range(request.build()).orThrow();
     }
 
     private static boolean needsLogin(CallResult<?> answer) {
@@ -218,12 +223,8 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     public CallResult<CompactionResponse> compact(long revision, boolean physical) {
-        return call(
-                CompactionRequest.newBuilder()
-                        .setRevision(revision)
-                        .setPhysical(physical)
-                        .build(),
-                CompactionResponse.parser());
+        var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(physical);
+        return call(request.build(), CompactionResponse.parser());
     }
 
     /** HashKV at a revision; 0 is the newest. */
@@ -312,6 +313,13 @@ public final class EtcdClient implements AutoCloseable {
         return call(AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser());
     }
 
+    /** Adds the user root with this password, and enables authentication. */
+    public void requireLogins(String password) {
+        addUser("root", password).orThrow();
+        grantRole("root", "root").orThrow();
+        enableAuth().orThrow();
+    }
+
     public CallResult<AuthenticateResponse> authenticate(String user, String password) {
         var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password);
         return call(request.build(), AuthenticateResponse.parser());
@@ -323,7 +331,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Reads all keys and their metadata linearizably at the latest revision. */
     public RangeResponse everything() {
-        return range(Kv.all().build()).orThrow();
+        return read(Kv.all());
     }
 
     /** Waits until a linearizable read works, and returns the revision it saw. */

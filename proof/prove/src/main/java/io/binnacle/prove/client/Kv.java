@@ -1,6 +1,9 @@
 package io.binnacle.prove.client;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -8,6 +11,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
@@ -34,9 +38,13 @@ public final class Kv {
         return RangeRequest.newBuilder().setKey(bytes(key));
     }
 
+    public static RangeRequest.Builder get(String from, String end) {
+        return get(from).setRangeEnd(bytes(end));
+    }
+
     /** A read of all keys. */
     public static RangeRequest.Builder all() {
-        return get("\0").setRangeEnd(bytes("\0"));
+        return get("\0", "\0");
     }
 
     /** A count of the keys with this prefix, which must not be empty. */
@@ -54,6 +62,22 @@ public final class Kv {
         return DeleteRangeRequest.newBuilder().setKey(bytes(key));
     }
 
+    public static DeleteRangeRequest.Builder delete(String from, String end) {
+        return delete(from).setRangeEnd(bytes(end));
+    }
+
+    /** The condition that a key was last changed at this revision. */
+    public static Compare.Builder unchanged(String key, long modRevision) {
+        Compare.Builder compare = Compare.newBuilder().setKey(bytes(key));
+        return compare.setTarget(Compare.CompareTarget.MOD).setModRevision(modRevision);
+    }
+
+    /** The request that raises a member's alarm, or disarms it. */
+    public static AlarmRequest.Builder alarm(boolean raised, AlarmType type, long member) {
+        var action = raised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE;
+        return AlarmRequest.newBuilder().setAction(action).setAlarm(type).setMemberID(member);
+    }
+
     public static WatchCreateRequest.Builder watch(String key) {
         return WatchCreateRequest.newBuilder().setKey(bytes(key));
     }
@@ -65,6 +89,12 @@ public final class Kv {
     /** The message that adds this watcher to a stream. */
     public static byte[] creation(WatchCreateRequest.Builder watcher) {
         return WatchRequest.newBuilder().setCreateRequest(watcher).build().toByteArray();
+    }
+
+    /** The message that asks a stream of watchers for its progress. */
+    public static byte[] progress() {
+        var request = WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance());
+        return request.build().toByteArray();
     }
 
     /** The message that renews a lease. */

@@ -5,7 +5,6 @@ import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +42,11 @@ public final class RandomWrites {
         for (int i = 0; i < requests; i++) {
             int dice = random.nextInt(100);
             if (dice < 55) {
-                PutRequest put = put();
-                revision = client.put(put).orThrow().getHeader().getRevision();
+                revision = client.write(put());
             } else if (dice < 68) {
-                revision = client.delete(delete()).orThrow().getHeader().getRevision();
+                revision = client.write(delete());
             } else if (dice < 84) {
-                revision = client.txn(txn()).orThrow().getHeader().getRevision();
+                revision = client.write(txn());
             } else if (dice < 90) {
                 lease(client);
             } else if (dice < 93 && revision - compacted > 20) {
@@ -67,24 +65,24 @@ public final class RandomWrites {
         return ByteString.copyFromUtf8("key" + random.nextInt(KEYS));
     }
 
-    private PutRequest put() {
+    private PutRequest.Builder put() {
         byte[] value = new byte[random.nextInt(10) == 0 ? random.nextInt(VALUE_BYTES_MAX) : random.nextInt(40)];
         random.nextBytes(value);
         PutRequest.Builder put = PutRequest.newBuilder().setKey(key()).setValue(ByteString.copyFrom(value));
         if (!leases.isEmpty() && random.nextInt(4) == 0) put.setLease(leases.get(random.nextInt(leases.size())));
-        return put.build();
+        return put;
     }
 
-    private DeleteRangeRequest delete() {
+    private DeleteRangeRequest.Builder delete() {
         DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(key());
         if (random.nextInt(8) == 0) {
             // a no-op if the key sorts after the range end
             delete.setRangeEnd(ByteString.copyFromUtf8("key3"));
         }
-        return delete.build();
+        return delete;
     }
 
-    private TxnRequest txn() {
+    private TxnRequest.Builder txn() {
         Compare compare = Compare.newBuilder()
                 .setKey(key())
                 .setTarget(Compare.CompareTarget.VERSION)
@@ -94,14 +92,11 @@ public final class RandomWrites {
         TxnRequest.Builder txn = TxnRequest.newBuilder().addCompare(compare);
         int first = random.nextInt(KEYS);
         for (int i = 0; i < 1 + random.nextInt(3); i++) { // distinct keys: a txn may put each key only once
-            PutRequest put = put().toBuilder()
-                    .setKey(ByteString.copyFromUtf8("key" + (first + i)))
-                    .build();
-            txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
+            txn.addSuccess(Kv.op(put().setKey(Kv.bytes("key" + (first + i)))));
         }
-        txn.addFailure(RequestOp.newBuilder().setRequestDeleteRange(delete()));
+        txn.addFailure(Kv.op(delete()));
         txn.addFailure(Kv.op(Kv.put("f", "")));
-        return txn.build();
+        return txn;
     }
 
     private void lease(EtcdClient client) {

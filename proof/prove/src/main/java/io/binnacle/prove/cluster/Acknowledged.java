@@ -1,7 +1,6 @@
 package io.binnacle.prove.cluster;
 
 import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
@@ -38,16 +37,15 @@ public final class Acknowledged {
     /** The puts that this member lacks, or why it does not answer. */
     public CallResult<List<String>> findLost(EtcdClient member) {
         Map<String, Long> lost = new TreeMap<>(revisions);
-        CallResult<RangeResponse> read =
-                member.range(Kv.prefix(prefix).setKeysOnly(true).build());
-        if (read instanceof CallResult.Failed<?>(int code, String message))
-            return new CallResult.Failed<>(code, message);
-        for (KeyValue pair : read.orThrow().getKvsList()) {
-            lost.computeIfPresent(pair.getKey().toStringUtf8(), (_, put) -> pair.getModRevision() < put ? put : null);
-        }
-        return new CallResult.Done<>(lost.entrySet().stream()
-                .map(put -> put.getKey() + " at " + put.getValue())
-                .toList());
+        return member.range(Kv.prefix(prefix).setKeysOnly(true).build()).map(read -> {
+            for (KeyValue pair : read.getKvsList()) {
+                lost.computeIfPresent(
+                        pair.getKey().toStringUtf8(), (_, put) -> pair.getModRevision() < put ? put : null);
+            }
+            return lost.entrySet().stream()
+                    .map(put -> put.getKey() + " at " + put.getValue())
+                    .toList();
+        });
     }
 
     /** The same, for a member that must answer soon. */

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -44,13 +43,7 @@ public final class Cluster implements AutoCloseable {
      * @param flags passed to every member
      */
     public static Cluster found(Path directory, List<ServerCommand> commands, List<String> flags) throws StartFailure {
-        return found(directory, commands, Collections.nCopies(commands.size(), ServerSetup.LOOPBACK), flags);
-    }
-
-    /** Creates a cluster with a given address for each member. */
-    public static Cluster found(Path directory, List<ServerCommand> commands, List<String> hosts, List<String> flags)
-            throws StartFailure {
-        return start(ServerSetup.cluster(member -> directory.resolve("m" + member), hosts, flags), commands);
+        return start(ServerSetup.cluster(directory, commands.size(), flags), commands);
     }
 
     /** Starts one member for each command, on the first setups, and waits until all are serving. */
@@ -72,8 +65,7 @@ public final class Cluster implements AutoCloseable {
      */
     public static Cluster foundOne(Path directory, ServerCommand command, int places, List<String> flags)
             throws StartFailure {
-        List<String> hosts = Collections.nCopies(places, ServerSetup.LOOPBACK);
-        List<ServerSetup> slots = ServerSetup.cluster(member -> directory.resolve("m" + member), hosts, flags);
+        List<ServerSetup> slots = ServerSetup.cluster(directory, places, flags);
         List<ServerSetup> alone = new ArrayList<>();
         for (int i = 0; i < places; i++) {
             ServerSetup slot = slots.get(i);
@@ -172,15 +164,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Assigns a new peer port to a stopped member. */
     public void move(int member) {
-        ServerSetup old = setup(member);
-        node(member)
-                .configure(new ServerSetup(
-                        old.dataDir(),
-                        old.host(),
-                        old.clientPort(),
-                        ServerSetup.freePort(),
-                        old.identity(),
-                        old.flags()));
+        node(member).configure(setup(member).withPeerPort(ServerSetup.freePort()));
     }
 
     /** Starts Binnacle inside this JVM in a stopped member's place. It has no log and cannot be killed. */

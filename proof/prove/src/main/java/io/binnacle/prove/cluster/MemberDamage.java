@@ -30,8 +30,17 @@ public final class MemberDamage {
 
     public static void flipBitOf(Path file, String text) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            int at = new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1).indexOf(text);
-            write(file, at, new byte[] {(byte) (text.charAt(0) ^ 1)});
+            flip(file, new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1).indexOf(text), 1);
+        }
+    }
+
+    /** Flips the bits of the mask in one byte. */
+    public static void flip(Path file, long position, int mask) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.seek(position);
+            int old = open.read();
+            open.seek(position);
+            open.write(old ^ mask);
         }
     }
 

@@ -2,11 +2,11 @@ package io.binnacle.prove.cluster;
 
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ToolRun;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Network namespaces on one bridge, so that each direction of a link between members can be cut separately while
@@ -68,9 +68,7 @@ public final class Namespaces implements AutoCloseable {
     }
 
     public List<String> hosts() {
-        List<String> hosts = new ArrayList<>();
-        for (int i = 0; i < size; i++) hosts.add(host(i));
-        return hosts;
+        return IntStream.range(0, size).mapToObj(this::host).toList();
     }
 
     /** Wraps a server command to run inside a namespace. The resulting process is the server itself. */
@@ -124,19 +122,7 @@ public final class Namespaces implements AutoCloseable {
 
     /** Restores all cut links. */
     public void heal() {
-        for (int from = 0; from < size; from++) {
-            for (String route : inside(from, "ip", "route", "show", "type", "blackhole")
-                    .lines()
-                    .toList()) {
-                inside(
-                        from,
-                        "ip",
-                        "route",
-                        "del",
-                        "blackhole",
-                        route.replace("blackhole", "").strip());
-            }
-        }
+        for (int from = 0; from < size; from++) inside(from, "ip", "route", "flush", "type", "blackhole");
     }
 
     private String inside(int number, String... command) {

@@ -30,6 +30,8 @@ public final class Node implements AutoCloseable {
     private static final Duration RESTART_PAUSE = Duration.ofSeconds(2);
 
     private static final int LOG_LINES_SHOWN = 25;
+    private static final Duration READY_MAX = Duration.ofMinutes(3); // generous, to allow for a busy machine
+    private static final Duration LONE_CALL_MAX = Duration.ofSeconds(15);
 
     private final String name;
     private final String peerHost;
@@ -56,6 +58,36 @@ public final class Node implements AutoCloseable {
         this.client = EtcdClient.impatient(address(), callMax);
     }
 
+    /** The place of a cluster's only member, where no server runs yet. */
+    public static Node alone(ServerSetup setup) {
+        return new Node("the member", setup.host(), setup, LONE_CALL_MAX);
+    }
+
+    /** Starts a cluster's only member, and waits until it answers reads. */
+    public static Node serving(ServerCommand command, ServerSetup setup) throws StartFailure {
+        Node node = alone(setup);
+        try {
+            node.serve(command);
+            return node;
+        } catch (StartFailure | RuntimeException failure) {
+            node.close();
+            throw failure;
+        }
+    }
+
+    /** The same, for a member with the identity of the recorded scenarios. */
+    public static Node serving(ServerCommand command, Path dataDir, String... flags) throws StartFailure {
+        return serving(command, ServerSetup.recorded(dataDir, List.of(flags)));
+    }
+
+    /** Starts a cluster's only member inside this JVM, and waits until it is ready. */
+    public static Node embedded(ServerSetup setup) throws StartFailure {
+        Node node = alone(setup);
+        node.launch(EmbeddedServer::launch);
+        node.requireReady(READY_MAX);
+        return node;
+    }
+
     public ServerSetup setup() {
         return setup;
     }
@@ -73,6 +105,10 @@ public final class Node implements AutoCloseable {
     /** {@code host:port} of its client API. */
     public String address() {
         return setup.clientAddress();
+    }
+
+    public int clientPort() {
+        return setup.clientPort();
     }
 
     public Path dataDir() {
@@ -152,6 +188,13 @@ public final class Node implements AutoCloseable {
         client.reconnect();
     }
 
+    /** Kills the present server, if there is one. Starts this one, and waits until it answers reads. */
+    public void serve(ServerCommand command) throws StartFailure {
+        launch(command);
+        requireReady(READY_MAX);
+        client.awaitReads();
+    }
+
     public boolean hasStartedSince(long nanos) {
         return launchedNanos - nanos > 0;
     }
@@ -208,6 +251,11 @@ public final class Node implements AutoCloseable {
     /** The members that it knows of; none if it does not answer. */
     public List<Member> members() {
         return client.members().found().map(MemberListResponse::getMembersList).orElse(List.of());
+    }
+
+    /** Waits for a line of its process with this text. */
+    public void awaitLog(String text) {
+        process().log().await(text);
     }
 
     /** The state of its process and the end of its log, to append to a failure. */

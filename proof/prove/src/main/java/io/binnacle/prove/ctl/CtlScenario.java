@@ -2,17 +2,13 @@ package io.binnacle.prove.ctl;
 
 import static java.util.stream.Collectors.joining;
 
-import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,12 +40,7 @@ public final class CtlScenario {
     private final Path directory;
     private final List<String> leases = new ArrayList<>();
 
-    /** {@code directory} must be empty. */
-    public CtlScenario(RealEtcd tools, ServerCommand server, Path directory) {
-        this(tools, server, null, directory);
-    }
-
-    /** Places the given program's {@code grpc-proxy} between the tool and the server. */
+    /** A given {@code proxy} runs its {@code grpc-proxy} between tool and server. The directory must be empty. */
     public CtlScenario(RealEtcd tools, ServerCommand server, @Nullable ServerCommand proxy, Path directory) {
         this.tools = tools;
         this.server = server;
@@ -74,27 +65,16 @@ public final class CtlScenario {
         return masks;
     }
 
-    /** The script bundled with this class. */
-    public static List<String> script() throws IOException {
-        return script("scenario.txt");
-    }
-
-    public static List<String> script(String name) throws IOException {
-        try (InputStream in = CtlScenario.class.getResourceAsStream(name)) {
-            if (in == null) throw new IOException("resource " + name + " not found");
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        }
+    /** A script that is bundled with this class. */
+    public static List<String> script(String name) {
+        return Texts.resource(CtlScenario.class, name).lines().toList();
     }
 
     /** Runs a script and returns each command's output, keyed by its number and line. */
     public Map<String, String> run(List<String> script) throws StartFailure {
         Map<String, String> outputs = new TreeMap<>();
-        try (ServerProcess process =
-                ServerProcess.start(server, ServerSetup.recorded(directory.resolve("data"), List.of()))) {
-            try (var client = new EtcdClient(process.setup().clientAddress(), "")) {
-                client.awaitReads();
-            }
-            String member = process.setup().clientAddress();
+        try (Node node = Node.serving(server, directory.resolve("data"))) {
+            String member = node.address();
             if (proxy == null) {
                 run(script, member, outputs);
             } else {

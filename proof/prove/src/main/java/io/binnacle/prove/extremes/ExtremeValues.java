@@ -9,6 +9,7 @@ import com.google.protobuf.DynamicMessage;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -263,9 +264,7 @@ final class ExtremeValues {
                 start = before(room, start, way.get(at) << 3 | 2);
             }
         }
-        byte[] made = new byte[room.length - start];
-        System.arraycopy(room, start, made, 0, made.length);
-        return made;
+        return Arrays.copyOfRange(room, start, room.length);
     }
 
     /** Writes a varint that ends at {@code end} and returns its start offset. */

@@ -1,10 +1,11 @@
 package io.binnacle.prove.extremes;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
+import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
-import io.binnacle.api.etcdserverpb.DowngradeResponse;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
@@ -13,8 +14,8 @@ import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
@@ -57,12 +58,11 @@ final class Target implements AutoCloseable {
     private static final List<String> FLAGS =
             List.of("--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns");
 
-    private final ServerSetup setup;
+    private final Node member;
     private final ServerCommand command;
     private final List<String> descriptorsAtStart;
-    private ServerProcess process;
-    private EtcdClient client;
-    private RawCalls calls;
+    private final EtcdClient client;
+    private final RawCalls calls;
 
     /**
      * The outcome of a request.
@@ -80,11 +80,9 @@ final class Target implements AutoCloseable {
 
     Target(ServerCommand command, Path data) throws StartFailure {
         this.command = command;
-        this.setup = ServerSetup.recorded(data, FLAGS);
-        this.process = ServerProcess.start(command, setup);
-        this.client = new EtcdClient(setup.clientAddress(), "");
-        this.calls = new RawCalls(setup.clientAddress());
-        client.awaitReads();
+        this.member = Node.serving(command, ServerSetup.recorded(data, FLAGS));
+        this.client = member.client();
+        this.calls = new RawCalls(member.address());
         calls.unary("/etcdserverpb.Maintenance/Status", new byte[0], Map.of(), ANSWER_MAX); // opens its connection
         this.descriptorsAtStart = descriptors();
     }
@@ -157,22 +155,13 @@ final class Target implements AutoCloseable {
             case "Alarm" -> {
                 AlarmResponse raised =
                         client.alarm(AlarmRequest.getDefaultInstance()).orThrow();
-                raised.getAlarmsList()
-                        .forEach(alarm -> client.alarm(AlarmRequest.newBuilder()
-                                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                                        .setAlarmValue(alarm.getAlarmValue())
-                                        .setMemberID(alarm.getMemberID())
-                                        .build())
-                                .orThrow());
+                for (AlarmMember alarm : raised.getAlarmsList()) {
+                    var disarm = Kv.alarm(false, AlarmType.NONE, alarm.getMemberID());
+                    client.call(disarm.setAlarmValue(alarm.getAlarmValue())).orThrow(); // its type may be unknown
+                }
             }
-            case "Downgrade" -> {
-                CallResult<DowngradeResponse> _ = client.call(
-                        "/etcdserverpb.Maintenance/Downgrade",
-                        DowngradeRequest.newBuilder()
-                                .setAction(DowngradeRequest.DowngradeAction.CANCEL)
-                                .build(),
-                        DowngradeResponse.parser());
-            }
+            case "Downgrade" ->
+                client.call(DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.CANCEL));
             default -> {}
         }
     }
@@ -181,7 +170,7 @@ final class Target implements AutoCloseable {
      * Sends an HTTP request to the client port. With {@code patient}, waits for the response of a method that has one.
      */
     Heard http(byte[] request, boolean patient) {
-        Heard heard = raw(setup.clientPort(), request, patient ? ANSWER_MAX : SILENCE);
+        Heard heard = raw(member.clientPort(), request, patient ? ANSWER_MAX : SILENCE);
         String text = new String(request, 0, Math.min(request.length, 100), StandardCharsets.ISO_8859_1);
         if (text.contains("member/add")) undo("MemberAdd");
         if (text.contains("alarm")) undo("Alarm");
@@ -190,7 +179,7 @@ final class Target implements AutoCloseable {
     }
 
     Heard peer(byte[] request) {
-        return raw(setup.peerPort(), request, SILENCE);
+        return raw(member.setup().peerPort(), request, SILENCE);
     }
 
     /**
@@ -218,7 +207,8 @@ final class Target implements AutoCloseable {
             }
         } catch (IOException reset) {
             if (answer.size() == 0) {
-                return new Heard(false, "a closed connection", process.exit() == null ? null : "the process ended");
+                return new Heard(
+                        false, "a closed connection", member.process().exit() == null ? null : "the process ended");
             }
         }
         String text = answer.toString(StandardCharsets.UTF_8);
@@ -247,9 +237,9 @@ final class Target implements AutoCloseable {
 
     /** The last log lines if the process has exited; otherwise empty. */
     String lastWords() {
-        return process.exit() == null
+        return member.process().exit() == null
                 ? ""
-                : " – the process has ended: " + process.log().tail(LAST_LINES);
+                : " – the process has ended: " + member.process().log().tail(LAST_LINES);
     }
 
     /**
@@ -279,7 +269,8 @@ final class Target implements AutoCloseable {
     /** What the member's descriptors refer to, with sockets and pipes named only by their kind. */
     private List<String> descriptors() {
         List<String> open = new ArrayList<>();
-        try (var links = Files.newDirectoryStream(Path.of("/proc/" + process.pid() + "/fd"))) {
+        try (var links =
+                Files.newDirectoryStream(Path.of("/proc/" + member.process().pid() + "/fd"))) {
             for (Path link : links) {
                 try {
                     open.add(Files.readSymbolicLink(link).toString().replaceFirst(":\\[\\d+]$", ""));
@@ -301,20 +292,16 @@ final class Target implements AutoCloseable {
         return Facts.of(client);
     }
 
+    /** Afterwards it only tells its {@link #facts}. */
     void restart() throws StartFailure {
-        client.close();
         calls.close();
-        process.stop();
-        process = ServerProcess.start(command, setup);
-        client = new EtcdClient(setup.clientAddress(), "");
-        calls = new RawCalls(setup.clientAddress());
-        client.awaitReads();
+        member.stop();
+        member.serve(command);
     }
 
     @Override
     public void close() {
-        client.close();
         calls.close();
-        process.close();
+        member.close();
     }
 }

@@ -1,36 +1,36 @@
 package io.binnacle.prove.frames;
 
+import static io.binnacle.prove.wire.Frames.CONTINUATION;
+import static io.binnacle.prove.wire.Frames.DATA;
+import static io.binnacle.prove.wire.Frames.END_HEADERS;
+import static io.binnacle.prove.wire.Frames.HEADERS;
+import static io.binnacle.prove.wire.Frames.PING;
+import static io.binnacle.prove.wire.Frames.PREFACE;
+import static io.binnacle.prove.wire.Frames.RST_STREAM;
+import static io.binnacle.prove.wire.Frames.SETTINGS;
+import static io.binnacle.prove.wire.Frames.WINDOW_UPDATE;
+import static io.binnacle.prove.wire.Frames.field;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.wire.Frames;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Random;
 
 /**
  * Generates one connection's bytes from a seed: the HTTP/2 preface, then gRPC call frames in random order, with a few
- * bytes finally overwritten (RFC 9113 §4.1 for frames, §6 for their types; RFC 7541 §6.2.2 for headers without
- * indexing). Not thread-safe; single use.
+ * bytes finally overwritten. Not thread-safe; single use.
  */
 final class FrameWriter {
-    private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
-    private static final int DATA = 0;
-    private static final int HEADERS = 1;
-    private static final int RST_STREAM = 3;
-    private static final int SETTINGS = 4;
-    private static final int PING = 6;
-    private static final int WINDOW_UPDATE = 8;
-    private static final int CONTINUATION = 9;
-    private static final int END_HEADERS = 4;
     private static final int DAMAGED_BYTES_MAX = 4;
     private static final String[] PATHS = {
         "/etcdserverpb.KV/Range",
@@ -105,18 +105,8 @@ final class FrameWriter {
         byte[] bytes = block.toByteArray();
         if (random.nextInt(10) == 0) {
             int cut = random.nextInt(bytes.length);
-            frame(
-                    HEADERS,
-                    0,
-                    lastStream,
-                    ByteBuffer.allocate(cut).put(bytes, 0, cut).array());
-            frame(
-                    CONTINUATION,
-                    END_HEADERS,
-                    lastStream,
-                    ByteBuffer.allocate(bytes.length - cut)
-                            .put(bytes, cut, bytes.length - cut)
-                            .array());
+            frame(HEADERS, 0, lastStream, Arrays.copyOf(bytes, cut));
+            frame(CONTINUATION, END_HEADERS, lastStream, Arrays.copyOfRange(bytes, cut, bytes.length));
         } else {
             frame(HEADERS, END_HEADERS, lastStream, bytes);
         }
@@ -131,7 +121,7 @@ final class FrameWriter {
     }
 
     private byte[] message() {
-        byte[] bytes = request().toByteArray();
+        byte[] bytes = request().build().toByteArray();
         if (random.nextInt(4) == 0 && bytes.length > 0) {
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
         }
@@ -144,30 +134,16 @@ final class FrameWriter {
                 .array();
     }
 
-    private MessageLite request() {
-        ByteString key = ByteString.copyFromUtf8("k" + random.nextInt(50));
+    private MessageLite.Builder request() {
+        String key = "k" + random.nextInt(50);
         return switch (random.nextInt(8)) {
-            case 0, 1 ->
-                RangeRequest.newBuilder()
-                        .setKey(key)
-                        .setRangeEnd(random.nextBoolean() ? ByteString.copyFromUtf8("l") : ByteString.EMPTY)
-                        .build();
-            case 2 -> DeleteRangeRequest.newBuilder().setKey(key).build();
-            case 3 ->
-                WatchRequest.newBuilder()
-                        .setCreateRequest(
-                                WatchCreateRequest.newBuilder().setKey(key).setStartRevision(random.nextInt(5)))
-                        .build();
-            case 4 ->
-                LeaseKeepAliveRequest.newBuilder().setID(random.nextInt(3)).build();
-            case 5 -> random.nextBoolean() ? SnapshotRequest.getDefaultInstance() : StatusRequest.getDefaultInstance();
-            case 6 ->
-                CompactionRequest.newBuilder().setRevision(random.nextInt(10)).build();
-            default ->
-                PutRequest.newBuilder()
-                        .setKey(key)
-                        .setValue(ByteString.copyFrom(junk(300)))
-                        .build();
+            case 0, 1 -> Kv.get(key, random.nextBoolean() ? "l" : "");
+            case 2 -> Kv.delete(key);
+            case 3 -> WatchRequest.newBuilder().setCreateRequest(Kv.watch(key).setStartRevision(random.nextInt(5)));
+            case 4 -> LeaseKeepAliveRequest.newBuilder().setID(random.nextInt(3));
+            case 5 -> random.nextBoolean() ? SnapshotRequest.newBuilder() : StatusRequest.newBuilder();
+            case 6 -> CompactionRequest.newBuilder().setRevision(random.nextInt(10));
+            default -> Kv.put(key, "").setValue(ByteString.copyFrom(junk(300)));
         };
     }
 
@@ -181,21 +157,7 @@ final class FrameWriter {
         return ByteBuffer.allocate(4).putInt(value).array();
     }
 
-    private static void field(ByteArrayOutputStream block, String name, String value) {
-        block.write(0); // literal, not indexed; name and value are plain strings under 127 bytes
-        block.write(name.length());
-        block.writeBytes(name.getBytes(StandardCharsets.US_ASCII));
-        block.write(value.length());
-        block.writeBytes(value.getBytes(StandardCharsets.US_ASCII));
-    }
-
     private void frame(int type, int flags, int stream, byte... payload) {
-        out.write(0);
-        out.write(payload.length >> 8);
-        out.write(payload.length);
-        out.write(type);
-        out.write(flags);
-        out.writeBytes(number(stream));
-        out.writeBytes(payload);
+        Frames.write(out, type, flags, stream, payload);
     }
 }

@@ -1,8 +1,7 @@
 package io.binnacle.prove.frames;
 
-import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -10,11 +9,11 @@ import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -48,18 +47,15 @@ public final class FramesProof {
     }
 
     private static ServerCommand watched(ServerCommand command) {
-        List<String> line = new ArrayList<>(
-                List.of("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Dio.netty.leakDetection.level=paranoid"));
-        line.addAll(command.command());
-        return new ServerCommand(command.name(), command.version(), line);
+        return command.under("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Dio.netty.leakDetection.level=paranoid");
     }
 
     /** Sends the given number of frames. Returns a description of the server's failure, or empty on success. */
     public Optional<String> run(int frames) throws StartFailure {
         Random random = new Random(seed);
-        try (ServerProcess server = ServerProcess.start(command, setup);
-                EtcdClient healthy = new EtcdClient(setup.clientAddress(), "")) {
-            healthy.awaitReads();
+        try (Node member = Node.serving(command, setup)) {
+            ServerProcess server = member.process();
+            EtcdClient healthy = member.client();
             for (int done = 0, connections = 0; done < frames; done += FRAMES_PER_CONNECTION) {
                 connection(new FrameWriter(random).connection(FRAMES_PER_CONNECTION), done);
                 if (++connections % CONNECTIONS_BETWEEN_PROBES == 0) probe(healthy);
@@ -101,18 +97,15 @@ public final class FramesProof {
     }
 
     private static void drain(Socket socket) {
-        byte[] buffer = new byte[65_536];
         try {
-            int got = 0;
-            while (got >= 0) got = socket.getInputStream().read(buffer);
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (IOException closed) {
             // a reset also counts as a close
         }
     }
 
     private static void probe(EtcdClient healthy) {
-        CallResult<StatusResponse> status = healthy.status();
-        status.orThrow();
+        healthy.status().orThrow();
         healthy.everything();
     }
 
@@ -126,9 +119,7 @@ public final class FramesProof {
     }
 
     private static Duration cpu(ServerProcess server) {
-        return ProcessHandle.of(server.pid())
-                .flatMap(handle -> handle.info().totalCpuDuration())
-                .orElseThrow();
+        return server.handle().info().totalCpuDuration().orElseThrow();
     }
 
     private static void noLeak(ServerProcess server, EtcdClient healthy) {

@@ -3,11 +3,10 @@ package io.binnacle.prove.fuzz;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -60,7 +59,7 @@ public final class FuzzProof {
                 int kind = random.nextInt(4);
                 String path = "/etcdserverpb.KV/"
                         + List.of("Range", "Put", "DeleteRange", "Txn").get(kind);
-                byte[] request = mutated(request(kind).toByteArray());
+                byte[] request = mutated(request(kind).build().toByteArray());
                 OpenCall first = left.start(path, request, Map.of(), CALL_MAX); // both servers work at the same time
                 OpenCall second = right.start(path, request, Map.of(), CALL_MAX);
                 String expected = shown(RawCalls.answer(first, CALL_MAX));
@@ -85,50 +84,37 @@ public final class FuzzProof {
         };
     }
 
-    private ByteString key() {
-        return ByteString.copyFromUtf8(random.nextInt(20) == 0 ? "" : "k" + random.nextInt(10));
+    private String key() {
+        return random.nextInt(20) == 0 ? "" : "k" + random.nextInt(10);
     }
 
-    private MessageLite request(int kind) {
+    private MessageLite.Builder request(int kind) {
         return switch (kind) {
             case 0 ->
-                RangeRequest.newBuilder()
-                        .setKey(key())
-                        .setRangeEnd(random.nextBoolean() ? key() : ByteString.EMPTY)
+                Kv.get(key(), random.nextBoolean() ? key() : "")
                         .setLimit(random.nextInt(4))
                         .setRevision(random.nextInt(30) == 0 ? random.nextInt(100) : 0)
                         .setSortOrderValue(random.nextInt(3))
                         .setSortTarget(RangeRequest.SortTarget.KEY)
-                        .setKeysOnly(random.nextInt(5) == 0)
-                        .build();
+                        .setKeysOnly(random.nextInt(5) == 0);
             case 1 -> put();
-            case 2 ->
-                DeleteRangeRequest.newBuilder()
-                        .setKey(key())
-                        .setPrevKv(random.nextBoolean())
-                        .build();
+            case 2 -> Kv.delete(key()).setPrevKv(random.nextBoolean());
             default ->
                 TxnRequest.newBuilder()
                         .addCompare(Compare.newBuilder()
-                                .setKey(key())
+                                .setKey(Kv.bytes(key()))
                                 .setTargetValue(random.nextInt(3))
                                 .setResultValue(random.nextInt(4))
                                 .setVersion(random.nextInt(3)))
-                        .addSuccess(RequestOp.newBuilder().setRequestPut(put()))
-                        .addFailure(RequestOp.newBuilder()
-                                .setRequestRange(RangeRequest.newBuilder().setKey(key())))
-                        .build();
+                        .addSuccess(Kv.op(put()))
+                        .addFailure(Kv.op(Kv.get(key())));
         };
     }
 
-    private PutRequest put() {
+    private PutRequest.Builder put() {
         byte[] value = new byte[random.nextInt(30)];
         random.nextBytes(value);
-        return PutRequest.newBuilder()
-                .setKey(key())
-                .setValue(ByteString.copyFrom(value))
-                .setPrevKv(random.nextBoolean())
-                .build();
+        return Kv.put(key(), "").setValue(ByteString.copyFrom(value)).setPrevKv(random.nextBoolean());
     }
 
     /** Half of the requests are left intact, to build up state in which the servers could diverge. */

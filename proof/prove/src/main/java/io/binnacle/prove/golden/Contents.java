@@ -1,6 +1,5 @@
 package io.binnacle.prove.golden;
 
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
@@ -16,9 +15,8 @@ import java.util.List;
 record Contents(List<KeyValue> keys, long hash) {
 
     static Contents at(long revision, EtcdClient client) {
-        RangeRequest all = Kv.all().setRevision(revision).build();
         return new Contents(
-                client.range(all).orThrow().getKvsList(),
+                client.read(Kv.all().setRevision(revision)).getKvsList(),
                 Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));
     }
 

@@ -1,15 +1,15 @@
 package io.binnacle.prove.golden;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param pages the number of pages in the intact database
  */
 public record DamageCase(String name, String base, JsonNode edits, Outcome expected, long pages) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PAGE_BYTES = 4096;
     private static final int LINES_KEPT = 2_000; // after a crash, etcd prints the stack of each goroutine
     private static final Duration STUCK = Duration.ofSeconds(12); // as recorded
@@ -49,9 +48,9 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     /** The server neither serves nor exits. */
     public record Stuck() implements Outcome {}
 
-    public static List<DamageCase> readAll(Path file) throws IOException {
+    public static List<DamageCase> readAll(Path file) {
         List<DamageCase> cases = new ArrayList<>();
-        for (JsonNode one : JSON.readTree(Files.readAllBytes(file))) {
+        for (JsonNode one : Texts.json(file)) {
             JsonNode etcd = one.propertyStream()
                     .filter(field -> field.getKey().startsWith("etcd 3.7."))
                     .findFirst()
@@ -64,7 +63,7 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
             };
             String base = one.path("base").asText();
             Path database = file.resolveSibling("../data/" + base + "/db.json");
-            long pages = JSON.readTree(database.toFile()).path("size").asLong() / PAGE_BYTES;
+            long pages = Texts.json(database).path("size").asLong() / PAGE_BYTES;
             cases.add(new DamageCase(one.path("name").asText(), base, one.path("edits"), expected, pages));
         }
         return cases;
@@ -159,41 +158,20 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
 
     private static void apply(JsonNode edit, Path root) throws IOException {
         Path file = root.resolve(edit.path("file").asText());
+        long offset = edit.path("offset").asLong();
+        byte[] bytes = HexFormat.of().parseHex(edit.path("bytes").asText());
         switch (edit.path("op").asText()) {
             case "delete" -> Files.deleteIfExists(file);
             case "create" -> {
                 @Nullable String copied = edit.path("copyOf").textValue();
-                if (copied == null) {
-                    Files.write(file, HexFormat.of().parseHex(edit.path("bytes").asText()));
-                } else {
-                    Files.copy(root.resolve(copied), file);
-                }
+                Files.write(file, copied == null ? bytes : Files.readAllBytes(root.resolve(copied)));
             }
-            default -> change(edit, file);
-        }
-    }
-
-    private static void change(JsonNode edit, Path file) throws IOException {
-        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-            switch (edit.path("op").asText()) {
-                case "truncate" -> open.setLength(edit.path("length").asLong());
-                case "zero" -> {
-                    open.seek(edit.path("offset").asLong());
-                    open.write(new byte[edit.path("length").asInt()]);
-                }
-                case "write" -> {
-                    open.seek(edit.path("offset").asLong());
-                    open.write(HexFormat.of().parseHex(edit.path("bytes").asText()));
-                }
-                case "xor" -> {
-                    long offset = edit.path("offset").asLong();
-                    open.seek(offset);
-                    int old = open.read();
-                    open.seek(offset);
-                    open.write(old ^ edit.path("mask").asInt());
-                }
-                default -> throw new IOException("unknown edit " + edit);
-            }
+            case "truncate" -> MemberDamage.cut(file, edit.path("length").asLong());
+            case "zero" ->
+                MemberDamage.write(file, offset, new byte[edit.path("length").asInt()]);
+            case "write" -> MemberDamage.write(file, offset, bytes);
+            case "xor" -> MemberDamage.flip(file, offset, edit.path("mask").asInt());
+            default -> throw new IOException("unknown edit " + edit);
         }
     }
 }

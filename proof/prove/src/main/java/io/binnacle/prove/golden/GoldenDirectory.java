@@ -1,11 +1,11 @@
 package io.binnacle.prove.golden;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,12 +22,11 @@ import java.util.zip.GZIPInputStream;
  * @param manifest the expected facts
  */
 public record GoldenDirectory(String name, Path source, JsonNode manifest) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Reads one recording from the directory of all recordings. */
-    public static GoldenDirectory read(Path all, String name) throws IOException {
+    public static GoldenDirectory read(Path all, String name) {
         Path source = all.resolve(name);
-        return new GoldenDirectory(name, source, JSON.readTree(Files.readAllBytes(source.resolve("manifest.json"))));
+        return new GoldenDirectory(name, source, Texts.json(source.resolve("manifest.json")));
     }
 
     /** The recordings that a single member can serve: those with one voter and known live keys. */
@@ -64,14 +63,12 @@ public record GoldenDirectory(String name, Path source, JsonNode manifest) {
             try (InputStream in = open(source.resolve("files").resolve(stored))) {
                 Files.copy(in, to);
             }
-            try (RandomAccessFile whole = new RandomAccessFile(to.toFile(), "rw")) {
-                whole.setLength(file.path("length").asLong());
-            }
+            MemberDamage.cut(to, file.path("length").asLong());
         }
         owned(target);
         JsonNode member = manifest.at("/members/0");
         String peerUrl = member.at("/peerURLs/0").asText();
-        return ServerSetup.continuing(target, member.path("name").asText(), peerUrl, List.of());
+        return ServerSetup.continuing(target, member.path("name").asText(), peerUrl);
     }
 
     private static InputStream open(Path file) throws IOException {

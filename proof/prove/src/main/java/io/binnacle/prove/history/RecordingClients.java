@@ -1,8 +1,5 @@
 package io.binnacle.prove.history;
 
-import static io.binnacle.prove.client.Kv.bytes;
-
-import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.mvccpb.KeyValue;
@@ -22,7 +19,6 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -173,39 +169,26 @@ public final class RecordingClients {
     private static CallResult<Output> make(EtcdClient client, Input input) {
         return switch (input) {
             case Operation.Put(String key, String value) ->
-                map(client.put(key, value), r -> new Output(r.getHeader().getRevision(), null, 0, true));
+                client.put(key, value).map(r -> new Output(r.getHeader().getRevision(), null, 0, true));
             case Operation.Delete(String key) ->
-                map(
-                        client.delete(Kv.delete(key).build()),
-                        r -> new Output(r.getHeader().getRevision(), null, 0, r.getDeleted() > 0));
+                client.delete(Kv.delete(key).build())
+                        .map(r -> new Output(r.getHeader().getRevision(), null, 0, r.getDeleted() > 0));
             case Operation.Get(String key) ->
-                map(client.get(key), r -> {
+                client.get(key).map(r -> {
                     if (r.getKvsCount() == 0) return new Output(r.getHeader().getRevision(), null, 0, false);
                     KeyValue kv = r.getKvs(0);
                     return new Output(
                             r.getHeader().getRevision(), kv.getValue().toStringUtf8(), kv.getModRevision(), false);
                 });
             case Operation.Swap(String key, long expected, String value) ->
-                map(
-                        client.txn(swap(key, expected, value)),
-                        r -> new Output(r.getHeader().getRevision(), null, 0, r.getSucceeded()));
+                client.txn(swap(key, expected, value))
+                        .map(r -> new Output(r.getHeader().getRevision(), null, 0, r.getSucceeded()));
         };
     }
 
     private static TxnRequest swap(String key, long expected, String value) {
-        return TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder()
-                        .setKey(bytes(key))
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setModRevision(expected))
-                .addSuccess(Kv.op(Kv.put(key, value)))
+        return Kv.txn(Kv.op(Kv.put(key, value)))
+                .addCompare(Kv.unchanged(key, expected))
                 .build();
-    }
-
-    private static <T> CallResult<Output> map(CallResult<T> answer, Function<T, Output> output) {
-        return switch (answer) {
-            case CallResult.Done<T>(T response) -> new CallResult.Done<>(output.apply(response));
-            case CallResult.Failed<T>(int code, String message) -> new CallResult.Failed<>(code, message);
-        };
     }
 }

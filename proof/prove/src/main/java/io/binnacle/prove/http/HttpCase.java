@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -48,10 +48,10 @@ public record HttpCase(
 
     /** Reads the recording, in order. */
     public static List<HttpCase> readAll(Path file) throws IOException {
-        ObjectMapper json = new ObjectMapper();
-        List<HttpCase> cases = new ArrayList<>();
-        for (String line : Files.readAllLines(file)) cases.add(of(json.readTree(line)));
-        return cases;
+        return Files.readAllLines(file).stream()
+                .map(Texts::json)
+                .map(HttpCase::of)
+                .toList();
     }
 
     private static HttpCase of(JsonNode row) {
@@ -61,8 +61,6 @@ public record HttpCase(
                 .forEach(field -> answerHeaders.put(
                         field.get(0).asText().toLowerCase(Locale.ROOT),
                         field.get(1).asText()));
-        List<String> flags = new ArrayList<>();
-        row.path("server_args").forEach(flag -> flags.add(flag.asText()));
         return new HttpCase(
                 row.path("id")
                         .asText(listener + " " + row.path("method").asText() + " "
@@ -70,20 +68,13 @@ public record HttpCase(
                 listener,
                 row.path("method").asText(),
                 row.path("path").asText(),
-                texts(row.path("req_headers")),
+                Texts.fields(row.path("req_headers")),
                 row.path("req_body").isNull() ? "" : row.path("req_body").asText(""),
                 row.path("status").asInt(),
                 answerHeaders,
                 row.path("body").asText(""),
-                flags,
-                texts(row.path("save")));
-    }
-
-    private static Map<String, String> texts(JsonNode object) {
-        Map<String, String> texts = new LinkedHashMap<>();
-        object.properties()
-                .forEach(field -> texts.put(field.getKey(), field.getValue().asText()));
-        return texts;
+                Texts.elements(row.path("server_args")),
+                Texts.fields(row.path("save")));
     }
 
     /** The line of a recording: this request with a response. */

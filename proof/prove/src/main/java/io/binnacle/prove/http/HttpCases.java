@@ -1,10 +1,10 @@
 package io.binnacle.prove.http;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
@@ -181,14 +181,11 @@ public final class HttpCases {
         if (!found.isEmpty()) differences.add(expected.id() + ": " + String.join("; ", found));
     }
 
-    private String recorded(HttpCase request, Exchange answer) throws IOException {
+    private String recorded(HttpCase request, Exchange answer) {
         for (Map.Entry<String, String> save : request.save().entrySet()) {
             placeholders.set(
                     save.getKey(),
-                    new ObjectMapper()
-                            .readTree(answer.text())
-                            .requiredAt(save.getValue())
-                            .asText());
+                    Texts.json(answer.text()).requiredAt(save.getValue()).asText());
         }
         String text = placeholders.named(answer.text());
         if (answer.status() == 200 && !text.isEmpty()) {

@@ -90,7 +90,7 @@ final class SpaceIncidents {
     }
 
     private static void fragment(Scene scene) {
-        var all = Kv.delete(PREFIX).setRangeEnd(Kv.bytes(PREFIX + "~")).build();
+        var all = Kv.delete(PREFIX, PREFIX + "~").build();
         long revision = EtcdClient.await("a deletion", () -> scene.client(0).delete(all))
                 .getHeader()
                 .getRevision();

@@ -2,16 +2,16 @@ package io.binnacle.prove.kill;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.MemberDamage;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
@@ -38,8 +38,9 @@ public final class DefragKillProof {
 
     private final ServerCommand command;
     private final RealEtcd tools;
-    private final ServerSetup setup;
+    private final Node member;
     private final Random random;
+    private final Map<String, Acknowledged> acknowledged = new ConcurrentHashMap<>();
 
     /** An acknowledged put. */
     private record Acknowledged(long revision, ByteString value) {}
@@ -48,76 +49,62 @@ public final class DefragKillProof {
     public DefragKillProof(ServerCommand command, RealEtcd tools, Path directory, long seed) {
         this.command = command;
         this.tools = tools;
-        this.setup = ServerSetup.recorded(
-                directory.resolve("data"),
-                List.of("--snapshot-count=40", "--max-wals=1", "--max-snapshots=1", "--snapshot-catchup-entries=5"));
+        List<String> flags =
+                List.of("--snapshot-count=40", "--max-wals=1", "--max-snapshots=1", "--snapshot-catchup-entries=5");
+        this.member = Node.alone(ServerSetup.recorded(directory.resolve("data"), flags));
         this.random = new Random(seed);
     }
 
     /** Performs the given number of kills. Returns the failure and its round, or empty on success. */
     public Optional<String> run(int kills) throws StartFailure {
-        ServerProcess server = ServerProcess.start(command, setup);
-        try {
+        try (member) {
+            member.serve(command);
             for (int round = 1; round <= kills; round++) {
-                long seen;
-                int hash;
-                Map<ByteString, Acknowledged> acknowledged = new ConcurrentHashMap<>();
-                try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-                    client.awaitReads();
-                    seen = makeRoom(client, round);
-                    hash = client.hashKv(seen).orThrow().getHash();
-                    loadAndKill(server, client, round, acknowledged);
-                }
-                check(setup.dataDir().resolve("member/snap/db"));
-                server = ServerProcess.start(command, setup);
-                Optional<String> wrong = verify(seen, hash, acknowledged);
+                long seen = makeRoom(round);
+                int hash = member.client().hashKv(seen).orThrow().getHash();
+                loadAndKill(round);
+                checkDatabase();
+                member.serve(command);
+                Optional<String> wrong = verify(seen, hash);
                 if (wrong.isPresent()) return Optional.of("round " + round + ": " + wrong.get());
             }
-            return finished(server);
+            // The last defragmentation runs undisturbed. It must complete and leave a valid file.
+            member.client().defragment().orThrow();
+            member.stop();
+            checkDatabase();
+            return Optional.empty();
         } catch (IllegalStateException e) {
             return Optional.of(String.valueOf(e.getMessage()));
-        } finally {
-            server.close();
         }
     }
 
     /** Fills the file and then frees most of it, so that live pages follow free ones. Returns the latest revision. */
-    private long makeRoom(EtcdClient client, int round) {
-        client.delete(Kv.delete("w").setRangeEnd(Kv.bytes("x")).build()).orThrow();
+    private long makeRoom(int round) {
+        EtcdClient client = member.client();
+        client.write(Kv.delete("w", "x"));
         for (int i = 0; i < VALUES; i++) {
-            byte[] value = new byte[1 + random.nextInt(VALUE_BYTES)];
-            random.nextBytes(value);
-            client.put(put(ByteString.copyFromUtf8("k" + (i % 3 == 0 ? round % 5 : 9) + "-" + i), value))
-                    .orThrow();
+            ByteString value = noise(random, 1 + random.nextInt(VALUE_BYTES));
+            client.write(
+                    Kv.put("k" + (i % 3 == 0 ? round % 5 : 9) + "-" + i, "").setValue(value));
         }
-        long revision = client.delete(Kv.delete("k9")
-                        .setRangeEnd(ByteString.copyFromUtf8("k:"))
-                        .build())
-                .orThrow()
-                .getHeader()
-                .getRevision();
-        client.compact(revision, true).orThrow();
+        client.compact(client.write(Kv.delete("k9", "k:")), true).orThrow();
         // Use a revision above the compact revision, whose own hash is cached by the compaction and lost on restart.
-        return client.put(put(ByteString.copyFromUtf8("mark"), new byte[1]))
-                .orThrow()
-                .getHeader()
-                .getRevision();
+        return client.write(Kv.putZeros("mark", 1));
     }
 
-    private static PutRequest put(ByteString key, byte[] value) {
-        return PutRequest.newBuilder()
-                .setKey(key)
-                .setValue(ByteString.copyFrom(value))
-                .build();
+    private static ByteString noise(Random random, int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
     }
 
-    private void loadAndKill(
-            ServerProcess server, EtcdClient client, int round, Map<ByteString, Acknowledged> acknowledged) {
+    private void loadAndKill(int round) {
+        acknowledged.clear();
         Random sizes = new Random(random.nextLong());
-        Thread defragmenting = Thread.ofVirtual().start(() -> defragmentUntilGone(client));
-        Thread writing = Thread.ofVirtual().start(() -> writeUntilGone(client, round, sizes, acknowledged));
+        Thread defragmenting = Thread.ofVirtual().start(() -> defragmentUntilGone(member.client()));
+        Thread writing = Thread.ofVirtual().start(() -> writeUntilGone(round, sizes));
         Waiting.pause(Duration.ofMillis(random.nextInt(KILL_MILLIS_MAX)));
-        server.kill();
+        member.kill();
         Waiting.join(defragmenting);
         Waiting.join(writing);
     }
@@ -129,57 +116,34 @@ public final class DefragKillProof {
         } while (last instanceof CallResult.Done<DefragmentResponse>);
     }
 
-    private static void writeUntilGone(
-            EtcdClient client, int round, Random sizes, Map<ByteString, Acknowledged> acknowledged) {
+    private void writeUntilGone(int round, Random sizes) {
         for (int number = 0; ; number++) {
-            byte[] value = new byte[sizes.nextInt(3) == 0 ? LARGE_BYTES : sizes.nextInt(1000)];
-            sizes.nextBytes(value);
-            ByteString key = ByteString.copyFromUtf8("w" + round + "-" + number);
-            switch (client.put(put(key, value))) {
-                case CallResult.Done<PutResponse>(PutResponse done) ->
-                    acknowledged.put(key, new Acknowledged(done.getHeader().getRevision(), ByteString.copyFrom(value)));
-                case CallResult.Failed<PutResponse> _ -> {
-                    return;
-                }
-            }
+            ByteString value = noise(sizes, sizes.nextInt(3) == 0 ? LARGE_BYTES : sizes.nextInt(1000));
+            String key = "w" + round + "-" + number;
+            var answer = member.client().put(Kv.put(key, "").setValue(value).build());
+            if (!(answer instanceof CallResult.Done<PutResponse>(PutResponse done))) return;
+            acknowledged.put(key, new Acknowledged(done.getHeader().getRevision(), value));
         }
     }
 
-    private void check(Path database) {
+    private void checkDatabase() {
+        Path database = MemberDamage.database(member.dataDir());
         tools.checkPages(database);
         ToolRun.of(tools.utl(), "hashkv", database.toString(), "-w", "json").output();
     }
 
-    private Optional<String> verify(long seen, int hash, Map<ByteString, Acknowledged> acknowledged) {
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
-            int now = client.hashKv(seen).orThrow().getHash();
-            if (now != hash) return Optional.of("HashKV at " + seen + " was " + hash + " and is " + now);
-            for (Map.Entry<ByteString, Acknowledged> one : acknowledged.entrySet()) {
-                RangeResponse found = client.range(
-                                RangeRequest.newBuilder().setKey(one.getKey()).build())
-                        .orThrow();
-                if (found.getKvsCount() == 0
-                        || found.getKvs(0).getModRevision() != one.getValue().revision
-                        || !found.getKvs(0).getValue().equals(one.getValue().value)) {
-                    return Optional.of("acknowledged " + one.getKey().toStringUtf8() + " at revision "
-                            + one.getValue().revision + " is "
-                            + (found.getKvsCount() == 0
-                                    ? "absent"
-                                    : "at revision " + found.getKvs(0).getModRevision()));
-                }
+    private Optional<String> verify(long seen, int hash) {
+        int now = member.client().hashKv(seen).orThrow().getHash();
+        if (now != hash) return Optional.of("HashKV at " + seen + " was " + hash + " and is " + now);
+        for (Map.Entry<String, Acknowledged> put : acknowledged.entrySet()) {
+            String what = "acknowledged " + put.getKey() + " at revision " + put.getValue().revision;
+            RangeResponse found = member.client().read(Kv.get(put.getKey()));
+            if (found.getKvsCount() == 0) return Optional.of(what + " is absent");
+            KeyValue pair = found.getKvs(0);
+            if (!put.getValue().equals(new Acknowledged(pair.getModRevision(), pair.getValue()))) {
+                return Optional.of(what + " is at revision " + pair.getModRevision());
             }
-            return Optional.empty();
         }
-    }
-
-    /** The last defragmentation runs undisturbed. It must complete and leave a valid file. */
-    private Optional<String> finished(ServerProcess server) {
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.defragment().orThrow();
-        }
-        server.stop();
-        check(setup.dataDir().resolve("member/snap/db"));
         return Optional.empty();
     }
 }

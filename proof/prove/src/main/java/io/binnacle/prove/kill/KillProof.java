@@ -1,13 +1,13 @@
 package io.binnacle.prove.kill;
 
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.history.EventLog;
 import io.binnacle.prove.history.Operation;
 import io.binnacle.prove.history.RecordingClients;
 import io.binnacle.prove.history.Store;
 import io.binnacle.prove.history.WatchedHistory;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
@@ -31,7 +31,7 @@ public final class KillProof {
     private static final Duration LOAD_TIME_MAX = Duration.ofSeconds(30);
 
     private final ServerCommand command;
-    private final ServerSetup setup;
+    private final Node member;
     private final long seed;
     private long operations;
 
@@ -39,32 +39,27 @@ public final class KillProof {
     public KillProof(ServerCommand command, Path directory, long seed) {
         this.command = command;
         int snapshotCount = SNAPSHOT_COUNTS[new Random(seed).nextInt(SNAPSHOT_COUNTS.length)];
-        this.setup = ServerSetup.recorded(directory.resolve("data"), List.of("--snapshot-count=" + snapshotCount));
+        List<String> flags = List.of("--snapshot-count=" + snapshotCount);
+        this.member = Node.alone(ServerSetup.recorded(directory.resolve("data"), flags));
         this.seed = seed;
     }
 
     /** Performs the given number of kills. Returns the failure and its round, or empty on success. */
     public Optional<String> run(int kills) throws StartFailure {
-        ServerProcess server = ServerProcess.start(command, setup);
-        try {
+        try (member) {
+            member.serve(command);
             Random random = new Random(seed);
             EventLog watcher = new EventLog();
             for (int round = 1; round <= kills; round++) {
-                Store before;
-                try (EtcdClient probe = new EtcdClient(setup.clientAddress(), "")) {
-                    probe.awaitReads();
-                    before = RecordingClients.store(probe);
-                }
-                List<Operation> history = load(server, watcher, random, round, before.revision());
-                server = ServerProcess.start(command, setup);
+                Store before = RecordingClients.store(member.client());
+                List<Operation> history = load(watcher, random, round, before.revision());
+                member.serve(command);
                 Optional<String> wrong = verify(before, history, watcher);
                 if (wrong.isPresent()) return Optional.of("round " + round + ": " + wrong.get());
             }
             return Optional.empty();
         } catch (IllegalStateException e) {
             return Optional.of(String.valueOf(e.getMessage()));
-        } finally {
-            server.close();
         }
     }
 
@@ -72,9 +67,9 @@ public final class KillProof {
         return operations;
     }
 
-    private List<Operation> load(ServerProcess server, EventLog watcher, Random random, int round, long seen) {
-        EtcdClient client = new EtcdClient(setup.clientAddress(), "");
-        EtcdClient watching = new EtcdClient(setup.clientAddress(), "");
+    private List<Operation> load(EventLog watcher, Random random, int round, long seen) {
+        EtcdClient client = new EtcdClient(member.address(), "");
+        EtcdClient watching = new EtcdClient(member.address(), "");
         try {
             RecordingClients clients = new RecordingClients(client);
             List<Throwable> trouble = new ArrayList<>();
@@ -88,18 +83,16 @@ public final class KillProof {
                     .start(() -> maintain(watching, round % 2 == 0 ? seen - 1 : 0));
             int enough = LOAD_MIN + random.nextInt(LOAD_SPREAD);
             Waiting.until(enough + " operations", LOAD_TIME_MAX, () -> clients.recorded() >= enough);
-            server.kill();
+            member.kill();
             client.close(); // fails the calls that are waiting for a connection
             watching.close();
             List<Operation> history = clients.stop();
-            follower.join();
-            maintenance.join();
+            Waiting.join(follower);
+            Waiting.join(maintenance);
             if (!trouble.isEmpty()) {
                 throw new IllegalStateException("watcher: " + trouble.getFirst().getMessage(), trouble.getFirst());
             }
             return history;
-        } catch (InterruptedException e) {
-            throw Waiting.interrupted(e);
         } finally {
             client.close();
             watching.close();
@@ -115,20 +108,15 @@ public final class KillProof {
     private Optional<String> verify(Store before, List<Operation> history, EventLog watcher) {
         List<Operation> all = new ArrayList<>(history);
         operations += history.size();
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
-            long call = System.nanoTime();
-            Store after = RecordingClients.store(client);
-            all.addAll(RecordingClients.asReads(after, call, System.nanoTime()));
-            watcher.resume(client);
-            for (long revision = before.revision() + 1; revision <= after.revision(); revision++) {
-                if (watcher.at(revision).size() != 1) return Optional.of("one write caused " + watcher.at(revision));
-            }
-            watcher.pause();
-            Optional<String> unseen = unseen(history, watcher, after.revision());
-            if (unseen.isPresent()) return unseen;
+        long call = System.nanoTime();
+        Store after = RecordingClients.store(member.client());
+        all.addAll(RecordingClients.asReads(after, call, System.nanoTime()));
+        watcher.resume(member.client());
+        for (long revision = before.revision() + 1; revision <= after.revision(); revision++) {
+            if (watcher.at(revision).size() != 1) return Optional.of("one write caused " + watcher.at(revision));
         }
-        return WatchedHistory.judge(all, before);
+        watcher.pause();
+        return unseen(history, watcher, after.revision()).or(() -> WatchedHistory.judge(all, before));
     }
 
     /** Checks that every acknowledged change produced an event at its revision. */

@@ -87,8 +87,7 @@ final class Https {
             pending.cancel(true);
             return new Reply(0, url + ": " + e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while calling " + url, e);
+            throw Waiting.interrupted(e);
         }
     }
 }

@@ -1,25 +1,19 @@
 package io.binnacle.prove.kubernetes;
 
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.api.etcdserverpb.WatchProgressRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.Check;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;
-import io.binnacle.prove.wire.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -56,33 +50,26 @@ final class ProgressScenario {
 
     /** Each single request must be answered, with the revision of the write just before it. */
     private static void timeRequests(ServerCommand command, Path data) throws StartFailure {
-        try (ServerProcess server = ServerProcess.start(command, ServerSetup.recorded(data, List.of()));
-                EtcdClient client = new EtcdClient(server.setup().clientAddress(), "")) {
+        try (Node member = Node.serving(command, data)) {
+            EtcdClient client = member.client();
             long[] written = {client.awaitReads()};
-            OpenCall watch = client.open("/etcdserverpb.Watch/Watch");
-            ask(
-                    watch,
-                    WatchRequest.newBuilder()
-                            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Kv.bytes("quiet"))));
-            var request = WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance());
+            OpenCall watch = client.watch(Kv.watch("quiet"));
+            watch.message(REPORT_MAX);
             Timing.report(
                     command.name() + ": RequestProgress",
                     REQUESTS,
-                    () -> written[0] =
-                            client.put("busy", "").orThrow().getHeader().getRevision(),
-                    () -> Check.that(ask(watch, request) == written[0], "a progress report missed the last write"));
+                    () -> written[0] = client.write(Kv.put("busy", "")),
+                    () -> Check.that(askProgress(watch) == written[0], "a progress report missed the last write"));
         }
     }
 
     /** Returns the revision of the response. */
-    private static long ask(OpenCall watch, WatchRequest.Builder request) {
-        watch.send(request.build().toByteArray());
-        Outcome outcome = watch.receive(REPORT_MAX);
-        if (!(outcome instanceof Outcome.Message(byte[] bytes))) {
-            throw new IllegalStateException(request + " got " + outcome);
-        }
+    private static long askProgress(OpenCall watch) {
+        watch.send(Kv.progress());
         try {
-            return WatchResponse.parseFrom(bytes).getHeader().getRevision();
+            return WatchResponse.parseFrom(watch.message(REPORT_MAX))
+                    .getHeader()
+                    .getRevision();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,7 @@ package io.binnacle.prove.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.binnacle.prove.process.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,11 +50,7 @@ record StaticPod(JsonNode manifest) {
     }
 
     List<String> command() {
-        return container()
-                .required("command")
-                .valueStream()
-                .map(JsonNode::asText)
-                .toList();
+        return Texts.elements(container().required("command"));
     }
 
     Duration grace() {

@@ -31,7 +31,6 @@ import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
-import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -48,6 +47,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.Waiting;
 import java.nio.charset.StandardCharsets;
@@ -138,11 +138,7 @@ final class ControlPlane {
 
     /** Raises or disarms NOSPACE. */
     void alarm(boolean on) {
-        AlarmRequest.Builder request = AlarmRequest.newBuilder()
-                .setAction(on ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE)
-                .setMemberID(1)
-                .setAlarm(AlarmType.NOSPACE);
-        ask(request, AlarmResponse.parser());
+        ask(Kv.alarm(on, AlarmType.NOSPACE, 1), AlarmResponse.parser());
         ask(AlarmRequest.newBuilder(), AlarmResponse.parser());
         alarm = on;
     }
@@ -169,7 +165,7 @@ final class ControlPlane {
     /** Waits until the keys of all abandoned leases are gone. */
     void awaitExpiry() {
         EtcdClient member = cluster.client(anyMember());
-        RangeRequest all = get(EXPIRING).setRangeEnd(end(EXPIRING)).build();
+        RangeRequest all = Kv.prefix(EXPIRING).build();
         Waiting.until(
                 "the expiry of abandoned leases",
                 EXPIRY_MAX,
@@ -209,7 +205,7 @@ final class ControlPlane {
         Permission.Builder pods = Permission.newBuilder()
                 .setPermType(random.nextBoolean() ? Permission.Type.READ : Permission.Type.READWRITE)
                 .setKey(bytes(PODS))
-                .setRangeEnd(end(PODS));
+                .setRangeEnd(Kv.prefix(PODS).getRangeEnd());
         ask(
                 AuthRoleGrantPermissionRequest.newBuilder().setName(KUBELET).setPerm(pods),
                 AuthRoleGrantPermissionResponse.parser());
@@ -224,10 +220,7 @@ final class ControlPlane {
     private void guarded(String key, Function<String, RequestOp> write) {
         long seen = random.nextInt(6) == 0 ? 0 : modRevisions.getOrDefault(key, 0L);
         TxnRequest request = txn(write.apply(key))
-                .addCompare(Compare.newBuilder()
-                        .setKey(bytes(key))
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setModRevision(seen))
+                .addCompare(Kv.unchanged(key, seen))
                 .addFailure(op(get(key)))
                 .build();
         // etcd 3.5 skips permission checks from an alarm until its next start, so even its own members would diverge.
@@ -241,8 +234,7 @@ final class ControlPlane {
 
     /** Lists everything at one revision, with a write between the pages. */
     private void list() {
-        RangeRequest.Builder request =
-                get(Mirror.PREFIX).setRangeEnd(end(Mirror.PREFIX)).setLimit(PAGE);
+        RangeRequest.Builder request = Kv.prefix(Mirror.PREFIX).setLimit(PAGE);
         RangeResponse page = range(request).orThrow();
         request.setRevision(page.getHeader().getRevision());
         while (page.getMore()) {
@@ -292,10 +284,5 @@ final class ControlPlane {
 
     private String pod() {
         return PODS + random.nextInt(OBJECTS);
-    }
-
-    /** The end of the range of a prefix that ends with a slash. */
-    private static ByteString end(String prefix) {
-        return bytes(prefix.substring(0, prefix.length() - 1) + "0");
     }
 }

@@ -147,13 +147,9 @@ final class Mirror {
             String key = kv.getKey().toStringUtf8();
             if (key.startsWith(PREFIX)) return;
             if (event.getType() == Event.EventType.PUT) {
-                reference
-                        .put(Kv.put(key, kv.getValue().toStringUtf8())
-                                .setLease(kv.getLease())
-                                .build())
-                        .orThrow();
+                reference.write(Kv.put(key, kv.getValue().toStringUtf8()).setLease(kv.getLease()));
             } else {
-                reference.delete(Kv.delete(key).build()).orThrow();
+                reference.write(Kv.delete(key));
             }
         }
     }

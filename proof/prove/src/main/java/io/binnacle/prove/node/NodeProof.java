@@ -1,50 +1,28 @@
 package io.binnacle.prove.node;
 
+import io.binnacle.base.Check;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /** Plays the named scenarios or all of them, each in a namespace of its own, and goes on after a failure. */
 public final class NodeProof {
-    private enum Scenario {
-        KUBEADM,
-        INSTALL,
-        SCALE,
-        STOP,
-        SHRINK,
-        VOLUME,
-        QUORUM,
-        RESTART,
-        TLS,
-        RESTORE,
-        QUOTA,
-        TAKEOVER,
-        EDIT,
-        DRILL,
-        COPY,
-        SNAPSHOT,
-        PAIRS,
-        EPHEMERAL,
-        TALOS,
-        RKE2;
-
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+    private interface Scenario {
+        void play(Release release) throws IOException, GeneralSecurityException;
     }
 
     private NodeProof() {}
 
     /** The first argument is {@code play}, or {@code check-names}, which needs no node. */
     public static void main(String[] args) throws IOException, GeneralSecurityException {
-        List<String> all = Stream.of(Scenario.values()).map(Scenario::word).toList();
         List<String> words = new ArrayList<>(List.of(args).subList(1, args.length));
         long seed = take(words, "--seed", 1);
-        long count = take(words, "--count", 6);
+        Map<String, Scenario> scenarios = scenarios(seed, take(words, "--count", 6));
+        List<String> all = List.copyOf(scenarios.keySet());
         List<String> chosen = words.isEmpty() ? all : words;
         if (!all.containsAll(chosen)) {
             System.err.println("usage: bin/prove node [" + String.join("|", all) + "]... [--seed N] [--count N]");
@@ -57,7 +35,7 @@ public final class NodeProof {
             System.out.println(word + ": its pods' logs are kept/" + word + "-" + began + "_* among the node's");
             try (Namespace namespace = Namespace.create(word + "-" + began);
                     Release release = new Release(namespace)) {
-                play(Scenario.values()[all.indexOf(word)], release, seed, count);
+                Check.present(scenarios.get(word)).play(release);
                 System.out.println(word + ": holds (" + (Instant.now().getEpochSecond() - began) + " s)");
             } catch (IllegalStateException refuted) {
                 held = false;
@@ -76,29 +54,29 @@ public final class NodeProof {
         return Long.parseLong(words.remove(at));
     }
 
-    private static void play(Scenario scenario, Release release, long seed, long count)
-            throws IOException, GeneralSecurityException {
-        switch (scenario) {
-            case KUBEADM -> new KubeadmScenario(release.namespace()).run();
-            case INSTALL -> new MemberScenarios(release).install();
-            case SCALE -> new MemberScenarios(release).scale();
-            case STOP -> new MemberScenarios(release).stop();
-            case SHRINK -> new MemberScenarios(release).shrink();
-            case RESTART -> new MemberScenarios(release).restart();
-            case TAKEOVER -> new MemberScenarios(release).takeOver();
-            case VOLUME -> new DataScenarios(release).loseVolumes();
-            case QUORUM -> new DataScenarios(release).loseQuorum();
-            case RESTORE -> new DataScenarios(release).restore();
-            case QUOTA -> new DataScenarios(release).fillQuota();
-            case TLS -> new TlsScenario(release).run();
-            case EDIT -> new MemberScenarios(release).edit();
-            case DRILL -> new CopyScenarios(release).drill();
-            case COPY -> new CopyScenarios(release).copyVolumes();
-            case SNAPSHOT -> new CopyScenarios(release).restoreSnapshot();
-            case PAIRS -> new PairsScenario(release, true, seed).run(count);
-            case EPHEMERAL -> new PairsScenario(release, false, seed).run(count);
-            case TALOS -> new DistributionScenario(release.namespace(), Distribution.TALOS).run();
-            case RKE2 -> new DistributionScenario(release.namespace(), Distribution.RKE2).run();
-        }
+    /** The scenarios by name, in the order in which they are played. */
+    private static Map<String, Scenario> scenarios(long seed, long count) {
+        Map<String, Scenario> all = new LinkedHashMap<>();
+        all.put("kubeadm", release -> new KubeadmScenario(release.namespace()).run());
+        all.put("install", release -> new MemberScenarios(release).install());
+        all.put("scale", release -> new MemberScenarios(release).scale());
+        all.put("stop", release -> new MemberScenarios(release).stop());
+        all.put("shrink", release -> new MemberScenarios(release).shrink());
+        all.put("volume", release -> new DataScenarios(release).loseVolumes());
+        all.put("quorum", release -> new DataScenarios(release).loseQuorum());
+        all.put("restart", release -> new MemberScenarios(release).restart());
+        all.put("tls", release -> new TlsScenario(release).run());
+        all.put("restore", release -> new DataScenarios(release).restore());
+        all.put("quota", release -> new DataScenarios(release).fillQuota());
+        all.put("takeover", release -> new MemberScenarios(release).takeOver());
+        all.put("edit", release -> new MemberScenarios(release).edit());
+        all.put("drill", release -> new CopyScenarios(release).drill());
+        all.put("copy", release -> new CopyScenarios(release).copyVolumes());
+        all.put("snapshot", release -> new CopyScenarios(release).restoreSnapshot());
+        all.put("pairs", release -> new PairsScenario(release, true, seed).run(count));
+        all.put("ephemeral", release -> new PairsScenario(release, false, seed).run(count));
+        all.put("talos", release -> new DistributionScenario(release.namespace(), Distribution.TALOS).run());
+        all.put("rke2", release -> new DistributionScenario(release.namespace(), Distribution.RKE2).run());
+        return all;
     }
 }

@@ -1,8 +1,8 @@
 package io.binnacle.prove.packages;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.Release;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,7 +75,7 @@ record ImageProof(Podman podman, Built packages) {
         Claim.contains("the JVM's options", member.proc("cmdline"), "\0-Xmx300m\0-Xss1m\0");
         member.sh("ls /var/lib/etcd/member " + HOME + "{LICENSE,NOTICE,jre/legal/java.base/LICENSE}");
         member.sh("ls " + HOME + "licenses/{EPL-2.0.txt,libc6/copyright,netty-tcnative-boringssl-static/NOTICE.txt}");
-        JsonNode bill = new ObjectMapper().readTree(member.exec("cat", HOME + "bom.cdx.json"));
+        JsonNode bill = Texts.json(member.exec("cat", HOME + "bom.cdx.json"));
         List<String> listed = bill.path("components")
                 .valueStream()
                 .map(one ->

@@ -6,13 +6,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AuthDisableRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.client.Methods;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.permission.Requests.Request;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.wire.OpenCall;
@@ -49,37 +48,33 @@ public final class PermissionMatrix {
      */
     public static Map<String, String> of(ServerCommand command, Path directory, List<String> flags)
             throws StartFailure {
-        ServerSetup setup = ServerSetup.recorded(directory.resolve("data"), flags);
-        try (ServerProcess server = ServerProcess.start(command, setup)) {
-            PermissionMatrix matrix = new PermissionMatrix(setup.clientAddress());
-            matrix.run();
-            server.stop();
+        try (Node member = Node.serving(command, ServerSetup.recorded(directory.resolve("data"), flags))) {
+            PermissionMatrix matrix = new PermissionMatrix(member.address());
+            matrix.run(member.client());
+            member.stop();
             return matrix.answers;
         }
     }
 
-    private void run() {
-        try (EtcdClient anybody = new EtcdClient(address, "")) {
-            anybody.awaitReads();
-            prepare(anybody);
-            String aged = login(anybody, "both");
-            change(anybody);
-            askAll("nobody", Map.of());
-            askAll("a wrong token", Map.of("token", "abc"));
-            askAll("a token of nobody's", Map.of("token", "abcdefghijklmnop.1"));
-            askAll("a user without roles", token(login(anybody, "none")));
-            askAll("who may read", Map.of("authorization", "Bearer " + login(anybody, "reader")));
-            askAll("who may write", token(login(anybody, "writer")));
-            askAll("who may both", token(login(anybody, "both")));
-            askAll("who logged in before a change", token(aged));
-            String root = login(anybody, "root");
-            askAll("root", token(root));
-            try (EtcdClient administrator = new EtcdClient(address, root)) {
-                administrator.call(AuthDisableRequest.newBuilder()).orThrow();
-            }
-            anybody.put("after", "");
-            askAll("anybody, authentication being off", Map.of("token", "abc"));
+    private void run(EtcdClient anybody) {
+        prepare(anybody);
+        String aged = login(anybody, "both");
+        change(anybody);
+        askAll("nobody", Map.of());
+        askAll("a wrong token", Map.of("token", "abc"));
+        askAll("a token of nobody's", Map.of("token", "abcdefghijklmnop.1"));
+        askAll("a user without roles", token(login(anybody, "none")));
+        askAll("who may read", Map.of("authorization", "Bearer " + login(anybody, "reader")));
+        askAll("who may write", token(login(anybody, "writer")));
+        askAll("who may both", token(login(anybody, "both")));
+        askAll("who logged in before a change", token(aged));
+        String root = login(anybody, "root");
+        askAll("root", token(root));
+        try (EtcdClient administrator = new EtcdClient(address, root)) {
+            administrator.call(AuthDisableRequest.newBuilder()).orThrow();
         }
+        anybody.put("after", "");
+        askAll("anybody, authentication being off", Map.of("token", "abc"));
     }
 
     private static Map<String, String> token(String token) {
@@ -90,10 +85,10 @@ public final class PermissionMatrix {
         for (long lease : new long[] {Requests.OWN_LEASE, Requests.FOREIGN_LEASE}) {
             client.grant(lease, 100_000).orThrow();
         }
-        client.put(put("a1", 0)).orThrow();
-        client.put(put("a2", Requests.OWN_LEASE)).orThrow();
-        client.put(put("z1", 0)).orThrow();
-        client.put(put("z2", Requests.FOREIGN_LEASE)).orThrow();
+        client.write(Kv.put("a1", "v"));
+        client.write(Kv.put("a2", "v").setLease(Requests.OWN_LEASE));
+        client.write(Kv.put("z1", "v"));
+        client.write(Kv.put("z2", "v").setLease(Requests.FOREIGN_LEASE));
         role(client, "r", Permission.Type.READ);
         role(client, "w", Permission.Type.WRITE);
         user(client, "root", "root");
@@ -102,10 +97,6 @@ public final class PermissionMatrix {
         user(client, "writer", "w");
         user(client, "both", "r", "w");
         client.enableAuth().orThrow();
-    }
-
-    private static PutRequest put(String key, long lease) {
-        return Kv.put(key, "v").setLease(lease).build();
     }
 
     private static void role(EtcdClient client, String name, Permission.Type type) {

@@ -26,7 +26,6 @@ import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashRequest;
@@ -42,12 +41,10 @@ import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
 import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.health.HealthCheckRequest;
 import io.binnacle.api.v3electionpb.CampaignRequest;
@@ -102,29 +99,21 @@ final class Requests {
         all.add(new Request(name, Methods.taking(message).getLast(), message.build()));
     }
 
-    private static RangeRequest.Builder range(String key, String end) {
-        return RangeRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end));
-    }
-
     private static PutRequest.Builder put(String key) {
-        return PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes("v"));
-    }
-
-    private static DeleteRangeRequest.Builder delete(String key, String end) {
-        return DeleteRangeRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end));
+        return Kv.put(key, "v");
     }
 
     private void keys() {
-        add("range of a key", range("a1", ""));
-        add("serializable range of a key", range("a1", "").setSerializable(true));
-        add("range of what is allowed", range("a", "b"));
-        add("range of more", range("a", "c"));
-        add("range of everything", range("\0", "\0"));
-        add("range of a foreign key", range("z1", ""));
-        add("range without a key", range("", ""));
-        add("range at a future revision", range("a1", "").setRevision(1_000_000));
-        stream("range stream", range("a", "b"));
-        stream("foreign range stream", range("a", "zz"));
+        add("range of a key", Kv.get("a1", ""));
+        add("serializable range of a key", Kv.get("a1", "").setSerializable(true));
+        add("range of what is allowed", Kv.get("a", "b"));
+        add("range of more", Kv.get("a", "c"));
+        add("range of everything", Kv.get("\0", "\0"));
+        add("range of a foreign key", Kv.get("z1", ""));
+        add("range without a key", Kv.get("", ""));
+        add("range at a future revision", Kv.get("a1", "").setRevision(1_000_000));
+        stream("range stream", Kv.get("a", "b"));
+        stream("foreign range stream", Kv.get("a", "zz"));
         add("put", put("a1"));
         add("put with the former pair", put("a1").setPrevKv(true));
         add("foreign put", put("z1"));
@@ -132,10 +121,10 @@ final class Requests {
         add("put with an own lease", put("a2").setLease(OWN_LEASE));
         add("put with a foreign lease", put("a3").setLease(FOREIGN_LEASE));
         add("put with an unknown lease", put("a3").setLease(999));
-        add("delete", delete("a9", ""));
-        add("delete with the former pair", delete("a9", "").setPrevKv(true));
-        add("delete a range", delete("a8", "b"));
-        add("delete too much", delete("a8", "bb"));
+        add("delete", Kv.delete("a9", ""));
+        add("delete with the former pair", Kv.delete("a9", "").setPrevKv(true));
+        add("delete a range", Kv.delete("a8", "b"));
+        add("delete too much", Kv.delete("a8", "bb"));
         add("compact", CompactionRequest.newBuilder().setRevision(1_000_000));
         stream("watch", watch("a1", ""));
         stream("watch what is allowed", watch("a", "b"));
@@ -144,13 +133,11 @@ final class Requests {
     }
 
     private static WatchRequest.Builder watch(String key, String end) {
-        return WatchRequest.newBuilder()
-                .setCreateRequest(
-                        WatchCreateRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end)));
+        return WatchRequest.newBuilder().setCreateRequest(Kv.watch(key, end));
     }
 
     private void transactions() {
-        RequestOp read = Kv.op(range("a1", ""));
+        RequestOp read = Kv.op(Kv.get("a1", ""));
         RequestOp write = Kv.op(put("a1"));
         RequestOp foreign = Kv.op(put("z1"));
         Compare own = Compare.newBuilder()
@@ -215,11 +202,7 @@ final class Requests {
 
     private void maintenance() {
         add("alarms", AlarmRequest.newBuilder());
-        add(
-                "disarm",
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                        .setAlarm(AlarmType.NOSPACE));
+        add("disarm", Kv.alarm(false, AlarmType.NOSPACE, 0));
         add("status", StatusRequest.newBuilder());
         add("defragment", DefragmentRequest.newBuilder());
         add("hash", HashRequest.newBuilder());

@@ -68,6 +68,16 @@ public final class CertificateFolder {
                 "--" + prefix + "cert-file=" + file(name + ".crt"), "--" + prefix + "key-file=" + file(name + ".key"));
     }
 
+    /** The flags with which etcdctl trusts the folder's {@code ca.crt}, and presents this certificate. */
+    public static List<String> toolFlags(Path folder, String name) {
+        String own = folder.resolve(name).toString();
+        return List.of("--cacert=" + folder.resolve("ca.crt"), "--cert=" + own + ".crt", "--key=" + own + ".key");
+    }
+
+    public List<String> toolFlags(String name) {
+        return toolFlags(directory, name);
+    }
+
     /** A single member that presents this certificate on its client port, and demands one of {@code ca.crt}. */
     public ServerSetup member(Path dataDir, String name) {
         ServerSetup plain = ServerSetup.recorded(dataDir, List.of());

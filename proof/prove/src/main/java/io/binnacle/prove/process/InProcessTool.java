@@ -32,9 +32,14 @@ public record InProcessTool(Entry entry) implements Tool {
 
     /** Runs a tool on this thread, without input. Both of its streams are returned as standard output. */
     public static ToolRun run(Entry entry, Path directory, List<String> arguments) {
+        return run(entry, directory, arguments, InputStream.nullInputStream());
+    }
+
+    /** The same, with input. */
+    public static ToolRun run(Entry entry, Path directory, List<String> arguments, InputStream input) {
         ByteArrayOutputStream both = new ByteArrayOutputStream();
         Output output = new Output(both);
-        Console console = new Console(Map.of(), directory, InputStream.nullInputStream(), output, output, false);
+        Console console = new Console(Map.of(), directory, input, output, output, false);
         int exit = entry.run(arguments, console);
         return new ToolRun(arguments, exit, both.toString(StandardCharsets.UTF_8), "");
     }

@@ -1,5 +1,6 @@
 package io.binnacle.prove.process;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,14 @@ public interface RunningTool {
 
     /** Its standard error output so far. */
     byte[] stderr();
+
+    default String output() {
+        return new String(stdout(), StandardCharsets.UTF_8);
+    }
+
+    default String errors() {
+        return new String(stderr(), StandardCharsets.UTF_8);
+    }
 
     /** Writes to its standard input. */
     void write(String text);

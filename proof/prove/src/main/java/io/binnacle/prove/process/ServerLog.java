@@ -101,7 +101,11 @@ public final class ServerLog {
 
     /** Waits for a line with this text. A member queues its lines, so an answer can overtake one. */
     public void await(String text) {
-        Waiting.until(text, LINE_MAX, () -> contains(text));
+        await(text, LINE_MAX);
+    }
+
+    public void await(String text, Duration most) {
+        Waiting.until(text, most, () -> contains(text));
     }
 
     /** How many retained lines contain the text. */

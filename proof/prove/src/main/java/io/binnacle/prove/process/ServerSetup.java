@@ -3,6 +3,7 @@ package io.binnacle.prove.process;
 import io.binnacle.base.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -42,18 +43,13 @@ public record ServerSetup(
     }
 
     /** A single member that resumes on an existing directory under its recorded name and peer URL. */
-    public static ServerSetup continuing(Path dataDir, String name, String peerUrl, List<String> flags) {
-        return new ServerSetup(
-                dataDir,
-                LOOPBACK,
-                freePort(),
-                freePort(),
-                List.of(
-                        "--name=" + name,
-                        "--initial-cluster=" + name + "=" + peerUrl,
-                        "--initial-advertise-peer-urls=" + peerUrl,
-                        "--advertise-client-urls=http://localhost:2379"),
-                flags);
+    public static ServerSetup continuing(Path dataDir, String name, String peerUrl) {
+        List<String> identity = List.of(
+                "--name=" + name,
+                "--initial-cluster=" + name + "=" + peerUrl,
+                "--initial-advertise-peer-urls=" + peerUrl,
+                "--advertise-client-urls=http://localhost:2379");
+        return recorded(dataDir, List.of()).withIdentity(identity);
     }
 
     /** A named member on loopback, which advertises its peer port and a free client port. */
@@ -64,6 +60,11 @@ public record ServerSetup(
                 "--initial-advertise-peer-urls=http://" + LOOPBACK + ":" + peerPort,
                 "--advertise-client-urls=http://" + LOOPBACK + ":" + clientPort);
         return new ServerSetup(dataDir, LOOPBACK, clientPort, peerPort, identity, flags);
+    }
+
+    /** The founders of a cluster on loopback. */
+    public static List<ServerSetup> cluster(Path directory, int size, List<String> flags) {
+        return cluster(member -> directory.resolve("m" + member), Collections.nCopies(size, LOOPBACK), flags);
     }
 
     /** The founders of a cluster, one for each host, on free ports. They are named m0, m1 and so on. */
@@ -110,6 +111,10 @@ public record ServerSetup(
 
     public ServerSetup withIdentity(List<String> other) {
         return new ServerSetup(dataDir, host, clientPort, peerPort, other, flags);
+    }
+
+    public ServerSetup withPeerPort(int other) {
+        return new ServerSetup(dataDir, host, clientPort, other, identity, flags);
     }
 
     /** {@code host:port} of the client API. */

@@ -9,6 +9,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Reads and writes files, resources, JSON and YAML. Any failure ends the proof. Thread-safe. */
@@ -49,6 +52,22 @@ public final class Texts {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    public static JsonNode json(Path file) {
+        return json(read(file));
+    }
+
+    /** The fields of a JSON object as text, in their order. */
+    public static Map<String, String> fields(JsonNode object) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        object.forEachEntry((name, value) -> fields.put(name, value.asText()));
+        return fields;
+    }
+
+    /** The elements of a JSON array as text. */
+    public static List<String> elements(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 
     public static JsonNode yaml(String text) {

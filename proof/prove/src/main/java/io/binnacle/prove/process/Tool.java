@@ -1,6 +1,5 @@
 package io.binnacle.prove.process;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +19,7 @@ public interface Tool {
     default ToolRun run(List<String> arguments, Path directory, Duration most) {
         RunningTool run = start(arguments, Map.of(), directory, new byte[0], false);
         Integer exit = run.await(most);
-        String stderr = new String(run.stderr(), StandardCharsets.UTF_8);
-        if (exit == null) throw new IllegalStateException(arguments + " did not finish: " + stderr);
-        return new ToolRun(arguments, exit, new String(run.stdout(), StandardCharsets.UTF_8), stderr);
+        if (exit == null) throw new IllegalStateException(arguments + " did not finish: " + run.errors());
+        return new ToolRun(arguments, exit, run.output(), run.errors());
     }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.prove.process;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,7 +60,7 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
                     process.destroyForcibly();
                     throw new IllegalStateException("timed out after " + most.toSeconds() + " s: " + command);
                 }
-                return new ToolRun(command, process.exitValue(), text(out.toFile()), text(err.toFile()));
+                return new ToolRun(command, process.exitValue(), text(out), text(err));
             } finally {
                 Files.deleteIfExists(out);
                 Files.deleteIfExists(err);
@@ -70,8 +69,7 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
         } catch (IOException e) {
             throw new java.io.UncheckedIOException("cannot run " + command, e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while running " + command, e);
+            throw Waiting.interrupted(e);
         }
     }
 
@@ -93,7 +91,7 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
     }
 
-    private static String text(File file) throws IOException {
-        return new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8);
+    private static String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 }

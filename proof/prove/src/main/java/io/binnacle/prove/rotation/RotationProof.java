@@ -1,5 +1,6 @@
 package io.binnacle.prove.rotation;
 
+import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
@@ -7,19 +8,17 @@ import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
-import io.binnacle.rpc.CertificateMaker.Made;
+import io.binnacle.prove.wire.Frames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,10 +28,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Replaces a server's certificate under load, file by file as kubeadm does. No put may fail on existing or new
@@ -66,21 +63,20 @@ public final class RotationProof {
             certificates.add("server", "server", hosts, CertificateFolder.SERVER, "ca");
             certificates.add("second", "second", hosts, CertificateFolder.SERVER, "ca");
             certificates.add("client", "client", hosts, CertificateFolder.CLIENT, "ca");
-            return rotate(rotations, context());
+            String client = directory.resolve("client").toString();
+            ClientFiles files = new ClientFiles(client + ".crt", client + ".key", directory + "/ca.crt", false);
+            return rotate(rotations, files.context());
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("certificates of our own", impossible);
-        } catch (InterruptedException interrupted) {
-            throw Waiting.interrupted(interrupted);
         }
     }
 
-    private Optional<String> rotate(int rotations, SSLContext context)
-            throws IOException, StartFailure, InterruptedException {
+    private Optional<String> rotate(int rotations, SSLContext context) throws IOException, StartFailure {
         replace("server");
         ServerSetup setup = certificates.member(directory.resolve("data"), "current");
         int port = setup.clientPort();
         try (ServerProcess server = ServerProcess.start(command, setup)) {
-            Waiting.until("the port is served", SOON, () -> server.log().contains("serving client traffic"));
+            server.log().await("serving client traffic", SOON);
             AtomicBoolean over = new AtomicBoolean();
             List<Thread> writers = new ArrayList<>();
             for (int i = 0; i < WRITERS; i++) {
@@ -101,7 +97,7 @@ public final class RotationProof {
                         () -> connections.get() >= before + WRITERS || !failures.isEmpty());
             }
             over.set(true);
-            for (Thread writer : writers) writer.join();
+            writers.forEach(Waiting::join);
             server.log().lines().stream()
                     .filter(line -> line.contains("rejected connection"))
                     .forEach(failures::add);
@@ -137,12 +133,7 @@ public final class RotationProof {
 
     /** A hand-built gRPC call. A response message proves success, since a rejection has none. */
     private void put(HttpClient client, int port) {
-        byte[] message = Kv.put("k", "v").build().toByteArray();
-        byte[] frame = ByteBuffer.allocate(5 + message.length)
-                .put((byte) 0)
-                .putInt(message.length)
-                .put(message)
-                .array();
+        byte[] frame = Frames.grpc(Kv.put("k", "v").build().toByteArray());
         HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:" + port + "/etcdserverpb.KV/Put"))
                 .timeout(SOON)
                 .header("content-type", "application/grpc")
@@ -173,20 +164,5 @@ public final class RotationProof {
         } catch (IOException failed) {
             return failed.toString();
         }
-    }
-
-    private SSLContext context() throws GeneralSecurityException, IOException {
-        Made client = certificates.get("client");
-        KeyStore own = KeyStore.getInstance("PKCS12");
-        own.load(null, null);
-        own.setKeyEntry("own", client.key(), new char[0], new X509Certificate[] {client.certificate()});
-        own.setCertificateEntry("authority", certificates.get("ca").certificate());
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-        keys.init(own, new char[0]);
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(own);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
     }
 }

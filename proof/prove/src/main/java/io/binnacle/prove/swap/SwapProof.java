@@ -4,6 +4,7 @@ import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
 import io.binnacle.prove.client.RandomWrites;
 import io.binnacle.prove.cluster.Downgrade;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -83,9 +84,8 @@ public final class SwapProof {
     private void turn(ServerCommand owner, boolean auth, Level level) throws StartFailure {
         story.add(owner.name());
         boolean killed;
-        try (ServerProcess server = ServerProcess.start(owner, setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
+        try (Node member = Node.serving(owner, setup)) {
+            EtcdClient client = member.client();
             check("taking over", Facts.of(client));
             Downgrade.awaitStorageVersion(client, level == Level.V36 ? "3.6.0" : "3.7.0");
             if (level == Level.V36) {
@@ -100,9 +100,9 @@ public final class SwapProof {
             last = Facts.of(client);
             killed = random.nextInt(3) == 0;
             if (killed) {
-                server.kill();
+                member.kill();
             } else {
-                stop(server);
+                stop(member.process());
             }
         }
         story.add(killed ? "killed" : "stopped");
@@ -125,8 +125,7 @@ public final class SwapProof {
     private void soundFile(boolean killed) {
         String db = database();
         newer.checkPages(Path.of(db));
-        String status =
-                ToolRun.of(newer.utl(), "snapshot", "status", db, "-w", "json").output();
+        String status = status();
         String hash = ToolRun.of(newer.utl(), "hashkv", db, "-w", "json").output();
         Facts facts = last;
         if (!killed && facts != null) {
@@ -151,16 +150,15 @@ public final class SwapProof {
     }
 
     private void downgrade() throws StartFailure {
-        try (ServerProcess server = ServerProcess.start(newer.server(), setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
+        try (Node member = Node.serving(newer.server(), setup)) {
+            ServerProcess server = member.process();
+            EtcdClient client = member.client();
             check("before the downgrade", Facts.of(client));
             Downgrade.awaitStorageVersion(client, "3.7.0");
             Downgrade.enable(client);
             Downgrade.awaitReady(client, server.log());
             stop(server);
-            String status = ToolRun.of(newer.utl(), "snapshot", "status", database(), "-w", "json")
-                    .output();
+            String status = status();
             if (!status.contains("\"version\":\"3.6.0\"")) {
                 throw new IllegalStateException("said storage version 3.6.0 and left " + status.strip() + "; its log:\n"
                         + server.log().tail(60));
@@ -176,6 +174,11 @@ public final class SwapProof {
             throw new IllegalStateException(server.command().name() + " ended with " + exit + " when stopped:\n"
                     + server.log().tail(30));
         }
+    }
+
+    private String status() {
+        return ToolRun.of(newer.utl(), "snapshot", "status", database(), "-w", "json")
+                .output();
     }
 
     private String database() {

@@ -3,6 +3,7 @@ package io.binnacle.prove.transcript;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
 import io.binnacle.prove.wire.Http2;
@@ -147,11 +148,7 @@ final class HttpSteps {
     }
 
     private static Map<String, String> headers(JsonNode request) {
-        Map<String, String> headers = new TreeMap<>();
-        request.path("headers")
-                .properties()
-                .forEach(h -> headers.put(h.getKey(), h.getValue().asText()));
-        return headers;
+        return new TreeMap<>(Texts.fields(request.path("headers")));
     }
 
     /**

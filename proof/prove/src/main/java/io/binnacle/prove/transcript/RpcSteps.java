@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.binnacle.prove.client.JsonMessages;
 import io.binnacle.prove.client.Methods;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
@@ -183,12 +184,7 @@ final class RpcSteps implements AutoCloseable {
     }
 
     private Map<String, String> metadata(JsonNode step) {
-        Map<String, String> metadata = new TreeMap<>();
-        variables
-                .filled(step.path("metadata"))
-                .properties()
-                .forEach(m -> metadata.put(m.getKey(), m.getValue().asText()));
-        return metadata;
+        return new TreeMap<>(Texts.fields(variables.filled(step.path("metadata"))));
     }
 
     private static Duration duration(JsonNode step, Duration otherwise) {

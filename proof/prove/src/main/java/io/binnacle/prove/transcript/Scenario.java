@@ -2,6 +2,7 @@ package io.binnacle.prove.transcript;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,12 +37,8 @@ public record Scenario(String name, List<String> flags, Map<String, String> file
         List<JsonNode> lines = new ArrayList<>();
         for (String line : Files.readAllLines(file)) lines.add(JSON.readTree(inBase64(line)));
         JsonNode head = lines.getFirst();
-        List<String> flags = new ArrayList<>();
-        head.path("flags").forEach(flag -> flags.add(flag.asText()));
-        Map<String, String> files = new TreeMap<>();
-        head.path("files")
-                .properties()
-                .forEach(f -> files.put(f.getKey(), f.getValue().asText()));
+        List<String> flags = Texts.elements(head.path("flags"));
+        Map<String, String> files = Texts.fields(head.path("files"));
         return new Scenario(head.path("scenario").asText(), flags, files, lines.subList(1, lines.size()));
     }
 

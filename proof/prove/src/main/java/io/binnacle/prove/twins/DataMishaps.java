@@ -90,12 +90,7 @@ final class DataMishaps {
         member.pause();
         try {
             Waiting.until("the member to stop", Duration.ofSeconds(30), member::isPaused);
-            ToolRun.of(
-                            "cp",
-                            "-a",
-                            "--sparse=always",
-                            host.dataDir().toString(),
-                            image(host).toString())
+            ToolRun.of("cp", "-a", "--sparse=always", "" + host.dataDir(), "" + image(host))
                     .output();
             if (ofDisk && Files.deleteIfExists(image(host).resolve(GUARD))) {
                 Files.createLink(image(host).resolve(GUARD), host.dataDir().resolve(GUARD));

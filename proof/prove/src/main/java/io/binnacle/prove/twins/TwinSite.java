@@ -219,14 +219,8 @@ final class TwinSite implements AutoCloseable {
     void restore(Node host) throws IOException {
         host.wipe();
         configure(host, hosts, clusterOf(hosts, token));
-        List<String> line = new ArrayList<>(List.of(
-                tools.utl(),
-                "snapshot",
-                "restore",
-                directory.resolve("saved").toString(),
-                "--data-dir=" + host.dataDir()));
-        line.addAll(host.setup().identity());
-        ToolRun.of(line).output();
+        var restore = List.of(tools.utl(), "snapshot", "restore", directory + "/saved", "--data-dir=" + host.dataDir());
+        ToolRun.of(restore, host.setup().identity().toArray(String[]::new)).output();
         start(host);
     }
 

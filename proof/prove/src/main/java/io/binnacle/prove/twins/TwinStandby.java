@@ -1,6 +1,5 @@
 package io.binnacle.prove.twins;
 
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.TcpRelay;
@@ -48,8 +47,7 @@ final class TwinStandby implements AutoCloseable {
     /** The address of the relays that carry all connections to and from the standby. */
     private static final String LINE = "127.0.0.2";
 
-    private static final String BINNACLE =
-            Repository.root().resolve("bin/binnacle").toString();
+    private static final String BINNACLE = Repository.launcher("binnacle");
     private static final int LEARNERS_MAX = 2;
     /** What etcd keeps of its log for those who lag. */
     private static final int ENTRIES_KEPT = 5_000;
@@ -218,12 +216,8 @@ final class TwinStandby implements AutoCloseable {
     }
 
     /** Deleting an absent key takes room in the log, and none of the quota. */
-    private static DeleteRangeRequest deletion(String absentKey) {
-        return DeleteRangeRequest.newBuilder().setKey(Kv.bytes(absentKey)).build();
-    }
-
     private static void lengthenLog(Node leader, String absentKey) {
-        EtcdClient.await("a deletion", () -> leader.client().delete(deletion(absentKey)));
+        EtcdClient.await("a deletion", () -> leader.client().call(Kv.delete(absentKey)));
     }
 
     /**
@@ -232,7 +226,7 @@ final class TwinStandby implements AutoCloseable {
      */
     private void unstickJoiners() {
         if (site.machines().stream().anyMatch(each -> each.log().endsWith("too many requests\"}"))) {
-            for (Node each : site.hosts) each.client().delete(deletion("x"));
+            for (Node each : site.hosts) each.client().call(Kv.delete("x"));
         }
     }
 

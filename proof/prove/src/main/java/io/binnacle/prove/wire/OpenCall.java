@@ -1,5 +1,6 @@
 package io.binnacle.prove.wire;
 
+import io.binnacle.prove.process.Waiting;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -89,8 +90,7 @@ public final class OpenCall {
         try {
             next = arrived.poll(most.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw Waiting.interrupted(e);
         }
         if (next instanceof Outcome.End last) {
             end = last;

@@ -3,7 +3,6 @@ package io.binnacle.prove.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.LongTest;
@@ -15,6 +14,7 @@ import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
@@ -62,8 +62,7 @@ final class HealthStatesIT {
 
     @BeforeAll
     static void read() throws IOException {
-        for (String line : Recording.read(FILE))
-            ROWS.add(JsonMapper.builder().build().readTree(line));
+        for (String line : Recording.read(FILE)) ROWS.add(Texts.json(line));
         assertThat(ROWS).hasSize(21);
     }
 
@@ -99,7 +98,7 @@ final class HealthStatesIT {
         ServerCommand ours = Recording.server();
         try (Cluster cluster = Cluster.foundOne(temp, ours, 2, List.of())) {
             EtcdClient.await("a learner", () -> cluster.client(0).addLearner(cluster.peerUrl(1)));
-            cluster.join(1, ours, "m0=" + cluster.peerUrl(0) + ",m1=" + cluster.peerUrl(1));
+            cluster.join(1, ours, cluster.initialCluster());
             ask(ROWS.subList(10, 16), cluster.process(1).setup().clientPort());
         }
     }
@@ -107,13 +106,10 @@ final class HealthStatesIT {
     @Test
     void aMemberThatWaitsForTheOthersAnswersProbesAndPeersAlone(@TempDir Path temp) throws Exception {
         int metrics = ServerSetup.freePort();
-        List<String> hosts = Collections.nCopies(3, ServerSetup.LOOPBACK);
         List<String> flags = List.of("--listen-metrics-urls=http://127.0.0.1:" + metrics);
-        ServerSetup setup =
-                ServerSetup.cluster(_ -> temp.resolve("data"), hosts, flags).getFirst();
+        ServerSetup setup = ServerSetup.cluster(temp, 3, flags).getFirst();
         try (ServerProcess server = ServerProcess.launch(Recording.server(), setup)) {
-            Waiting.until(
-                    "the metrics port answers", STATE_MAX, () -> server.log().contains("serving metrics"));
+            server.log().await("serving metrics", STATE_MAX);
             ask(ROWS.subList(16, 19), metrics);
             assertThat(isSilent(setup.clientPort())).as("%s", ROWS.get(19)).isTrue();
             ask(ROWS.subList(20, 21), setup.peerPort());
@@ -162,10 +158,10 @@ final class HealthStatesIT {
     }
 
     /** Records the body, or only the fields of it that the row names. */
-    private static void fill(ObjectNode row, String body) throws IOException {
+    private static void fill(ObjectNode row, String body) {
         if (!row.has("fields")) row.put("body", body);
         for (JsonNode name : row.path("fields")) {
-            JsonNode value = JsonMapper.builder().build().readTree(body).get(name.asText());
+            JsonNode value = Texts.json(body).get(name.asText());
             row.withArray(value == null ? "body_lacks" : "body_has")
                     .add(value == null ? name.toString() : name + ":" + value);
         }

@@ -3,7 +3,6 @@ package io.binnacle.prove.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.Member;
@@ -22,6 +21,7 @@ import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -87,7 +86,7 @@ final class ReleasedDataIT {
     @MethodSource("members")
     void aMemberServesWhatItsReleaseStored(Path recorded, @TempDir Path temp) throws Exception {
         unpack(recorded.resolve("data.tar.gz"), temp);
-        ServerSetup setup = ServerSetup.continuing(temp, "s", "http://localhost:2380", List.of());
+        ServerSetup setup = ServerSetup.continuing(temp, "s", "http://localhost:2380");
 
         try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
             assertServed(facts(recorded), server);
@@ -113,19 +112,15 @@ final class ReleasedDataIT {
         try (InputStream saved = new GZIPInputStream(Files.newInputStream(recorded.resolve("saved.db.gz")))) {
             Files.copy(saved, temp.resolve("saved.db"));
         }
-        JsonNode status =
-                new ObjectMapper().readTree(recorded.resolve("status.json").toFile());
+        JsonNode status = Texts.json(recorded.resolve("status.json"));
 
-        assertThat(new ObjectMapper()
-                        .readTree(run(Etcdutl::run, List.of("snapshot", "status", "saved.db", "-w", "json"), temp)))
+        assertThat(Texts.json(run(Etcdutl::run, List.of("snapshot", "status", "saved.db", "-w", "json"), temp)))
                 .isEqualTo(status);
         run(Etcdutl::run, List.of("snapshot", "restore", "saved.db", "--data-dir=data"), temp);
 
-        ServerSetup setup = ServerSetup.continuing(temp.resolve("data"), "default", "http://localhost:2380", List.of());
-        try (var _ = ServerProcess.start(Needs.ourServer(), setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
-            RangeResponse all = client.everything();
+        ServerSetup setup = ServerSetup.continuing(temp.resolve("data"), "default", "http://localhost:2380");
+        try (Node member = Node.serving(Needs.ourServer(), setup)) {
+            RangeResponse all = member.client().everything();
             assertThat(all.getHeader().getRevision())
                     .isEqualTo(status.path("revision").asLong());
             assertThat(all.getKvsList()).hasSize(status.path("totalKey").asInt());
@@ -150,10 +145,8 @@ final class ReleasedDataIT {
             if (store.equals("sealed")) line.add("--encryption-key-file=test-key");
             run(Etcdbrctl::run, line, temp);
 
-            ServerSetup setup = ServerSetup.recorded(data, List.of());
-            try (var _ = ServerProcess.start(Needs.ourServer(), setup);
-                    EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-                assertKeys(moment, client, ReleasedDataIT::withRoundedLease);
+            try (Node member = Node.serving(Needs.ourServer(), data)) {
+                assertKeys(moment, member.client(), ReleasedDataIT::withRoundedLease);
             }
         }
     }
@@ -192,8 +185,8 @@ final class ReleasedDataIT {
         ToolRun.of("tar", "-xzSf", archive.toString(), "-C", to.toString()).output();
     }
 
-    private static JsonNode facts(Path recorded) throws IOException {
-        return new ObjectMapper().readTree(Files.readAllBytes(recorded.resolve("facts.json")));
+    private static JsonNode facts(Path recorded) {
+        return Texts.json(recorded.resolve("facts.json"));
     }
 
     /** The facts of backups were written by a tool that keeps numbers as doubles, so their lease ids are rounded. */
@@ -207,7 +200,8 @@ final class ReleasedDataIT {
         assertThat(all.getHeader().getRevision())
                 .isEqualTo(facts.path("revision").asLong());
         assertThat(all.getKvsList().stream().map(compared))
-                .containsExactlyElementsOf(elements(facts, "kvs")
+                .containsExactlyElementsOf(facts.path("kvs")
+                        .valueStream()
                         .map(ReleasedDataIT::pair)
                         .map(compared)
                         .toList());
@@ -231,15 +225,17 @@ final class ReleasedDataIT {
             assertThat(hashes).isEqualTo(expected).isNotEmpty();
             assertThat(client.leases().orThrow().getLeasesList())
                     .extracting(LeaseStatus::getID)
-                    .containsExactlyInAnyOrderElementsOf(
-                            elements(facts, "leases").map(JsonNode::asLong).toList());
+                    .containsExactlyInAnyOrderElementsOf(facts.path("leases")
+                            .valueStream()
+                            .map(JsonNode::asLong)
+                            .toList());
             assertThat(client.users().orThrow().getUsersList())
-                    .containsExactlyInAnyOrderElementsOf(texts(facts, "users"));
+                    .containsExactlyInAnyOrderElementsOf(Texts.elements(facts.path("users")));
             assertThat(client.roles().orThrow().getRolesList())
-                    .containsExactlyInAnyOrderElementsOf(texts(facts, "roles"));
+                    .containsExactlyInAnyOrderElementsOf(Texts.elements(facts.path("roles")));
             assertThat(client.members().orThrow().getMembersList())
                     .extracting(Member::getName)
-                    .containsExactlyInAnyOrderElementsOf(texts(facts, "members"));
+                    .containsExactlyInAnyOrderElementsOf(Texts.elements(facts.path("members")));
         }
     }
 
@@ -251,14 +247,6 @@ final class ReleasedDataIT {
         try (EtcdClient client = new EtcdClient(address, "")) {
             return client.authenticate("root", "rootpw").orThrow().getToken();
         }
-    }
-
-    private static Stream<JsonNode> elements(JsonNode facts, String name) {
-        return StreamSupport.stream(facts.path(name).spliterator(), false);
-    }
-
-    private static List<String> texts(JsonNode facts, String name) {
-        return elements(facts, name).map(JsonNode::asText).toList();
     }
 
     private static KeyValue pair(JsonNode recorded) {

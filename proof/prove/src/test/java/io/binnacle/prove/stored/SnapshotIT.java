@@ -109,7 +109,7 @@ final class SnapshotIT {
     }
 
     private static long hashOf(ServerCommand command, Path data) throws Exception {
-        ServerSetup setup = ServerSetup.continuing(data, "default", "http://localhost:2380", List.of());
+        ServerSetup setup = ServerSetup.continuing(data, "default", "http://localhost:2380");
         try (ServerProcess server = ServerProcess.start(command, setup);
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();

@@ -6,9 +6,8 @@ import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.Proof;
 import io.binnacle.prove.process.ServerCommand;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,14 +30,12 @@ final class SwapIT {
     }
 
     private static void histories(ServerCommand server, Path temp, int count) throws Exception {
-        long seed = Seed.value();
-        for (int i = 0; i < count; i++) {
-            Path directory = Files.createDirectory(temp.resolve("history" + i));
-            SwapProof proof = new SwapProof(server, Needs.etcd37(), Needs.etcd36(), directory, seed + i);
-            assertThat(proof.run((seed + i) % 2 == 0, (seed + i) % 4 < 2))
-                    .as("-Dtest.seed=%d", seed + i)
+        Needs.etcd37();
+        Needs.etcd36();
+        for (long seed = Seed.value(); seed < Seed.value() + count; seed++) {
+            assertThat(Proof.SWAP.run(server, temp, seed, 1))
+                    .as("-Dtest.seed=%d", seed)
                     .isEmpty();
-            Directories.delete(directory);
         }
     }
 }
