@@ -2,11 +2,18 @@ package io.binnacle.prove.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Downgrade;
+import io.binnacle.prove.cluster.MemberDamage;
+import io.binnacle.prove.cluster.Node;
+import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.InProcessTool;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,11 +56,31 @@ public final class TakeoverCheckTest {
     }
 
     @Test
+    void ourDirectoryCanBeTakenOverUntilAnAlarmIsRaised(@TempDir Path temp) throws Exception {
+        ServerSetup setup = stoppedMember(temp);
+        assertThat(check(temp).output()).startsWith("this directory can be taken over: storage version 3.");
+
+        try (Node member = Node.embedded(setup)) {
+            member.client()
+                    .call(Kv.alarm(true, AlarmType.NOSPACE, member.memberId()))
+                    .orThrow();
+        }
+        assertThat(check(temp).exit()).isEqualTo(1);
+        assertThat(check(temp).stdout()).startsWith("blocker: an alarm is active");
+    }
+
+    private static ServerSetup stoppedMember(Path dataDir) throws StartFailure {
+        try (Node member = Node.embedded(ServerSetup.recorded(dataDir, List.of()))) {
+            member.client().awaitPut("k", "v");
+            Downgrade.awaitStorageVersion(member.client(), "3.7.0");
+            return member.setup();
+        }
+    }
+
+    @Test
     void whatIsDamagedOrMissingIsNamed(@TempDir Path temp) throws Exception {
-        Path recorded = SharedFolder.etcd("data/history-3.6-clean/files");
-        Path database = temp.resolve("member/snap/db");
-        Files.createDirectories(database.getParent());
-        Files.copy(recorded.resolve("member/snap/db"), database);
+        stoppedMember(temp);
+        Directories.delete(temp.resolve("member/wal"));
         Files.createDirectories(temp.resolve("member/wal"));
 
         assertThat(check(temp))
@@ -61,9 +88,7 @@ public final class TakeoverCheckTest {
                         said -> assertThat(said.exit()).isEqualTo(1),
                         said -> assertThat(said.stdout()).startsWith("blocker: the log "));
 
-        try (RandomAccessFile file = new RandomAccessFile(database.toFile(), "rw")) {
-            file.write(new byte[8192]);
-        }
+        MemberDamage.write(MemberDamage.database(temp), 0, new byte[8192]);
         assertThat(check(temp).exit()).isEqualTo(1);
         assertThat(check(temp.resolve("nowhere")))
                 .satisfies(

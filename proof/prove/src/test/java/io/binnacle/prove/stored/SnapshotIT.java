@@ -4,34 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.base.Skip;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.SmallDisk;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.cluster.MemberDamage;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Tool;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Snapshots work across any combination of the two tools and the two servers. One that is corrupted or does not fit is
@@ -79,16 +78,12 @@ final class SnapshotIT {
         Map<String, Tool> utls = Map.of("ours", UTL, "etcd", new ProcessTool(List.of(etcd.utl())));
         int combinations = 0;
         for (Origin from : servers) {
-            ServerSetup setup = ServerSetup.recorded(temp.resolve("data-" + from.name), List.of());
             long hash;
-            try (ServerProcess server = ServerProcess.start(from.server, setup);
-                    EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-                client.awaitReads();
-                String at = " --endpoints=" + setup.clientAddress();
+            try (Node member = Node.serving(from.server, temp.resolve("data-" + from.name))) {
+                String at = " --endpoints=" + member.address();
                 fill(at);
-                hash = client.hashKv(0).orThrow().getHash() & 0xffffffffL;
                 ctls.forEach((name, ctl) -> good(ctl, "snapshot save " + from.name + "-" + name + ".snap" + at));
-                server.stop();
+                hash = lastHash(member);
             }
             for (String ctl : ctls.keySet()) {
                 for (var utl : utls.entrySet()) {
@@ -110,13 +105,16 @@ final class SnapshotIT {
 
     private static long hashOf(ServerCommand command, Path data) throws Exception {
         ServerSetup setup = ServerSetup.continuing(data, "default", "http://localhost:2380");
-        try (ServerProcess server = ServerProcess.start(command, setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
-            long hash = client.hashKv(0).orThrow().getHash() & 0xffffffffL;
-            server.stop();
-            return hash;
+        try (Node member = Node.serving(command, setup)) {
+            return lastHash(member);
         }
+    }
+
+    /** Also stops the member. */
+    private static long lastHash(Node member) {
+        long hash = member.client().hashKv(0).orThrow().getHash();
+        member.stop();
+        return hash;
     }
 
     @LongTest
@@ -139,9 +137,8 @@ final class SnapshotIT {
     /** Restores two members with our etcdutl and the third with etcd's. */
     private List<ServerSetup> restoreThree(RealEtcd etcd) throws IOException {
         Files.copy(SharedFolder.file(SAMPLE), temp.resolve("sample.snap"));
-        List<String> hosts = Collections.nCopies(3, ServerSetup.LOOPBACK);
         String token = "--initial-cluster-token=again";
-        List<ServerSetup> setups = ServerSetup.cluster(i -> temp.resolve("m" + i), hosts, List.of(token));
+        List<ServerSetup> setups = ServerSetup.cluster(temp, 3, List.of(token));
         String restore = "snapshot restore sample.snap --initial-cluster " + ServerSetup.initialCluster(setups);
         for (int i = 0; i < 3; i++) {
             String own = " --name m%d --data-dir m%<d --initial-advertise-peer-urls %s "
@@ -152,7 +149,7 @@ final class SnapshotIT {
     }
 
     private interface Damage {
-        void make(RandomAccessFile file) throws IOException;
+        void make(Path file) throws IOException;
     }
 
     @Test
@@ -161,62 +158,44 @@ final class SnapshotIT {
         Path sample = SharedFolder.file(SAMPLE);
         long length = Files.size(sample);
         Map<String, Damage> damages = Map.of(
-                "cut by a byte", file -> file.setLength(length - 1),
-                "cut by a page", file -> file.setLength(length - 4096),
-                "cut to nothing", file -> file.setLength(0),
-                "cut to its head", file -> file.setLength(20),
-                "without its sum", file -> file.setLength(length - 32),
-                "a bit flipped in a key", file -> flip(file, length / 2),
-                "a bit flipped in the first page", file -> flip(file, 100),
-                "a bit flipped in the sum", file -> flip(file, length - 5));
+                "cut by a byte", file -> MemberDamage.cut(file, length - 1),
+                "cut by a page", file -> MemberDamage.cut(file, length - 4096),
+                "cut to nothing", file -> MemberDamage.cut(file, 0),
+                "cut to its head", file -> MemberDamage.cut(file, 20),
+                "without its sum", file -> MemberDamage.cut(file, length - 32),
+                "a bit flipped in a key", file -> MemberDamage.flip(file, length / 2, 4),
+                "a bit flipped in the first page", file -> MemberDamage.flip(file, 100, 4),
+                "a bit flipped in the sum", file -> MemberDamage.flip(file, length - 5, 4));
         for (Map.Entry<String, Damage> damage : damages.entrySet()) {
             Path file = temp.resolve("bad.snap");
             Files.write(file, Files.readAllBytes(sample));
-            try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-                damage.getValue().make(open);
-            }
+            damage.getValue().make(file);
             ToolRun theirs = run(new ProcessTool(List.of(etcd.utl())), "snapshot restore bad.snap --data-dir theirs");
             ToolRun ours = run(UTL, "snapshot restore bad.snap --data-dir ours");
 
             assertThat(ours.exit()).as(damage.getKey()).isEqualTo(theirs.exit()).isNotZero();
             assertThat(ours.error()).as(damage.getKey()).isEqualTo(theirs.error());
-            assertThat(Files.exists(temp.resolve("ours")))
-                    .as("%s leaves something", damage.getKey())
-                    .isFalse();
+            assertThat(temp.resolve("ours")).as(damage.getKey()).doesNotExist();
             Directories.delete(temp.resolve("theirs"));
         }
     }
 
-    private static void flip(RandomAccessFile file, long at) throws IOException {
-        file.seek(at);
-        int old = file.read();
-        file.seek(at);
-        file.write(old ^ 4);
-    }
+    /** The first disk is too small for the database, and the second for the log, which is preallocated at full size. */
+    @ParameterizedTest
+    @CsvSource({"64k, at \\d+ .*/data/member/snap/db", "20000k, data"})
+    void aRestoreThatRunsOutOfDiskLeavesNothing(String size, String place) throws Exception {
+        Path sample = temp.resolve("own.snap");
+        try (Node member = Node.embedded(ServerSetup.recorded(temp.resolve("own"), List.of()))) {
+            member.client().awaitPut("large", "x".repeat(100_000));
+            good(CTL, "snapshot save own.snap --dial-timeout=1m --endpoints=" + member.address());
+        }
 
-    @Test
-    void aRestoreThatRunsOutOfDiskLeavesNothing() throws Exception {
-        Path sample = SharedFolder.file(SAMPLE);
-        // Too small for the database, then too small for the log, which is preallocated at full size.
-        for (int kilobytes : List.of(64, 20_000)) {
-            Path mount = Files.createDirectory(temp.resolve("disk" + kilobytes));
-            ToolRun mounted =
-                    ToolRun.of("mount", "-t", "tmpfs", "-o", "size=" + kilobytes + "k", "tmpfs", mount.toString());
-            if (mounted.exit() != 0) {
-                throw Skip.absent("the right to mount a small disk");
-            }
-            try {
-                List<String> restore = List.of("snapshot", "restore", sample.toString(), "--data-dir", "data");
-                ToolRun said = UTL.run(restore, mount, RUN_MAX);
-
-                assertThat(said.exit()).as("%d kB", kilobytes).isEqualTo(1);
-                assertThat(said.error()).isEqualTo("Error: write data: no space left on device");
-                try (Stream<Path> left = Files.list(mount)) {
-                    assertThat(left).as("%d kB", kilobytes).isEmpty();
-                }
-            } finally {
-                ToolRun.of("umount", mount.toString()).output();
-            }
+        try (SmallDisk disk = SmallDisk.mount(temp.resolve("disk"), size)) {
+            List<String> restore = List.of("snapshot", "restore", sample.toString(), "--data-dir", "data");
+            ToolRun said = UTL.run(restore, disk.root(), RUN_MAX);
+            assertThat(said.exit()).isEqualTo(1);
+            assertThat(said.error()).matches("Error: write " + place + ": no space left on device");
+            assertThat(disk.root()).isEmptyDirectory();
         }
     }
 }
