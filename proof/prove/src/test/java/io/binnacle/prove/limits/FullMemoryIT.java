@@ -12,14 +12,13 @@ import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
-import io.binnacle.prove.process.Hardware;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.InProcessTool;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.wire.Http1;
 import io.binnacle.prove.wire.OpenCall;
-import io.binnacle.prove.wire.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -31,7 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,51 +45,44 @@ final class FullMemoryIT {
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
     private static final String NO_MEMORY = "etcdserver: not enough memory";
 
-    private final ServerSetup setup;
+    private final ServerCommand server = Needs.ourServerWithin(LIMIT_MIB);
+
+    @AutoClose
+    private final Node member;
+
     private final EtcdClient client;
 
-    FullMemoryIT(@TempDir Path temp) {
-        setup = ServerSetup.recorded(temp, List.of());
-        client = new EtcdClient(setup.clientAddress(), "");
-    }
-
-    @AfterEach
-    void close() {
-        client.close();
+    FullMemoryIT(@TempDir Path temp) throws StartFailure {
+        member = Node.serving(server, temp);
+        client = member.client();
     }
 
     @Test
     void aRefusalIsAnnouncedShowsWhereNoSpaceWouldAndEndsWithACompaction() throws Exception {
-        try (ServerProcess member = start()) {
-            int keys = 0;
-            while (keys < 1_000 && metrics().sum("binnacle_memory_used_ratio") < 0.8)
-                assertThat(putLongKey(keys++)).isTrue();
-            assertThat(run(Binnacle::run, "status", 2)).contains("of its memory for keys and leases");
-            assertThat(status("/health")).isEqualTo(200);
+        int keys = 0;
+        while (keys < 1_000 && metrics().sum("binnacle_memory_used_ratio") < 0.8)
+            assertThat(putLongKey(keys++)).isTrue();
+        assertThat(run(Binnacle::run, "status", 2)).contains("of its memory for keys and leases");
+        assertThat(status("/health")).isEqualTo(200);
 
-            while (keys < 1_000 && putLongKey(keys)) keys++;
-            assertThat(Http1.text(setup.clientPort(), "/health")).contains("\"false\"", "MEMORY FULL");
-            assertThat(status("/health?serializable=true")).isEqualTo(503);
-            for (String probe : List.of("/livez", "/readyz", "/health?exclude=NOSPACE&serializable=true"))
-                assertThat(status(probe)).as(probe).isEqualTo(200);
-            assertThat(metrics().sum("binnacle_memory_full")).isEqualTo(1);
-            assertThat(run(Etcdctl::run, "endpoint status", 0)).contains(NO_MEMORY);
-            assertThat(run(Etcdctl::run, "endpoint health", 1)).contains("Active Alarm(s): NOSPACE");
-            assertThat(run(Binnacle::run, "status", 3)).contains("refuses puts").doesNotContain("NOSPACE");
-            member.log().await("memory is full");
+        while (keys < 1_000 && putLongKey(keys)) keys++;
+        assertThat(Http1.text(member.clientPort(), "/health")).contains("\"false\"", "MEMORY FULL");
+        assertThat(status("/health?serializable=true")).isEqualTo(503);
+        for (String probe : List.of("/livez", "/readyz", "/health?exclude=NOSPACE&serializable=true"))
+            assertThat(status(probe)).as(probe).isEqualTo(200);
+        assertThat(metrics().sum("binnacle_memory_full")).isEqualTo(1);
+        assertThat(run(Etcdctl::run, "endpoint status", 0)).contains(NO_MEMORY);
+        assertThat(run(Etcdctl::run, "endpoint health", 1)).contains("Active Alarm(s): NOSPACE");
+        assertThat(run(Binnacle::run, "status", 3)).contains("refuses puts").doesNotContain("NOSPACE");
+        member.awaitLog("memory is full");
 
-            long revision = 0;
-            for (int key = 0; key < keys / 4; key++)
-                revision = client.delete(Kv.delete(longKey(key)).build())
-                        .orThrow()
-                        .getHeader()
-                        .getRevision();
-            client.compact(revision, true).orThrow();
-            assertThat(status("/health")).isEqualTo(200);
-            run(Etcdctl::run, "endpoint health", 0);
-            run(Binnacle::run, "status", 0);
-            member.log().await("memory has room again");
-        }
+        long revision = 0;
+        for (int key = 0; key < keys / 4; key++) revision = client.write(Kv.delete(longKey(key)));
+        client.compact(revision, true).orThrow();
+        assertThat(status("/health")).isEqualTo(200);
+        run(Etcdctl::run, "endpoint health", 0);
+        run(Binnacle::run, "status", 0);
+        member.awaitLog("memory has room again");
     }
 
     /** The second number is how many etcd 3.7 had when its anonymous memory reached the limit. */
@@ -98,37 +90,24 @@ final class FullMemoryIT {
     @ParameterizedTest
     @CsvSource({"0, 135000", "1, 62000"})
     void leasesAreCountedAtTheirSizeAndAFullMemberOpensAgain(int keysEach, int etcdTakes) throws Exception {
-        int leases;
-        try (ServerProcess member = start()) {
-            fillWithLeases(keysEach);
-            leases = client.leases().orThrow().getLeasesCount();
+        fillWithLeases(keysEach);
+        int leases = client.leases().orThrow().getLeasesCount();
 
-            assertThat(leases).isGreaterThan(etcdTakes);
-            double counted = metrics().by("binnacle_limit_used", "limit").getOrDefault("index_bytes", 0.0);
-            assertThat((double) liveBytes(member, leases)).isBetween(counted / 2, counted);
-            member.kill();
-        }
-        try (ServerProcess member = start()) {
-            assertThat(client.leases().orThrow().getLeasesCount()).isEqualTo(leases);
-            assertThat(client.grant(0, HOUR).toString()).contains(NO_MEMORY);
-            assertThat(keepAlive(1)).isEqualTo(HOUR);
-            long brief = client.grant(0, 15).orThrow().getID();
-            client.put(Kv.put("/registry/masterleases/10.0.0.1", "")
-                            .setLease(brief)
-                            .build())
-                    .orThrow();
-            assertThat(member.anonymousMiB()).isLessThan(LIMIT_MIB);
+        assertThat(leases).isGreaterThan(etcdTakes);
+        double counted = metrics().by("binnacle_limit_used", "limit").getOrDefault("index_bytes", 0.0);
+        assertThat((double) liveBytes(leases)).isBetween(counted / 2, counted);
 
-            for (long id = 1; id <= 4 * CLIENTS; id++) client.revoke(id).orThrow();
-            client.compact(client.awaitHeader().getRevision(), true).orThrow();
-            client.grant(0, HOUR).orThrow();
-        }
-    }
+        member.serve(server);
+        assertThat(client.leases().orThrow().getLeasesCount()).isEqualTo(leases);
+        assertThat(client.grant(0, HOUR).toString()).contains(NO_MEMORY);
+        assertThat(keepAlive(1)).isEqualTo(HOUR);
+        long brief = client.grant(0, 15).orThrow().getID();
+        client.write(Kv.put("/registry/masterleases/10.0.0.1", "").setLease(brief));
+        assertThat(member.process().anonymousMiB()).isLessThan(LIMIT_MIB);
 
-    private ServerProcess start() throws Exception {
-        ServerProcess member = ServerProcess.start(new Hardware(64, LIMIT_MIB).runs(Needs.ourServer()), setup);
-        client.awaitReads();
-        return member;
+        for (long id = 1; id <= 4 * CLIENTS; id++) client.revoke(id).orThrow();
+        client.compact(client.awaitHeader().getRevision(), true).orThrow();
+        client.grant(0, HOUR).orThrow();
     }
 
     private void fillWithLeases(int keysEach) throws Exception {
@@ -161,8 +140,8 @@ final class FullMemoryIT {
         return number + "x".repeat(200_000);
     }
 
-    /** Any other failure fails the test. */
-    private static boolean fits(CallResult<?> result) {
+    /** Whether the member had the memory for a request. Any other failure fails the test. */
+    static boolean fits(CallResult<?> result) {
         if (result instanceof CallResult.Failed<?> failed && failed.message().startsWith(NO_MEMORY)) return false;
         result.orThrow();
         return true;
@@ -171,30 +150,30 @@ final class FullMemoryIT {
     private long keepAlive(long id) throws Exception {
         OpenCall call = client.renewals();
         call.send(Kv.renewal(id));
-        Outcome.Message answer = (Outcome.Message) call.receive(WAIT_MAX);
+        byte[] answer = call.message(WAIT_MAX);
         call.cancel();
-        return LeaseKeepAliveResponse.parseFrom(answer.bytes()).getTTL();
+        return LeaseKeepAliveResponse.parseFrom(answer).getTTL();
     }
 
     /** All that a tool prints, which must end with this code. */
     private String run(InProcessTool.Entry tool, String command, int exit) {
-        ToolRun run = InProcessTool.run(tool, command + " --command-timeout=1m --endpoints=" + setup.clientAddress());
+        ToolRun run = InProcessTool.run(tool, command + " --command-timeout=1m --endpoints=" + member.address());
         assertThat(run.exit()).as("%s", run).isEqualTo(exit);
         return run.stdout() + run.stderr();
     }
 
     private int status(String path) throws Exception {
-        return Http1.get(setup.clientPort(), path).status();
+        return Http1.get(member.clientPort(), path).status();
     }
 
     private Scrape metrics() {
-        return Objects.requireNonNull(Scrape.of(Http1.text(setup.clientPort(), "/metrics")));
+        return Objects.requireNonNull(Scrape.of(Http1.text(member.clientPort(), "/metrics")));
     }
 
     /** What a full collection leaves of the classes that have at least this many instances. */
-    private static long liveBytes(ServerProcess member, int instances) {
+    private long liveBytes(int instances) {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        String classes = ToolRun.of(jcmd, Long.toString(member.pid()), "GC.class_histogram")
+        String classes = ToolRun.of(jcmd, Long.toString(member.process().pid()), "GC.class_histogram")
                 .output();
         return Pattern.compile("(?m)^ *\\d+: +(\\d+) +(\\d+)")
                 .matcher(classes)

@@ -13,22 +13,23 @@ import io.binnacle.base.Skip;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.MemoryCgroup;
 import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerLog;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.wire.Http1;
 import io.binnacle.prove.wire.OpenCall;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -93,29 +94,25 @@ final class HardwareIT {
                 ProxyProcess proxy = ProxyProcess.start(small, setup.clientAddress())) {
             connectAll(proxy.address());
             for (int number = 0; number < 3; number++) overwriteWatched(number);
-            assertThat(clients.getFirst().range(Kv.all().build()).orThrow().getKvsList())
-                    .hasSize(3)
-                    .allMatch(pair -> holds(pair, 'b'));
+            assertThat(clients.getFirst().everything().getKvsList()).hasSize(3).allMatch(pair -> holds(pair, 'b'));
             putToManyWatchers();
         }
     }
 
     @Test
     void eachConnectionThatIsClosedForItsBuffersIsLoggedAndCounted() throws Exception {
-        try (ServerProcess member = ServerProcess.start(new Hardware(64, 256).runs(Needs.ourServer()), setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
+        try (Node member = Node.serving(Needs.ourServerWithin(256), setup)) {
+            ServerLog log = member.process().log();
             List<Socket> stalled = new ArrayList<>();
             try {
                 while (stalled.size() < 40) stalled.add(stallInRequest());
                 Waiting.until("a close", ANSWER_MAX, () -> closedConnections() > 0);
-                client.put(put(0, 'a')).orThrow();
+                member.client().write(put(0, 'a'));
                 Waiting.until(
                         "a line for each close",
                         ANSWER_MAX,
-                        () -> member.log().count("\"limit\":\"buffer_bytes\"") == closedConnections());
-                assertThat(member.log().contains("\"remote-addr\":\"127.0.0.1:"))
-                        .isTrue();
+                        () -> log.count("\"limit\":\"buffer_bytes\"") == closedConnections());
+                assertThat(log.contains("\"remote-addr\":\"127.0.0.1:")).isTrue();
             } finally {
                 for (Socket socket : stalled) socket.close();
             }
@@ -128,9 +125,7 @@ final class HardwareIT {
             for (int number = 0; number < CONNECTIONS; number++) overwriteWatched(number);
             EtcdClient client = clients.getFirst();
 
-            assertThat(client.range(Kv.all().build()).orThrow().getKvsList())
-                    .hasSize(CONNECTIONS)
-                    .allMatch(pair -> holds(pair, 'b'));
+            assertThat(client.everything().getKvsList()).hasSize(CONNECTIONS).allMatch(pair -> holds(pair, 'b'));
             putToManyWatchers();
             List<Event> history = new ArrayList<>();
             OpenCall fromStart = watch(client, 0, CONNECTIONS, 1);
@@ -140,7 +135,7 @@ final class HardwareIT {
                     .filteredOn(event -> holds(event.getPrevKv(), 'a'))
                     .hasSize(CONNECTIONS);
             assertThat(snapshotBytes(client)).isGreaterThan(2L * CONNECTIONS * VALUE_BYTES);
-            var delete = Kv.delete(key(0)).setRangeEnd(Kv.bytes(key(DELETED_AT_ONCE)));
+            var delete = Kv.delete(key(0), key(DELETED_AT_ONCE));
             assertThat(client.delete(delete.setPrevKv(true).build()).orThrow().getPrevKvsList())
                     .hasSize(DELETED_AT_ONCE)
                     .allMatch(pair -> holds(pair, 'b'));
@@ -155,9 +150,9 @@ final class HardwareIT {
     /** Puts a key twice on its own connection, which also watches it. */
     private void overwriteWatched(int number) throws IOException {
         EtcdClient client = clients.get(number);
-        client.put(put(number, 'a')).orThrow();
+        client.write(put(number, 'a'));
         OpenCall watch = watch(client, number, number + 1, 0);
-        PutRequest again = put(number, 'b').toBuilder().setPrevKv(true).build();
+        PutRequest again = put(number, 'b').setPrevKv(true).build();
         assertThat(holds(client.put(again).orThrow().getPrevKv(), 'a')).isTrue();
         assertThat(events(watch))
                 .singleElement()
@@ -171,7 +166,7 @@ final class HardwareIT {
             for (int count = 0; count < WATCHES_PER_CONNECTION; count++)
                 watches.add(watch(client, CONNECTIONS, CONNECTIONS + 1, 0));
         }
-        clients.getFirst().put(put(CONNECTIONS, 'c')).orThrow();
+        clients.getFirst().write(put(CONNECTIONS, 'c'));
         for (OpenCall watch : watches)
             assertThat(events(watch)).singleElement().matches(event -> holds(event.getKv(), 'c'));
     }
@@ -190,12 +185,8 @@ final class HardwareIT {
     }
 
     private long closedConnections() {
-        try {
-            String page = RawRequests.get(setup.clientPort(), "/metrics");
-            return Long.parseLong(page.replaceAll("(?s).*reached_total.limit=\"buffer_bytes\". (\\d+).*", "$1"));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        String page = Http1.text(setup.clientPort(), "/metrics");
+        return Long.parseLong(page.replaceAll("(?s).*reached_total.limit=\"buffer_bytes\". (\\d+).*", "$1"));
     }
 
     private static String key(int number) {
@@ -203,13 +194,11 @@ final class HardwareIT {
     }
 
     private static ByteString value(char letter) {
-        byte[] bytes = new byte[VALUE_BYTES];
-        Arrays.fill(bytes, (byte) letter);
-        return ByteString.copyFrom(bytes);
+        return Kv.bytes(String.valueOf(letter).repeat(VALUE_BYTES));
     }
 
-    private static PutRequest put(int number, char letter) {
-        return Kv.put(key(number), "").setValue(value(letter)).build();
+    private static PutRequest.Builder put(int number, char letter) {
+        return Kv.put(key(number), "").setValue(value(letter));
     }
 
     private static boolean holds(KeyValue pair, char letter) {
@@ -241,10 +230,8 @@ final class HardwareIT {
             digest.update(part.getBlob().asReadOnlyByteBuffer());
             bytes += part.getBlob().size();
         } while (part.getRemainingBytes() > 0);
-        assertThat(SnapshotResponse.parseFrom(call.message(ANSWER_MAX))
-                        .getBlob()
-                        .toByteArray())
-                .isEqualTo(digest.digest());
+        SnapshotResponse last = SnapshotResponse.parseFrom(call.message(ANSWER_MAX));
+        assertThat(last.getBlob().toByteArray()).isEqualTo(digest.digest());
         return bytes;
     }
 }

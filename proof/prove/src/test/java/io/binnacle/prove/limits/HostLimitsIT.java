@@ -9,9 +9,9 @@ import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.limits.RawRequests.Read;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import java.io.IOException;
 import java.net.Socket;
@@ -39,10 +39,10 @@ final class HostLimitsIT {
             "Lease/LeaseKeepAlive");
 
     private record Usage(long threads, long mappings, long inodes) {
-        static Usage of(long pid, Path dataDir) throws IOException {
-            Path process = Path.of("/proc/" + pid);
+        static Usage of(Node member) throws IOException {
+            Path process = Path.of("/proc/" + member.process().pid());
             try (Stream<Path> threads = Files.list(process.resolve("task"));
-                    Stream<Path> files = Files.walk(dataDir)) {
+                    Stream<Path> files = Files.walk(member.dataDir())) {
                 return new Usage(
                         threads.count(),
                         Files.readAllLines(process.resolve("maps")).size(),
@@ -57,28 +57,26 @@ final class HostLimitsIT {
 
     @Test
     void hundredsOfClientsGetNoThreadsMappingsOrFilesOfTheirOwn(@TempDir Path temp) throws Exception {
-        ServerSetup setup = ServerSetup.recorded(temp, List.of());
         // The JVM starts threads of its own as they are needed, up to a number that depends on the processors.
         ServerCommand command =
                 Needs.ourServer().under("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-XX:ActiveProcessorCount=2");
         List<Socket> sockets = new ArrayList<>();
-        try (ServerProcess member = ServerProcess.start(command, setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
+        try (Node member = Node.serving(command, temp)) {
+            EtcdClient client = member.client();
             put(client, 0, 1_000_000).orThrow(); // so that no snapshot fits its flow control window
-            Usage before = Usage.of(member.pid(), temp);
+            Usage before = Usage.of(member);
 
             for (String call : CALLS) {
                 byte[] request = RawRequests.http2(Read.grpc(call, call, Empty.newBuilder()), 1);
                 for (int count = 0; count < CLIENTS_PER_CALL; count++) {
-                    sockets.add(RawRequests.connect(setup.clientPort()));
+                    sockets.add(RawRequests.connect(member.clientPort()));
                     sockets.getLast().getOutputStream().write(request);
                 }
                 assertThat(sockets.getLast().getInputStream().read())
                         .as("all are accepted")
                         .isNotNegative();
                 put(client, 1, 1).orThrow();
-                Usage now = Usage.of(member.pid(), temp);
+                Usage now = Usage.of(member);
                 assertThat(now.threads).as(call).isLessThan(before.threads + 16);
                 assertThat(now.mappings).as(call).isLessThan(before.mappings + CLIENTS_PER_CALL);
                 assertThat(now.inodes).as(call).isLessThan(before.inodes + 4);
@@ -96,26 +94,21 @@ final class HostLimitsIT {
         ServerCommand inside = Needs.ourServer()
                 .under(Needs.program("nsenter"), "-U", "-m", "--preserve-credentials", "--target=" + holder.pid());
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of("--snapshot-count=5"));
-        try {
+        try (Node member = Node.alone(setup)) {
             assertThat(holder.getInputStream().read()).as("mounted").isEqualTo('\n');
             int acknowledged = 0;
-            List<Path> fillers;
-            try (ServerProcess member = ServerProcess.start(inside, setup);
-                    EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-                client.awaitReads();
-                fillers = fill(Path.of("/proc/" + holder.pid() + "/root" + temp));
-                while (acknowledged < 1000 && put(client, acknowledged, 1) instanceof CallResult.Done) acknowledged++;
+            member.serve(inside);
+            EtcdClient client = member.client();
+            List<Path> fillers = fill(Path.of("/proc/" + holder.pid() + "/root" + temp));
+            while (acknowledged < 1000 && put(client, acknowledged, 1) instanceof CallResult.Done) acknowledged++;
 
-                assertThat(member.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
-                assertThat(member.log().lines()).anyMatch(line -> line.contains("No space left on device"));
-            }
+            assertThat(member.process().awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
+            assertThat(member.process().log().lines()).anyMatch(line -> line.contains("No space left on device"));
+
             for (Path filler : fillers) Files.delete(filler);
-            try (ServerProcess _ = ServerProcess.start(inside, setup);
-                    EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-                client.awaitReads();
-                assertThat(client.everything().getCount()).isBetween((long) acknowledged, acknowledged + 1L);
-                put(client, 0, 1).orThrow();
-            }
+            member.serve(inside);
+            assertThat(client.everything().getCount()).isBetween((long) acknowledged, acknowledged + 1L);
+            put(client, 0, 1).orThrow();
         } finally {
             holder.destroyForcibly().waitFor();
         }

@@ -40,13 +40,11 @@ final class LargeValuesIT {
     private static final String VALUE = "v".repeat(1_000_000);
     private static final String NO_MEMORY = "etcdserver: not enough memory";
 
-    private final Path temp;
+    @TempDir
+    private Path temp;
+
     private final List<ServerLog> logs = new ArrayList<>();
     private final List<EtcdClient> connections = new ArrayList<>();
-
-    LargeValuesIT(@TempDir Path temp) {
-        this.temp = temp;
-    }
 
     @AfterEach
     void close() {
@@ -101,8 +99,7 @@ final class LargeValuesIT {
             fill(client, keys);
             OpenCall call = client.open("/etcdserverpb.Watch/Watch");
             for (int number = 0; number < keys; number++) watch(call, key(number), 0);
-            client.delete(Kv.delete(key(0)).setRangeEnd(Kv.bytes(key(keys))).build())
-                    .orThrow();
+            client.write(Kv.delete(key(0), key(keys)));
             List<Integer> numbers = new ArrayList<>();
             while (numbers.size() < keys) {
                 for (Event event : events(call)) numbers.add(previousNumber(event));
@@ -129,8 +126,7 @@ final class LargeValuesIT {
             }
             cluster.process(0).resume();
             for (OpenCall call : calls) call.receive(Duration.ofMinutes(1));
-            assertThat(cluster.client(0).put("after", "").orThrow().getHeader().getRevision())
-                    .isGreaterThan(keys + 2);
+            assertThat(cluster.client(0).write(Kv.put("after", ""))).isGreaterThan(keys + 2);
         }
     }
 
@@ -143,11 +139,9 @@ final class LargeValuesIT {
                 client.put("rewritten", number + value).orThrow();
                 client.put(key(number), value + number).orThrow();
             }
-            client.compact(client.status().orThrow().getHeader().getRevision(), true)
-                    .orThrow();
+            client.compact(client.awaitReads(), true).orThrow();
             assertValues(client, 300, value);
-            RangeResponse last = client.range(Kv.get("rewritten").build()).orThrow();
-            assertThat(last.getKvs(0).getValue()).isEqualTo(Kv.bytes(299 + value));
+            assertThat(client.awaitValue("rewritten")).isEqualTo(299 + value);
         }
     }
 
@@ -228,10 +222,9 @@ final class LargeValuesIT {
     }
 
     private static void assertValues(EtcdClient client, int keys, String prefix) {
-        RangeResponse all = client.range(Kv.count("/").build()).orThrow();
-        assertThat(all.getCount()).isEqualTo(keys);
+        assertThat(client.read(Kv.count("/")).getCount()).isEqualTo(keys);
         for (int number = 0; number < keys; number++) {
-            RangeResponse found = client.range(Kv.get(key(number)).build()).orThrow();
+            RangeResponse found = client.read(Kv.get(key(number)));
             assertThat(found.getKvs(0).getValue()).isEqualTo(Kv.bytes(prefix + number));
         }
     }

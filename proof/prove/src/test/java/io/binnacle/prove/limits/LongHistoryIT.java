@@ -7,13 +7,10 @@ import io.binnacle.base.FullTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
-import io.binnacle.prove.process.Hardware;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,31 +25,23 @@ final class LongHistoryIT {
     @ParameterizedTest
     @CsvSource({"128, 4000", "512, 16000"})
     void aMemberTakesMoreUpdatesThanEtcdAndStartsAgain(int limitMiB, int rounds, @TempDir Path temp) throws Exception {
-        ServerCommand command = new Hardware(64, limitMiB).runs(Needs.ourServer());
-        ServerSetup setup = ServerSetup.recorded(temp, List.of("--max-txn-ops=" + KEYS));
+        ServerCommand command = Needs.ourServerWithin(limitMiB);
         TxnRequest.Builder puts = Kv.txn();
         for (int key = 0; key < KEYS; key++) puts.addSuccess(Kv.op(Kv.put("/k/" + key, "12345678")));
-        TxnRequest update = puts.build();
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            try (ServerProcess member = ServerProcess.start(command, setup)) {
-                client.awaitReads();
-                for (int round = 0; round < rounds; round++) client.txn(update).orThrow();
-                member.kill();
-            }
-            try (ServerProcess member = ServerProcess.launch(command, setup)) {
-                member.requireReady(Duration.ofMinutes(5));
-                client.awaitReads();
-                assertThat(version(client, 778)).isEqualTo(777);
-                client.txn(update).orThrow();
-                assertThat(version(client, 0)).isEqualTo(rounds + 1);
-            }
+        try (Node member = Node.serving(command, temp, "--max-txn-ops=" + KEYS)) {
+            EtcdClient client = member.client();
+            for (int round = 0; round < rounds; round++) client.write(puts);
+
+            member.launch(command);
+            member.requireReady(Duration.ofMinutes(5));
+            client.awaitReads();
+            assertThat(version(client, 778)).isEqualTo(777);
+            client.write(puts);
+            assertThat(version(client, 0)).isEqualTo(rounds + 1);
         }
     }
 
     private static long version(EtcdClient client, long revision) {
-        return client.range(Kv.get("/k/7").setRevision(revision).build())
-                .orThrow()
-                .getKvs(0)
-                .getVersion();
+        return client.read(Kv.get("/k/7").setRevision(revision)).getKvs(0).getVersion();
     }
 }

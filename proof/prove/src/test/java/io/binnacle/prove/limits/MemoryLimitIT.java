@@ -1,20 +1,17 @@
 package io.binnacle.prove.limits;
 
+import static io.binnacle.prove.Needs.ourServerWithin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.base.LongTest;
-import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.limits.RawRequests.Read;
-import io.binnacle.prove.process.Hardware;
-import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
 import java.io.DataInputStream;
@@ -40,199 +37,171 @@ final class MemoryLimitIT {
     private static final int PART_KEYS = 3_000;
     private static final String NO_MEMORY = "etcdserver: not enough memory";
 
-    private final ServerSetup setup;
+    private final Node member;
     private final EtcdClient client;
     private final List<Socket> watches = new ArrayList<>();
 
     MemoryLimitIT(@TempDir Path temp) {
-        setup = ServerSetup.recorded(temp, List.of("--max-txn-ops=" + KEYS_PER_TXN, "--compaction-batch-limit=20000"));
-        client = new EtcdClient(setup.clientAddress(), "");
+        List<String> flags = List.of("--max-txn-ops=" + KEYS_PER_TXN, "--compaction-batch-limit=20000");
+        member = Node.alone(ServerSetup.recorded(temp, flags));
+        client = member.client();
     }
 
     @AfterEach
     void close() throws IOException {
-        client.close();
+        member.close();
         for (Socket watch : watches) watch.close();
     }
 
     @Test
     void aLimitThatCannotWorkIsRefusedWithTheSmallestThatCan() throws Exception {
-        try (ServerProcess member = ServerProcess.launch(within(64), setup)) {
-            assertThat(member.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
-            assertThat(member.log().tail(1)).contains("limit of 64 MiB is too small: a member needs 96 MiB");
-        }
-        try (ServerProcess member = ServerProcess.start(within(96), setup)) {
-            client.awaitReads();
-            assertThat(fill(0, 10_000, 0)).isEqualTo(10_000);
-            assertThat(member.anonymousMiB()).isLessThan(96);
-        }
+        member.launch(ourServerWithin(64));
+        assertThat(member.process().awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
+        assertThat(member.process().log().tail(1)).contains("limit of 64 MiB is too small: a member needs 96 MiB");
+
+        member.serve(ourServerWithin(96));
+        assertThat(fill(0, 10_000, 0)).isEqualTo(10_000);
+        assertThat(member.process().anonymousMiB()).isLessThan(96);
     }
 
     @Test
     void aMillionKeysAndTwoThousandWatchesFitAndSoDoesTheLargestDeletionThatIsTaken() throws Exception {
         int keys = 1_000_000;
         int deleted = keys;
-        try (ServerProcess member = ServerProcess.start(within(512), setup)) {
-            client.awaitReads();
-            while (watches.size() < 2_000) watch(watches.isEmpty() ? key(keys) : "");
-            assertThat(fill(0, keys, 0)).isEqualTo(keys);
-            assertThat(RawRequests.get(setup.clientPort(), "/metrics")).contains("mvcc_watcher_total 2000");
-            assertThat(delete(keys).toString()).contains(NO_MEMORY, "Delete fewer keys at a time");
-            while (deleted > 0 && delete(deleted).toString().contains(NO_MEMORY)) deleted -= 10_000;
-            assertThat(deleted).isGreaterThan(keys / 3);
-            assertThat(member.anonymousMiB()).isLessThan(512 - 32);
-            member.kill(); // the deletion is most likely not in the database yet
-        }
-        try (ServerProcess member = ServerProcess.start(within(512), setup)) {
-            assertThat(count()).isEqualTo(keys - deleted);
-            client.defragment().orThrow();
-            assertThat(member.anonymousMiB()).isLessThan(512 - 32);
-        }
+
+        member.serve(ourServerWithin(512));
+        while (watches.size() < 2_000) watch(watches.isEmpty() ? key(keys) : "");
+        assertThat(fill(0, keys, 0)).isEqualTo(keys);
+        assertThat(RawRequests.get(member.clientPort(), "/metrics")).contains("mvcc_watcher_total 2000");
+        assertThat(delete(keys).toString()).contains(NO_MEMORY, "Delete fewer keys at a time");
+        while (deleted > 0 && delete(deleted).toString().contains(NO_MEMORY)) deleted -= 10_000;
+        assertThat(deleted).isGreaterThan(keys / 3);
+        assertThat(member.process().anonymousMiB()).isLessThan(512 - 32);
+        member.kill(); // the deletion is most likely not in the database yet
+
+        member.serve(ourServerWithin(512));
+        assertThat(count()).isEqualTo(keys - deleted);
+        client.defragment().orThrow();
+        assertThat(member.process().anonymousMiB()).isLessThan(512 - 32);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {128, 256})
     void aFullIndexRefusesPutsOpensAgainAndIsEmptiedAsItsErrorSays(int limitMiB) throws Exception {
-        int keys;
-        try (ServerProcess member = ServerProcess.start(within(limitMiB), setup)) {
-            client.awaitReads();
-            keys = fill(0, 5_000_000, 0);
-            assertThat(keys).isGreaterThan(limitMiB * 2_000);
-            assertThat(member.anonymousMiB()).isLessThan(limitMiB);
-            member.log().await("the key index has no room");
-            member.kill();
-        }
-        try (ServerProcess _ = ServerProcess.start(within(limitMiB), setup)) {
-            assertThat(count()).isEqualTo(keys);
-            assertThat(client.put("more", "").toString()).contains(NO_MEMORY, "Delete keys and compact");
-            delete(2 * KEYS_PER_TXN).orThrow();
-            client.compact(delete(2 * KEYS_PER_TXN + 1).orThrow().getHeader().getRevision(), true)
-                    .orThrow();
-            client.put("more", "").orThrow();
-        }
+        member.serve(ourServerWithin(limitMiB));
+        int keys = fill(0, 5_000_000, 0);
+        assertThat(keys).isGreaterThan(limitMiB * 2_000);
+        assertThat(member.process().anonymousMiB()).isLessThan(limitMiB);
+        member.awaitLog("the key index has no room");
+        member.kill();
+
+        member.serve(ourServerWithin(limitMiB));
+        assertThat(count()).isEqualTo(keys);
+        assertThat(client.put("more", "").toString()).contains(NO_MEMORY, "Delete keys and compact");
+        delete(2 * KEYS_PER_TXN).orThrow();
+        client.compact(delete(2 * KEYS_PER_TXN + 1).orThrow().getHeader().getRevision(), true)
+                .orThrow();
+        client.put("more", "").orThrow();
     }
 
     @Test
     void anIndexBeyondItsLimitIsEmptiedInPartsAsItsErrorSays() throws Exception {
         int keys = 440_000;
-        try (ServerProcess _ = ServerProcess.start(within(256), setup)) {
-            client.awaitReads();
-            assertThat(fill(0, keys, 0)).isEqualTo(keys);
-        }
-        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
-            client.awaitReads();
-            int first = deleteInParts(0);
-            assertThat(first).isBetween(1, keys / 10);
-            compact(true);
-            int second = deleteInParts(first);
-            assertThat(second).isGreaterThan(first);
-            assertThat(count()).isEqualTo(keys - second);
-        }
-        try (ServerProcess _ =
-                ServerProcess.start(within(128).under("env", "ETCD_COMPACTION_SLEEP_INTERVAL=1h"), setup)) {
-            int deleted = deleteInParts(keys - (int) count());
-            // The first compaction frees its part of the index, and never finishes. The others wait for it.
-            for (int round = 0, before = 0; deleted > before; round++) {
-                assertThat(round).isLessThan(4);
-                before = deleted;
-                compact(false);
-                deleted = deleteInParts(deleted);
-            }
+
+        member.serve(ourServerWithin(256));
+        assertThat(fill(0, keys, 0)).isEqualTo(keys);
+
+        member.serve(ourServerWithin(128));
+        int first = deleteInParts(0);
+        assertThat(first).isBetween(1, keys / 10);
+        compact(true);
+        int second = deleteInParts(first);
+        assertThat(second).isGreaterThan(first);
+        assertThat(count()).isEqualTo(keys - second);
+
+        member.serve(ourServerWithin(128).under("env", "ETCD_COMPACTION_SLEEP_INTERVAL=1h"));
+        int deleted = deleteInParts(keys - (int) count());
+        // The first compaction frees its part of the index, and never finishes. The others wait for it.
+        for (int round = 0, before = 0; deleted > before; round++) {
+            assertThat(round).isLessThan(4);
+            before = deleted;
+            compact(false);
+            deleted = deleteInParts(deleted);
         }
     }
 
     @Test
     void aLeaseTakesNoMoreKeysThanCanEndWithIt() throws Exception {
-        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
-            client.awaitReads();
-            client.grant(7, 3600).orThrow();
-            int leased = fill(0, 5_000_000, 7);
-            assertThat(leased).isGreaterThan(30_000);
-            int all = fill(leased, 5_000_000, 0);
-            assertThat(all - leased).as("keys that leave room for the expiry").isBetween(1, 2 * leased);
-            client.revoke(7).orThrow();
-            client.defragment().orThrow();
-            assertThat(count()).isEqualTo(all - leased);
-        }
+        member.serve(ourServerWithin(128));
+        client.grant(7, 3600).orThrow();
+        int leased = fill(0, 5_000_000, 7);
+        assertThat(leased).isGreaterThan(30_000);
+        int all = fill(leased, 5_000_000, 0);
+        assertThat(all - leased).as("keys that leave room for the expiry").isBetween(1, 2 * leased);
+        client.revoke(7).orThrow();
+        client.defragment().orThrow();
+        assertThat(count()).isEqualTo(all - leased);
     }
 
     @Test
     void oneLongKeyOnALargeLeaseStopsNeitherPutsNorDeletions() throws Exception {
-        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
-            client.awaitReads();
-            client.grant(7, 3600).orThrow();
-            assertThat(fill(1, 20_001, 7)).isEqualTo(20_001);
-            assertThat(fillWithLongKeys(0, 1, 200_000, 7)).isEqualTo(1);
-            client.put("more", "").orThrow();
-            assertThat(delete(20_001).orThrow().getDeleted()).isEqualTo(20_001);
-        }
+        member.serve(ourServerWithin(128));
+        client.grant(7, 3600).orThrow();
+        assertThat(fill(1, 20_001, 7)).isEqualTo(20_001);
+        assertThat(fillWithLongKeys(0, 1, 200_000, 7)).isEqualTo(1);
+        client.put("more", "").orThrow();
+        assertThat(delete(20_001).orThrow().getDeleted()).isEqualTo(20_001);
     }
 
     /** The long keys fill the index, but in the last row only half of it. */
     @ParameterizedTest
     @CsvSource({"20000, 5000", "530000, 5000", "530000, 50"})
     void theLargestDeletionThatIsTakenFitsIfLongKeysFollowShortOnes(int length, int longKeysMax) throws Exception {
-        try (ServerProcess _ = ServerProcess.start(within(256), setup)) {
-            client.awaitReads();
-            int shortKeys = fill(0, KEYS_PER_TXN, 0);
-            int keys = fillWithLongKeys(shortKeys, shortKeys + longKeysMax, length, 0);
-            int deleted = keys;
-            while (deleted > 0 && delete(deleted).toString().contains(NO_MEMORY)) deleted--;
-            client.defragment().orThrow();
-            assertThat(deleted).isStrictlyBetween(shortKeys, keys);
-            assertThat(count()).isEqualTo(keys - deleted);
-        }
+        member.serve(ourServerWithin(256));
+        int shortKeys = fill(0, KEYS_PER_TXN, 0);
+        int keys = fillWithLongKeys(shortKeys, shortKeys + longKeysMax, length, 0);
+        int deleted = keys;
+        while (deleted > 0 && delete(deleted).toString().contains(NO_MEMORY)) deleted--;
+        client.defragment().orThrow();
+        assertThat(deleted).isStrictlyBetween(shortKeys, keys);
+        assertThat(count()).isEqualTo(keys - deleted);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {128, 256})
     void anIndexFullOfTheLongestKeysOpensAgainAndIsEmptiedKeyByKey(int limitMiB) throws Exception {
         int length = 1_250_000;
-        int keys;
-        try (ServerProcess member = ServerProcess.start(within(limitMiB), setup)) {
-            client.awaitReads();
-            keys = fillWithLongKeys(0, 5_000, length, 0);
-            member.kill();
-        }
-        try (ServerProcess _ = ServerProcess.start(within(limitMiB), setup)) {
-            assertThat(count()).isPositive().isEqualTo(keys);
-            for (int number = 0; number < keys; number++)
-                client.delete(Kv.delete(key(number) + "x".repeat(length)).build())
-                        .orThrow();
-            assertThat(count()).isZero();
-            compact(true);
-            client.put("more", "").orThrow();
-        }
+        member.serve(ourServerWithin(limitMiB));
+        int keys = fillWithLongKeys(0, 5_000, length, 0);
+        member.kill();
+
+        member.serve(ourServerWithin(limitMiB));
+        assertThat(count()).isPositive().isEqualTo(keys);
+        for (int number = 0; number < keys; number++) client.write(Kv.delete(key(number) + "x".repeat(length)));
+        assertThat(count()).isZero();
+        compact(true);
+        client.put("more", "").orThrow();
     }
 
     @Test
     void aLeaseWhoseLongKeysFillTheIndexCanEnd() throws Exception {
-        try (ServerProcess _ = ServerProcess.start(within(256), setup)) {
-            client.awaitReads();
-            client.grant(7, 3600).orThrow();
-            assertThat(fillWithLongKeys(0, 5_000, 530_000, 7)).isBetween(30, 100);
-            client.revoke(7).orThrow();
-            client.defragment().orThrow();
-            assertThat(count()).isZero();
-        }
+        member.serve(ourServerWithin(256));
+        client.grant(7, 3600).orThrow();
+        assertThat(fillWithLongKeys(0, 5_000, 530_000, 7)).isBetween(30, 100);
+        client.revoke(7).orThrow();
+        client.defragment().orThrow();
+        assertThat(count()).isZero();
     }
 
     @Test
     void inTheModeFullHistoryThatFillsTheIndexIsCompacted() throws Exception {
-        try (ServerProcess member = ServerProcess.start(within(128).under("env", "BINNACLE_AUTOPILOT=full"), setup)) {
-            client.awaitReads();
-            assertThat(fill(0, 240_000, 0))
-                    .as("keys that leave the rest to history")
-                    .isEqualTo(240_000);
-            for (int round = 0; round < 600; round++)
-                Waiting.until(
-                        "room", Duration.ofMinutes(1), Duration.ofMillis(100), () -> fill(0, KEYS_PER_TXN, 0) > 0);
-            member.log().await("old values fill the key index");
-        }
-    }
-
-    private static ServerCommand within(int limitMiB) {
-        return new Hardware(64, limitMiB).runs(Needs.ourServer());
+        member.serve(ourServerWithin(128).under("env", "BINNACLE_AUTOPILOT=full"));
+        assertThat(fill(0, 240_000, 0))
+                .as("keys that leave the rest to history")
+                .isEqualTo(240_000);
+        for (int round = 0; round < 600; round++)
+            Waiting.until("room", Duration.ofMinutes(1), Duration.ofMillis(100), () -> fill(0, KEYS_PER_TXN, 0) > 0);
+        member.awaitLog("old values fill the key index");
     }
 
     private static String key(int number) {
@@ -261,15 +230,11 @@ final class MemoryLimitIT {
     private boolean put(List<String> keys, long lease) {
         TxnRequest.Builder puts = Kv.txn();
         for (String key : keys) puts.addSuccess(Kv.op(Kv.put(key, "v").setLease(lease)));
-        CallResult<TxnResponse> result = client.txn(puts.build());
-        if (result instanceof CallResult.Failed<TxnResponse> failed
-                && failed.message().startsWith(NO_MEMORY)) return false;
-        result.orThrow();
-        return true;
+        return FullMemoryIT.fits(client.txn(puts.build()));
     }
 
     private CallResult<DeleteRangeResponse> delete(int keys) {
-        return client.delete(Kv.delete(key(0)).setRangeEnd(Kv.bytes(key(keys))).build());
+        return client.delete(Kv.delete(key(0), key(keys)).build());
     }
 
     /** Deletes further keys until the member refuses, and returns how many are gone in all. */
@@ -285,19 +250,18 @@ final class MemoryLimitIT {
     }
 
     private void compact(boolean physical) {
-        client.compact(client.status().orThrow().getHeader().getRevision(), physical)
-                .orThrow();
+        client.compact(client.awaitHeader().getRevision(), physical).orThrow();
     }
 
     private long count() {
         client.awaitReads();
-        return client.range(Kv.count("/").build()).orThrow().getCount();
+        return client.read(Kv.count("/")).getCount();
     }
 
     /** Opens a watch on a connection of its own, and reads only its first answer. */
     private void watch(String end) throws IOException {
         WatchRequest.Builder create = WatchRequest.newBuilder().setCreateRequest(Kv.watch(key(watches.size()), end));
-        watches.add(RawRequests.connect(setup.clientPort()));
+        watches.add(RawRequests.connect(member.clientPort()));
         watches.getLast().getOutputStream().write(RawRequests.http2(Read.grpc("watch", "Watch/Watch", create), 1));
         RawRequests.awaitHeaders(new DataInputStream(watches.getLast().getInputStream()), 1);
     }

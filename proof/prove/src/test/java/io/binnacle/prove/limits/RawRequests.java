@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.MessageLite;
 import io.binnacle.base.Bytes;
+import io.binnacle.prove.wire.Frames;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
@@ -19,25 +19,13 @@ import java.util.Set;
 final class RawRequests {
     private static final int WAIT_MILLIS_MAX = 120_000;
 
-    // HTTP/2 frame types and flags.
-    private static final int DATA = 0;
-    private static final int HEADERS = 1;
-    private static final int RST_STREAM = 3;
-    private static final int SETTINGS = 4;
-    private static final int END_STREAM = 1;
-    private static final int END_HEADERS = 4;
-
     private RawRequests() {}
 
     record Read(String name, String path, String type, Bytes body) {
         /** A call of an etcd service, such as {@code KV/Range}. */
         static Read grpc(String name, String method, MessageLite.Builder request) {
-            byte[] message = request.build().toByteArray();
-            ByteBuffer body = ByteBuffer.allocate(5 + message.length)
-                    .put((byte) 0)
-                    .putInt(message.length)
-                    .put(message);
-            return new Read(name, "/etcdserverpb." + method, "application/grpc", Bytes.of(body.array()));
+            byte[] body = Frames.grpc(request.build().toByteArray());
+            return new Read(name, "/etcdserverpb." + method, "application/grpc", Bytes.of(body));
         }
 
         static Read json(String name, String request) {
@@ -77,10 +65,12 @@ final class RawRequests {
             int stream = in.readInt();
             in.skipNBytes(lengthAndType >>> 8);
             int type = lengthAndType & 0xff;
-            if (type == HEADERS) {
-                assertThat(flags & END_STREAM).as("a response without data").isZero();
+            if (type == Frames.HEADERS) {
+                assertThat(flags & Frames.END_STREAM)
+                        .as("a response without data")
+                        .isZero();
             }
-            if (type == HEADERS || type == RST_STREAM) answered.add(stream);
+            if (type == Frames.HEADERS || type == Frames.RST_STREAM) answered.add(stream);
         }
     }
 
@@ -94,33 +84,20 @@ final class RawRequests {
 
     static byte[] http2(Read read, int streams) {
         ByteArrayOutputStream fields = new ByteArrayOutputStream();
-        field(fields, ":method", "POST");
-        field(fields, ":scheme", "http");
-        field(fields, ":authority", "localhost");
-        field(fields, ":path", read.path());
-        field(fields, "content-type", read.type());
+        Frames.field(fields, ":method", "POST");
+        Frames.field(fields, ":scheme", "http");
+        Frames.field(fields, ":authority", "localhost");
+        Frames.field(fields, ":path", read.path());
+        Frames.field(fields, "content-type", read.type());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.writeBytes(ascii("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"));
-        frame(out, SETTINGS, 0, 0, new byte[0]);
+        out.writeBytes(ascii(Frames.PREFACE));
+        Frames.write(out, Frames.SETTINGS, 0, 0);
         for (int stream = 1; stream < 2 * streams; stream += 2) {
-            frame(out, HEADERS, END_HEADERS, stream, fields.toByteArray());
-            frame(out, DATA, END_STREAM, stream, read.body().toByteArray());
+            Frames.write(out, Frames.HEADERS, Frames.END_HEADERS, stream, fields.toByteArray());
+            Frames.write(
+                    out, Frames.DATA, Frames.END_STREAM, stream, read.body().toByteArray());
         }
         return out.toByteArray();
-    }
-
-    /** Writes an HPACK literal with a short name and value. */
-    private static void field(ByteArrayOutputStream out, String name, String value) {
-        out.writeBytes(ascii("\0" + (char) name.length() + name + (char) value.length() + value));
-    }
-
-    private static void frame(ByteArrayOutputStream out, int type, int flags, int stream, byte[] payload) {
-        out.writeBytes(ByteBuffer.allocate(9)
-                .putInt((payload.length << 8) | type)
-                .put((byte) flags)
-                .putInt(stream)
-                .array());
-        out.writeBytes(payload);
     }
 
     private static byte[] ascii(String text) {

@@ -1,17 +1,15 @@
 package io.binnacle.prove.limits;
 
+import static io.binnacle.prove.Needs.ourServerWithin;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
-import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
-import io.binnacle.prove.process.Hardware;
-import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import java.nio.file.Files;
@@ -31,11 +29,8 @@ final class SmallFollowerIT {
     private static final int SMALL = 2;
     private static final int KEYS_PER_TXN = 1_000;
 
-    private final Path temp;
-
-    SmallFollowerIT(@TempDir Path temp) {
-        this.temp = temp;
-    }
+    @TempDir
+    private Path temp;
 
     enum Deletion {
         RANGE,
@@ -52,7 +47,7 @@ final class SmallFollowerIT {
             cluster.stop(SMALL);
             for (int put = 0; put < 50; put++) cluster.client(0).awaitPut("missed", "" + put);
 
-            cluster.start(SMALL, within(128));
+            cluster.start(SMALL, ourServerWithin(128));
 
             assertThat(count(cluster.client(SMALL))).isEqualTo(keys);
             cluster.awaitEqualHashes();
@@ -72,9 +67,9 @@ final class SmallFollowerIT {
             cluster.awaitEqualHashes();
             cluster.stop(SMALL);
             Path before = Files.copy(cluster.database(SMALL), temp.resolve("before"));
-            cluster.start(SMALL, within(128));
+            cluster.start(SMALL, ourServerWithin(128));
 
-            var all = Kv.delete("/").setRangeEnd(Kv.bytes("0"));
+            var all = Kv.delete("/", "0");
             CallResult<?> result = switch (deletion) {
                 case RANGE -> client.delete(all.build());
                 case TXN -> client.txn(Kv.txn().addSuccess(Kv.op(all)).build());
@@ -85,7 +80,7 @@ final class SmallFollowerIT {
 
             cluster.kill(SMALL);
             Files.copy(before, cluster.database(SMALL), REPLACE_EXISTING);
-            cluster.start(SMALL, within(128));
+            cluster.start(SMALL, ourServerWithin(128));
             awaitStoredDeletion(cluster);
             cluster.awaitEqualHashes();
         }
@@ -101,13 +96,10 @@ final class SmallFollowerIT {
         List<String> all = new ArrayList<>(List.of(flags));
         all.add("--max-txn-ops=" + KEYS_PER_TXN);
         all.add("--election-timeout=5000"); // a large entry takes long on a busy machine
-        Cluster cluster = Cluster.found(temp, List.of(within(512), within(512), within(128)), all);
+        Cluster cluster =
+                Cluster.found(temp, List.of(ourServerWithin(512), ourServerWithin(512), ourServerWithin(128)), all);
         cluster.lead(0);
         return cluster;
-    }
-
-    private static ServerCommand within(int limitMiB) {
-        return new Hardware(64, limitMiB).runs(Needs.ourServer());
     }
 
     private static void fill(EtcdClient client, int keys, int keyBytes, long lease) {
