@@ -3,17 +3,15 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.client.etcd.Rpc;
 import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.toolkit.web.Request;
 import io.binnacle.toolkit.web.Response;
@@ -25,7 +23,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,15 +67,11 @@ final class HttpScenario implements AutoCloseable {
         if (is("tls")) pod.makeCertificate();
         if (is("no-leader") || is("follower")) pod.launch(pod.ownConfig(pods.subList(0, 2)));
         if (is("follower")) {
-            pods.get(1)
-                    .launch(pods.get(1)
-                            .ownConfig(pods.subList(0, 2))
-                            .replace(
-                                    "advertise-client-urls: http://127.0.0.1",
-                                    "advertise-client-urls: http://" + LEADER_HOST)
-                            .replace(
-                                    "listen-client-urls: ",
-                                    "listen-client-urls: http://" + LEADER_HOST + ":" + pods.get(1).clientPort + ","));
+            Pod other = pods.get(1);
+            String far = "http://" + LEADER_HOST + ":" + other.clientPort;
+            other.launch(other.ownConfig(pods.subList(0, 2))
+                    .replace("advertise-client-urls: " + other.clientUrl(), "advertise-client-urls: " + far)
+                    .replace("listen-client-urls: ", "listen-client-urls: " + far + ","));
         }
     }
 
@@ -101,10 +94,7 @@ final class HttpScenario implements AutoCloseable {
     Response send(JsonNode request) throws IOException, InterruptedException {
         String method = request.get("method").asText();
         String path = request.get("path").asText();
-        Map<String, String> headers = new HashMap<>();
-        request.path("headers")
-                .properties()
-                .forEach(field -> headers.put(field.getKey(), field.getValue().asText()));
+        Map<String, String> headers = Texts.fields(request.path("headers"));
         try (WebClient client =
                 new WebClient(is("tls") ? new Tls(null, Tls.authorities(pod.folder.resolve("c"))) : Tls.SYSTEM)) {
             URI url = URI.create((is("tls") ? "https" : "http") + "://127.0.0.1:" + pod.port() + path);
@@ -129,7 +119,7 @@ final class HttpScenario implements AutoCloseable {
             case "put /a, put /b, delete /a" -> {
                 pod.put("/a", "1");
                 pod.put("/b", "2");
-                pod.call(Rpc.delete(), Kv.delete("/a").build());
+                pod.client().write(Kv.delete("/a"));
             }
             case "wait 8 s" -> pod.awaitLog("Stopped backups");
             case "wait 12 s", "wait 14 s" -> {} // the next requests wait for their condition
@@ -143,13 +133,8 @@ final class HttpScenario implements AutoCloseable {
                 }
                 pods.getFirst().status();
             }
-            case "member 2 added as a learner" -> {
-                var add = MemberAddRequest.newBuilder()
-                        .addPeerURLs(pod.peerUrl())
-                        .setIsLearner(true)
-                        .build();
-                pods.getFirst().call(Rpc.memberAdd(), add);
-            }
+            case "member 2 added as a learner" ->
+                pods.getFirst().client().addLearner(pod.peerUrl()).orThrow();
             case "member 0 leads" -> moveLeader(pods.get(1), pod);
             case "member 1 leads", "member 1 leads again" -> moveLeader(pod, pods.get(1));
             case "the leader answers 503 on /healthz" -> leaderHealth = 503;
@@ -161,8 +146,7 @@ final class HttpScenario implements AutoCloseable {
     private void check(String what, JsonNode step) throws IOException {
         JsonNode answers = step.path("answers");
         String lastBody = answers.path(answers.size() - 1).path(1).asText().replaceFirst("^\\d+ ", "");
-        List<String> names = new ArrayList<>();
-        step.path("names").forEach(name -> names.add(name.asText()));
+        List<String> names = Texts.elements(step.path("names"));
         switch (what) {
             case "poll /healthz" -> pod.await("/healthz", lastBody::equals);
             case "poll /initialization/status" ->
@@ -232,10 +216,10 @@ final class HttpScenario implements AutoCloseable {
     private void moveLeader(Pod from, Pod to) {
         leaderHealth = 200;
         long id = to.status().getHeader().getMemberId();
-        var move = MoveLeaderRequest.newBuilder().setTargetID(id).build();
         Waiting.until("a new leader", Pod.PATIENCE, () -> {
             StatusResponse status = from.status();
-            if (status.getLeader() == status.getHeader().getMemberId()) from.call(Rpc.moveLeader(), move);
+            if (status.getLeader() == status.getHeader().getMemberId())
+                from.client().moveLeader(id).orThrow();
             return from.status().getLeader() == id;
         });
     }

@@ -1,11 +1,8 @@
 package io.binnacle.prove.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
 import io.binnacle.archive.catalog.Lineage;
@@ -13,7 +10,6 @@ import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.client.etcd.Rpc;
 import io.binnacle.etcdbrctl.fixture.PodBackups;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.prove.Needs;
@@ -21,6 +17,7 @@ import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.restore.DatabaseFacts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,12 +76,9 @@ class InitializeIT {
         pod.launch(pod.ownConfig(List.of(pod)));
         if (state.equals("older")) backUp(pod, "chain");
         if (state.equals("founder")) {
-            pod.call(
-                    Rpc.memberAdd(),
-                    MemberAddRequest.newBuilder()
-                            .addPeerURLs("http://127.0.0.1:" + ServerSetup.freePort())
-                            .setIsLearner(true)
-                            .build());
+            pod.client()
+                    .addLearner("http://127.0.0.1:" + ServerSetup.freePort())
+                    .orThrow();
         }
         for (int put = 0; put < 10; put++) pod.put("key-" + put, value);
         if (state.equals("3.5")) List.of("bucket", "chain").forEach(store -> backUp(pod, store));
@@ -103,7 +97,7 @@ class InitializeIT {
     private @Nullable Integer run(Pod pod, String... words) {
         RunningTool tool = pod.run(List.of(words));
         Integer exit = tool.await(Pod.PATIENCE);
-        log = new String(tool.stderr(), UTF_8);
+        log = tool.errors();
         return exit;
     }
 
@@ -163,19 +157,17 @@ class InitializeIT {
     List<DynamicTest> everyDirectoryFaresAsRecorded() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (String line : Files.readAllLines(SharedFolder.file("golden/backup/initialize/cases.jsonl"))) {
-            JsonNode row = new ObjectMapper().readTree(line);
+            JsonNode row = Texts.json(line);
             String name = row.get("case").asText();
             tests.add(DynamicTest.dynamicTest(name, () -> {
+                boolean byAge = name.endsWith("-than-the-backup");
                 Pod pod = stopped(
-                        name.endsWith("-than-the-backup")
-                                ? name.substring(0, 5)
-                                : row.get("etcd").asText().substring(0, 3));
+                        byAge ? name.substring(0, 5) : row.get("etcd").asText().substring(0, 3));
                 damage(name, pod);
-                assertThat(initialize(
-                                pod, "--validation-mode=" + row.get("mode").asText()))
-                        .as(log)
-                        .isEqualTo(DIFFERENCES.getOrDefault(
-                                name, row.get("exit") + " " + row.get("dataDir").asText()));
+                String recorded = row.get("exit") + " " + row.get("dataDir").asText();
+                String outcome =
+                        initialize(pod, "--validation-mode=" + row.get("mode").asText());
+                assertThat(outcome).as(log).isEqualTo(DIFFERENCES.getOrDefault(name, recorded));
                 Directories.delete(pod.folder);
             }));
         }

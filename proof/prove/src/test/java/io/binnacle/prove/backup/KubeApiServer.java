@@ -6,7 +6,6 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -81,6 +80,11 @@ final class KubeApiServer implements AutoCloseable {
         return kubectl(arguments, "");
     }
 
+    /** The output of a kubectl that must succeed. */
+    String run(String arguments) {
+        return kubectl(arguments).output();
+    }
+
     ToolRun kubectl(String arguments, String input) {
         return ToolRun.of(line(arguments), input, Map.of("HOME", home.toString()));
     }
@@ -98,7 +102,7 @@ final class KubeApiServer implements AutoCloseable {
                 return run.exit() == 0 && wanted.test(run.stdout());
             });
         } catch (IllegalStateException e) {
-            String log = new String(started.getFirst().stderr(), StandardCharsets.UTF_8);
+            String log = started.getFirst().errors();
             throw new IllegalStateException(log.substring(Math.max(0, log.length() - 4000)), e);
         }
     }

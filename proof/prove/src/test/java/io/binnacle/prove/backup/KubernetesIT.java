@@ -3,15 +3,12 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.RunningTool;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.Waiting;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,44 +22,39 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the users of a real API server see when its store goes back in time while it keeps running. */
 @KubernetesTest
 final class KubernetesIT {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String MAPS = "/api/v1/namespaces/shop/configmaps";
     private static final String CACHED = MAPS + "?resourceVersion=0";
     private static final String LIST = "get configmaps -n shop -o json";
 
     private final Path programs = Needs.kubernetes();
     private final BackupFolder folder;
-    private final ServerSetup setup;
+    private final Node member;
     private final EtcdClient client;
     private final KubeApiServer api;
-    private ServerProcess member;
     private long past;
 
     KubernetesIT(@TempDir Path temp) throws Exception {
         folder = new BackupFolder(temp);
-        setup = ServerSetup.recorded(temp.resolve("member"), List.of("--unsafe-no-fsync"));
-        member = ServerProcess.start(Needs.ourServer(), setup);
-        client = new EtcdClient(setup.clientAddress(), "");
-        api = new KubeApiServer(programs, temp, setup.clientAddress());
+        member = Node.serving(Needs.ourServer(), temp.resolve("member"), "--unsafe-no-fsync");
+        client = member.client();
+        api = new KubeApiServer(programs, temp, member.address());
     }
 
     @BeforeEach
     void populate() {
         api.await("/readyz", "ok"::equals);
-        api.kubectl("create namespace shop").output();
+        api.run("create namespace shop");
         create("changed", "first");
-        backUp();
+        folder.backUp(member.address());
         create("deleted", "past");
         change("past");
-        api.kubectl("create secret generic password -n shop --from-literal=v=past")
-                .output();
+        api.run("create secret generic password -n shop --from-literal=v=past");
         past = client.awaitReads();
     }
 
     @AfterEach
     void stop() {
         api.close();
-        client.close();
         member.close();
     }
 
@@ -107,25 +99,22 @@ final class KubernetesIT {
     @Test
     void aDeletedNamespaceIsCountedAndPutBack() throws Exception {
         String contents = "get configmaps,secrets -n shop -o jsonpath={.items[*].metadata.uid}{.items[*].data}";
-        String before = api.kubectl(contents).output();
+        String before = api.run(contents);
         deleteNamespace();
-        api.kubectl("create namespace newer").output();
-        backUp();
-        String endpoints = "--endpoints=" + setup.clientAddress();
+        api.run("create namespace newer");
+        folder.backUp(member.address());
+        String endpoints = "--endpoints=" + member.address();
         String moment = "--to-revision=" + past;
 
-        JsonNode census =
-                JSON.readTree(folder.run("restore", folder.flags(endpoints, moment, "--dry-run", "--output=json"))
-                        .output());
+        JsonNode census = Texts.json(folder.require("restore", endpoints, moment, "--dry-run", "--output=json"));
         assertThat(counts(census, "namespace", "keys")).containsEntry("shop", 4).containsEntry("newer", 0);
         assertThat(counts(census, "namespace", "keys").keySet())
                 .isSubsetOf("shop", "newer", "default", "kube-system", "kube-public", "kube-node-lease");
         assertThat(counts(census, "kind", "added"))
                 .containsAllEntriesOf(Map.of("configmaps", 2, "secrets", 1, "namespaces", 1));
 
-        folder.run("put-back", folder.flags(endpoints, moment, "--namespace=shop", "--yes"))
-                .output();
-        assertThat(api.kubectl(contents).output()).contains("past").isEqualTo(before);
+        folder.require("put-back", endpoints, moment, "--namespace=shop", "--yes");
+        assertThat(api.run(contents)).contains("past").isEqualTo(before);
         assertThat(json("get namespaces shop newer -o json").findValuesAsText("phase"))
                 .containsExactly("Active", "Active");
         change("anew");
@@ -133,9 +122,9 @@ final class KubernetesIT {
 
     /** Also does the work of the namespace controller, which is not running. */
     private void deleteNamespace() {
-        api.kubectl("delete namespace shop --wait=false").output();
-        api.kubectl("delete configmaps,secrets --all -n shop").output();
-        String finalized = api.kubectl("get namespace shop -o json").output().replace("\"kubernetes\"", "");
+        api.run("delete namespace shop --wait=false");
+        api.run("delete configmaps,secrets --all -n shop");
+        String finalized = api.run("get namespace shop -o json").replace("\"kubernetes\"", "");
         api.kubectl("replace --raw /api/v1/namespaces/shop/finalize -f -", finalized)
                 .output();
         assertThat(api.kubectl("get namespace shop").stderr()).contains("NotFound");
@@ -145,8 +134,8 @@ final class KubernetesIT {
     private RunningTool loseChanges() {
         RunningTool watcher = api.startKubectl(watchAfter(past));
         change("lost");
-        api.kubectl("delete configmap deleted -n shop").output();
-        backUp();
+        api.run("delete configmap deleted -n shop");
+        folder.backUp(member.address());
         create("added", "lost");
         awaitEvent(watcher, "added");
         return watcher;
@@ -154,28 +143,20 @@ final class KubernetesIT {
 
     private void restore(String... flags) throws Exception {
         member.kill();
-        member.close();
         List<String> line = new ArrayList<>(folder.flags(flags));
         line.add("--data-dir=member");
         folder.run("restore", line).output();
-        member = ServerProcess.start(Needs.ourServer(), setup);
+        member.serve(Needs.ourServer());
         // This read bypasses the cache, and succeeds once the API server has reconnected.
         api.await(MAPS + "/changed", body -> body.contains("past"));
     }
 
-    private void backUp() {
-        folder.run("snapshot", folder.writerFlags(setup.clientAddress(), "--once"))
-                .output();
-    }
-
     private void create(String name, String value) {
-        api.kubectl("create configmap " + name + " -n shop --from-literal=v=" + value)
-                .output();
+        api.run("create configmap " + name + " -n shop --from-literal=v=" + value);
     }
 
     private void change(String value) {
-        api.kubectl("patch configmap changed -n shop -p {\"data\":{\"v\":\"" + value + "\"}}")
-                .output();
+        api.run("patch configmap changed -n shop -p {\"data\":{\"v\":\"" + value + "\"}}");
     }
 
     private static String watchAfter(long revision) {
@@ -186,14 +167,14 @@ final class KubernetesIT {
         Waiting.until(
                 "an event with " + text,
                 EmbeddedWriter.PATIENCE,
-                () -> new String(watcher.stdout(), StandardCharsets.UTF_8).contains(text));
+                () -> watcher.output().contains(text));
     }
 
-    private JsonNode json(String arguments) throws IOException {
-        return JSON.readTree(api.kubectl(arguments).output());
+    private JsonNode json(String arguments) {
+        return Texts.json(api.run(arguments));
     }
 
-    private Map<String, String> values(String arguments) throws IOException {
+    private Map<String, String> values(String arguments) {
         Map<String, String> values = new HashMap<>();
         for (JsonNode item : json(arguments).path("items")) {
             values.put(item.at("/metadata/name").asText(), item.at("/data/v").asText());

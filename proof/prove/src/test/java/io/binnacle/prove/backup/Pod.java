@@ -1,22 +1,13 @@
 package io.binnacle.prove.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.MessageLite;
-import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.client.etcd.Method;
-import io.binnacle.client.etcd.Rpc;
-import io.binnacle.command.Command;
-import io.binnacle.command.CommandFailure;
-import io.binnacle.command.Console;
 import io.binnacle.command.Output;
-import io.binnacle.command.Program;
 import io.binnacle.etcdbrctl.Etcdbrctl;
-import io.binnacle.etcdbrctl.cluster.Calls;
-import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.RunningTool;
@@ -26,10 +17,7 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Http1;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +51,7 @@ final class Pod implements AutoCloseable {
     final Map<String, String> environment = new HashMap<>();
 
     private final ServerCommand server;
-    private @Nullable ServerProcess member;
+    private @Nullable Node member;
     private @Nullable RunningTool sidecar;
     private int port;
 
@@ -134,45 +122,31 @@ final class Pod implements AutoCloseable {
     /** Starts the member without waiting, since it may need others for a quorum. */
     void launch(String config) throws IOException {
         Path file = Files.writeString(folder.resolve("served.yaml"), config);
-        member = ServerProcess.launch(
-                server,
-                new ServerSetup(
-                        dataDir,
-                        ServerSetup.LOOPBACK,
-                        clientPort,
-                        peerPort,
-                        List.of(),
-                        List.of("--config-file=" + file)));
+        List<String> flags = List.of("--config-file=" + file);
+        if (member != null) member.close();
+        var setup = new ServerSetup(dataDir, ServerSetup.LOOPBACK, clientPort, peerPort, List.of(), flags);
+        member = new Node(name, setup.host(), setup, PATIENCE);
+        member.launch(server);
     }
 
     ServerProcess member() {
-        return Objects.requireNonNull(member);
+        return Objects.requireNonNull(member).process();
     }
 
-    /** Waits until the member is ready, and calls it. */
-    <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) {
+    /** Waits until the member is ready, and returns its client. */
+    EtcdClient client() {
         assertThat(member().awaitReady(PATIENCE))
                 .as(() -> String.join("\n", member().log().lines()))
                 .isTrue();
-        Output nowhere = new Output(OutputStream.nullOutputStream());
-        Console console = new Console(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
-        try {
-            ClusterConnection cluster = ClusterFlags.read(Program.parse(
-                    new Command("test", "").flags(ClusterFlags.flags()),
-                    List.of("--endpoints=" + clientUrl()),
-                    console));
-            return new Calls(cluster, cluster.endpoints(), PATIENCE.toNanos()).call(method, request);
-        } catch (CommandFailure | IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        return Objects.requireNonNull(member).client();
     }
 
     StatusResponse status() {
-        return call(Rpc.status(), StatusRequest.getDefaultInstance());
+        return EtcdClient.await("the status of " + name, client()::status);
     }
 
     void put(String key, String value) {
-        call(Rpc.put(), Kv.put(key, value).build());
+        client().write(Kv.put(key, value));
     }
 
     /** Starts a command of etcdbrctl in this pod. */
@@ -218,7 +192,7 @@ final class Pod implements AutoCloseable {
     }
 
     String log() {
-        return sidecar == null ? "" : new String(sidecar.stderr(), UTF_8);
+        return sidecar == null ? "" : sidecar.errors();
     }
 
     void awaitLog(String words) {
@@ -227,7 +201,7 @@ final class Pod implements AutoCloseable {
 
     String get(String path) {
         try {
-            return new String(Http1.get(port, path).body(), UTF_8);
+            return Http1.get(port, path).text();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -235,12 +209,7 @@ final class Pod implements AutoCloseable {
 
     /** Polls a path until its body is acceptable. */
     String await(String path, Predicate<String> acceptable) {
-        String[] body = {""};
-        Waiting.until(path, PATIENCE, () -> {
-            body[0] = get(path);
-            return acceptable.test(body[0]);
-        });
-        return body[0];
+        return Waiting.answer(path, PATIENCE, Duration.ofMillis(25), () -> get(path), acceptable);
     }
 
     String awaitInitialization() {
@@ -259,7 +228,7 @@ final class Pod implements AutoCloseable {
         try {
             stopSidecar();
         } finally {
-            if (member != null) member.kill();
+            if (member != null) member.close();
         }
     }
 }

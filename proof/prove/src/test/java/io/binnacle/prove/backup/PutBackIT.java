@@ -6,19 +6,18 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdbrctl.fixture.ShopCluster;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
-import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.cluster.Node;
+import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.ToolRun;
 import io.binnacle.restore.Database;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,21 +41,18 @@ final class PutBackIT {
             "--election-timeout=50");
 
     private final BackupFolder folder;
-    private final ServerProcess server;
+
+    @AutoClose
+    private final Node member;
+
     private final EtcdClient client;
     private String address;
 
     PutBackIT(@TempDir Path temp) throws StartFailure {
         folder = new BackupFolder(temp);
-        server = ServerProcess.start(Needs.etcd37().server(), ServerSetup.recorded(temp.resolve("member"), FLAGS));
-        address = server.setup().clientAddress();
-        client = new EtcdClient(address, "");
-    }
-
-    @AfterEach
-    void stop() {
-        client.close();
-        server.close();
+        member = Node.serving(Needs.etcd37().server(), ServerSetup.recorded(temp.resolve("member"), FLAGS));
+        address = member.address();
+        client = member.client();
     }
 
     @Test
@@ -67,8 +63,7 @@ final class PutBackIT {
         }
         put("/registry/namespaces/shop", "namespace");
         client.grant(7, 9000).orThrow();
-        client.put(Kv.put("/registry/events/shop/e", "event").setLease(7).build())
-                .orThrow();
+        client.write(Kv.put("/registry/events/shop/e", "event").setLease(7));
         Map<String, String> shop = everything();
         for (String other : List.of("pods/shop2/a", "pods/other/shop", "minions/shop", "example.com/gadgets/shop")) {
             put("/registry/" + other, "other");
@@ -99,7 +94,7 @@ final class PutBackIT {
         for (int batch = 0; batch < 101; batch++) {
             TxnRequest.Builder txn = Kv.txn();
             for (int key = 0; key < TXN_OPS_MAX; key++) txn.addSuccess(Kv.op(Kv.put("/k/" + batch + "/" + key, "old")));
-            client.txn(txn.build()).orThrow();
+            client.write(txn);
         }
         for (int key = 0; key < 12; key++) put("/k/large" + key, "x".repeat(90_000));
         Map<String, String> expected = everything();
@@ -165,21 +160,15 @@ final class PutBackIT {
         run(0, "put-back --namespace staging --before-deletion --yes");
         assertThat(everything()).containsAllEntriesOf(whole);
         backUp();
-        assertThat(folder.run("log", folder.flags("--since=" + (before + 1))).output())
+        assertThat(folder.require("log", "--since=" + (before + 1)))
                 .containsSubsequence(
                         "/namespaces/", "/secrets/", "/deployments/", "/endpointslices/", "/replicasets/", "/pods/");
     }
 
     private void repeat(boolean delete, KeyValue pair) {
         String key = pair.key().toUtf8();
-        if (delete) {
-            client.delete(Kv.delete(key).build()).orThrow();
-        } else {
-            client.put(Kv.put(key, "")
-                            .setValue(ByteString.copyFrom(pair.value().asByteBuffer()))
-                            .build())
-                    .orThrow();
-        }
+        ByteString value = ByteString.copyFrom(pair.value().asByteBuffer());
+        client.write(delete ? Kv.delete(key) : Kv.put(key, "").setValue(value));
     }
 
     @Test
@@ -213,11 +202,9 @@ final class PutBackIT {
     void anotherClustersBackupIsWrittenOnlyOnRequest(@TempDir Path temp) throws StartFailure {
         put("/k", "ours");
         backUp();
-        List<String> flags = new ArrayList<>(FLAGS);
-        flags.add("--initial-cluster-token=other");
-        try (ServerProcess other =
-                ServerProcess.start(Needs.etcd37().server(), ServerSetup.recorded(temp.resolve("other"), flags))) {
-            address = other.setup().clientAddress();
+        var setup = ServerSetup.recorded(temp.resolve("other"), FLAGS).plus(List.of("--initial-cluster-token=other"));
+        try (Node other = Node.serving(Needs.etcd37().server(), setup)) {
+            address = other.address();
             String line = "put-back --etcd-key /k --latest --yes";
             assertThat(run(1, line)).contains("the backup is of cluster", address, "--allow-other-cluster");
             assertThat(run(0, line + " --allow-other-cluster -o json")).contains("\"written\":1");
@@ -225,7 +212,7 @@ final class PutBackIT {
     }
 
     private void backUp() {
-        folder.run("snapshot", folder.writerFlags(address, "--once")).output();
+        folder.backUp(address);
     }
 
     private void put(String key, String value) {
@@ -233,7 +220,7 @@ final class PutBackIT {
     }
 
     private void deleteAll() {
-        client.delete(Kv.delete("/").setRangeEnd(Kv.bytes("0")).build()).orThrow();
+        client.write(Kv.delete("/", "0"));
     }
 
     private Map<String, String> everything() {
@@ -252,12 +239,9 @@ final class PutBackIT {
     private String run(int exit, String line, InputStream in) {
         List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
         words.addAll(line.startsWith("log ") ? folder.flags() : folder.flags("--endpoints=" + address));
-        ByteArrayOutputStream both = new ByteArrayOutputStream();
-        Output out = new Output(both);
-        int actual = Etcdbrctl.run(words, new Console(Map.of(), folder.directory(), in, out, out, false));
-        String text = both.toString(StandardCharsets.UTF_8);
-        assertThat(actual).as(text).isEqualTo(exit);
-        return text;
+        ToolRun run = InProcessTool.run(Etcdbrctl::run, folder.directory(), words, in);
+        assertThat(run.exit()).as(run.stdout()).isEqualTo(exit);
+        return run.stdout();
     }
 
     @Test
@@ -266,7 +250,7 @@ final class PutBackIT {
         Map<String, String> old = everything();
         backUp();
         client.grant(8, 9000).orThrow();
-        client.put(Kv.put("/pg/leader", "living").setLease(8).build()).orThrow();
+        client.write(Kv.put("/pg/leader", "living").setLease(8));
         Map<String, String> held = everything();
 
         String line = "put-back -o json --prefix /pg/ --latest --yes";

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.toolkit.web.Response;
 import java.io.UncheckedIOException;
@@ -94,12 +94,11 @@ class RecordedHttpIT {
 
     private static void replay(String name, Path home) throws Exception {
         List<String> lines = Files.readAllLines(SharedFolder.file("golden/backup/http/" + name + ".jsonl"));
-        ObjectMapper json = new ObjectMapper();
-        try (HttpScenario scenario = new HttpScenario(json.readTree(lines.getFirst()), home)) {
+        try (HttpScenario scenario = new HttpScenario(Texts.json(lines.getFirst()), home)) {
             for (int line = 2; line <= lines.size(); line++) {
                 String place = name + ":" + line;
                 try {
-                    take(scenario, json.readTree(lines.get(line - 1)), place);
+                    take(scenario, Texts.json(lines.get(line - 1)), place);
                 } catch (AssertionError | RuntimeException e) {
                     throw new AssertionError(place + ": " + e.getMessage() + "\n" + scenario.pod.log(), e);
                 }

@@ -1,18 +1,15 @@
 package io.binnacle.prove.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.RunningTool;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.net.URI;
@@ -45,29 +42,27 @@ final class RecreatedNamespaceIT {
         """;
 
     private final BackupFolder folder;
-    private final ServerProcess member;
-    private final EtcdClient client;
+    private final Node member;
     private final KubeApiServer api;
     private final String endpoints;
+    private final String snapshot;
     private final Path encryption;
     private final long beforeEncryption;
 
     RecreatedNamespaceIT(@TempDir Path temp) throws Exception {
         Path programs = Needs.kubernetes();
         folder = new BackupFolder(temp);
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), List.of("--unsafe-no-fsync"));
-        endpoints = "--endpoints=" + setup.clientAddress();
-        member = ServerProcess.start(Needs.ourServer(), setup);
-        client = new EtcdClient(setup.clientAddress(), "");
-        client.put(PLAIN_SECRET, "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"plain\"}}")
-                .orThrow();
-        beforeEncryption = client.awaitReads();
-        client.delete(Kv.delete(PLAIN_SECRET).build()).orThrow();
+        snapshot = temp.resolve("night.db").toString();
+        member = Node.serving(Needs.ourServer(), temp.resolve("member"), "--unsafe-no-fsync");
+        endpoints = "--endpoints=" + member.address();
+        String secret = "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"plain\"}}";
+        beforeEncryption = member.client().write(Kv.put(PLAIN_SECRET, secret));
+        member.client().write(Kv.delete(PLAIN_SECRET));
         encryption = Files.writeString(temp.resolve("encryption.yaml"), ENCRYPTION);
         api = new KubeApiServer(
                 programs,
                 temp,
-                setup.clientAddress(),
+                member.address(),
                 "--encryption-provider-config=" + encryption,
                 "--etcd-compaction-interval=0");
     }
@@ -75,7 +70,6 @@ final class RecreatedNamespaceIT {
     @AfterEach
     void stop() {
         api.close();
-        client.close();
         member.close();
     }
 
@@ -84,15 +78,14 @@ final class RecreatedNamespaceIT {
         api.await("/readyz", "ok"::equals);
         api.startControllers();
         deploy("old");
-        api.kubectl("create configmap by-hand -n shop").output();
-        String snapshot = folder.directory().resolve("night.db").toString();
+        api.run("create configmap by-hand -n shop");
         ToolRun.of(Repository.launcher("etcdctl"), endpoints, "snapshot", "save", snapshot)
                 .output();
-        api.kubectl("delete namespace shop --wait=false").output();
+        api.run("delete namespace shop --wait=false");
         api.await("/api/v1/namespaces", list -> !list.contains("shop"));
         deploy("new");
-        folder.run("snapshot", folder.flags(endpoints, "--once")).output();
-        String living = api.kubectl(LIVING).output();
+        folder.require("snapshot", endpoints, "--once");
+        String living = api.run(LIVING);
 
         undoInTheConsole();
         assertUnharmed("undo", living);
@@ -100,8 +93,7 @@ final class RecreatedNamespaceIT {
         assertThat(binnacle("put-back", endpoints, "--etcd-key=" + PLAIN_SECRET, "--at=" + beforeEncryption, "-y")
                         .stderr())
                 .contains("no live value is unencrypted");
-        assertThat(binnacle("put-back", endpoints, "--snapshot", snapshot, "--namespace=shop", "--overwrite", "-y")
-                        .stderr())
+        assertThat(fromSnapshot("put-back", endpoints, "--overwrite", "-y").stderr())
                 .contains("that you named");
         assertUnharmed("snapshot", living);
 
@@ -110,36 +102,21 @@ final class RecreatedNamespaceIT {
                 .contains("that you named");
         assertUnharmed("backups", living);
 
-        String export = binnacle(
-                        "export",
-                        "--snapshot",
-                        snapshot,
-                        "--namespace=shop",
-                        "--show-secrets",
-                        "--encryption-config=" + encryption)
+        String export = fromSnapshot("export", "--show-secrets", "--encryption-config=" + encryption)
                 .output();
         assertThat(api.kubectl("create -f -", export).stderr()).contains("\"data\" already exists");
         assertUnharmed("export", living);
 
         // The control: the harm is real, and this test would see it.
-        binnacle(
-                        "put-back",
-                        endpoints,
-                        "--snapshot",
-                        snapshot,
-                        "--namespace=shop",
-                        "--replace-recreated",
-                        "--force",
-                        "-y")
+        fromSnapshot("put-back", endpoints, "--replace-recreated", "--force", "-y")
                 .output();
         api.await("/api/v1/persistentvolumes/new", volume -> volume.contains("\"Released\""));
     }
 
     private void deploy(String age) {
-        api.kubectl("create namespace shop").output();
-        api.kubectl("create secret generic password -n shop --from-literal=v=" + age)
-                .output();
-        api.kubectl("create deployment web -n shop --image=web:" + age).output();
+        api.run("create namespace shop");
+        api.run("create secret generic password -n shop --from-literal=v=" + age);
+        api.run("create deployment web -n shop --image=web:" + age);
         api.await("/api/v1/namespaces/shop/pods", list -> list.contains("web:" + age));
         bind(age, "shop", "data");
     }
@@ -163,24 +140,26 @@ final class RecreatedNamespaceIT {
     }
 
     private void assertUnharmed(String step, String living) {
-        api.kubectl("delete configmap by-hand -n shop").output(); // it is back, and the next step must bring it again
+        api.run("delete configmap by-hand -n shop"); // it is back, and the next step must bring it again
         bind(step, "default", step); // so the volume controller has seen all earlier writes
-        assertThat(api.kubectl(LIVING).output()).as(step).isEqualTo(living);
-        assertThat(api.kubectl("get pv new -o jsonpath={.status.phase}").output())
-                .as(step)
-                .isEqualTo("Bound");
-        assertThat(api.kubectl("get pods -n shop -o json").output()).as(step).doesNotContain("web:old");
+        assertThat(api.run(LIVING)).as(step).isEqualTo(living);
+        assertThat(api.run("get pv new -o jsonpath={.status.phase}")).as(step).isEqualTo("Bound");
+        assertThat(api.run("get pods -n shop -o json")).as(step).doesNotContain("web:old");
         // A list of componentstatuses would probe the usual ports of this host.
-        String kinds = api.kubectl("api-resources --verbs=list -o name")
-                .output()
+        String kinds = api.run("api-resources --verbs=list -o name")
                 .lines()
                 .filter(kind -> !kind.equals("componentstatuses"))
                 .collect(Collectors.joining(","));
-        api.kubectl("get -A -o name " + kinds).output();
+        api.run("get -A -o name " + kinds);
     }
 
     private static ToolRun binnacle(String... arguments) {
         return ToolRun.of(List.of(Repository.launcher("binnacle")), arguments);
+    }
+
+    private ToolRun fromSnapshot(String command, String... flags) {
+        var line = List.of(Repository.launcher("binnacle"), command, "--snapshot", snapshot, "--namespace=shop");
+        return ToolRun.of(line, flags);
     }
 
     private void undoInTheConsole() throws Exception {
@@ -197,8 +176,8 @@ final class RecreatedNamespaceIT {
             Waiting.until(
                     "the console's URL",
                     EmbeddedWriter.PATIENCE,
-                    () -> new String(console.stdout(), UTF_8).endsWith("\n"));
-            String[] url = new String(console.stdout(), UTF_8).strip().split("#token=", 2);
+                    () -> console.output().endsWith("\n"));
+            String[] url = console.output().strip().split("#token=", 2);
             String session = post(url[0] + "api/session", "none", Map.of("token", url[1]))
                     .get("session")
                     .asText();

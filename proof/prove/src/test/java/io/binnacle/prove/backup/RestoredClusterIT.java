@@ -2,7 +2,6 @@ package io.binnacle.prove.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
@@ -10,6 +9,7 @@ import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -56,8 +56,7 @@ final class RestoredClusterIT {
         Past past = backUp(source);
         AtomicLong term = new AtomicLong(2);
         for (ServerCommand command : List.of(source, Needs.ourServer())) {
-            folder.run("restore", folder.flags("--data-dir=member", past.flag()))
-                    .output();
+            folder.require("restore", "--data-dir=member", past.flag());
             serve(command, "member", past, client -> {
                 long now = client.awaitHeader().getRaftTerm();
                 assertThat(now).isGreaterThan(term.getAndSet(now));
@@ -68,23 +67,18 @@ final class RestoredClusterIT {
                         .contains("a member is running");
             });
         }
-        folder.run("restore", folder.flags("--data-dir=member", past.flag(), "--mark-compacted"))
-                .output();
+        folder.require("restore", "--data-dir=member", past.flag(), "--mark-compacted");
         serve(source, "member", past, client -> {
             assertThat(client.awaitReads()).isEqualTo(2_000_000_000L);
-            assertThat(client.range(Kv.get("anchor")
-                                    .setRevision(past.moment().revision())
-                                    .build())
-                            .toString())
-                    .contains("compacted");
+            var old = Kv.get("anchor").setRevision(past.moment().revision());
+            assertThat(client.range(old.build()).toString()).contains("compacted");
         });
     }
 
     @Test
     void etcdutlRestoresAMomentsSnapshotFile() throws Exception {
         Past past = backUp(Needs.etcd37().server());
-        folder.run("compact", folder.flags("--snapshot-file=past.db", past.flag()))
-                .output();
+        folder.require("compact", "--snapshot-file=past.db", past.flag());
         Tool etcdutl = new ProcessTool(List.of(Needs.etcd37().utl()));
         etcdutl.run(List.of("snapshot", "restore", "past.db"), temp, EmbeddedWriter.PATIENCE)
                 .output();
@@ -99,16 +93,12 @@ final class RestoredClusterIT {
     @Test
     void membersRestoredOneByOneFormAMixedCluster() throws Exception {
         Past past = backUp(Needs.etcd37().server());
-        List<String> hosts = List.of(ServerSetup.LOOPBACK, ServerSetup.LOOPBACK);
-        List<ServerSetup> setups = ServerSetup.cluster(member -> temp.resolve("m" + member), hosts, FLAGS);
+        List<ServerSetup> setups = ServerSetup.cluster(temp, 2, FLAGS);
         String cluster = "--initial-cluster=" + ServerSetup.initialCluster(setups);
         for (int member = 0; member < setups.size(); member++) {
             String name = "--name=m" + member;
             String peer = "--initial-advertise-peer-urls=" + setups.get(member).peerUrl();
-            folder.run(
-                            "restore",
-                            folder.flags("--data-dir=m" + member, name, peer, cluster, past.flag(), "--mark-compacted"))
-                    .output();
+            folder.require("restore", "--data-dir=m" + member, name, peer, cluster, past.flag(), "--mark-compacted");
         }
         try (Cluster mixed = Cluster.start(setups, List.of(Needs.etcd37().server(), Needs.ourServer()))) {
             long revision = mixed.client(1).awaitPut("new", "").getHeader().getRevision();
@@ -120,22 +110,21 @@ final class RestoredClusterIT {
     private Past backUp(ServerCommand source) throws StartFailure {
         long seed = Seed.value();
         ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), FLAGS);
-        List<String> once = folder.writerFlags(setup.clientAddress(), "--once");
         try (var _ = ServerProcess.start(source, setup);
                 RandomHistory history = new RandomHistory(setup.clientAddress(), seed)) {
             history.addUser();
             history.steps(10);
-            folder.run("snapshot", once).output();
+            folder.backUp(setup.clientAddress());
             long compacted = history.steps(10).revision();
             history.steps(1);
-            folder.run("snapshot", once).output();
+            folder.backUp(setup.clientAddress());
             history.compact(compacted);
-            folder.run("snapshot", once).output();
+            folder.backUp(setup.clientAddress());
             history.steps(10);
             history.calm();
             Past past = new Past(history.steps(1), history.client().everything());
             history.steps(5);
-            folder.run("snapshot", once).output();
+            folder.backUp(setup.clientAddress());
             return past;
         }
     }
@@ -143,12 +132,10 @@ final class RestoredClusterIT {
     private void serve(ServerCommand command, String directory, Past past, Consumer<EtcdClient> check)
             throws StartFailure {
         ServerSetup setup = ServerSetup.recorded(temp.resolve(directory), FLAGS);
-        try (var _ = ServerProcess.start(command, setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
+        try (Node member = Node.serving(command, setup)) {
+            EtcdClient client = member.client();
             assertThat(client.everything().getKvsList()).isEqualTo(past.keys().getKvsList());
-            AuthUserListResponse users = client.users().orThrow();
-            assertThat(users.getUsersCount()).isOne();
+            assertThat(client.users().orThrow().getUsersCount()).isOne();
             check.accept(client);
             client.put("new", "").orThrow();
         }

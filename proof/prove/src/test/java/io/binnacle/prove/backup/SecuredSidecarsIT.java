@@ -2,12 +2,7 @@ package io.binnacle.prove.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.base.LongTest;
-import io.binnacle.client.etcd.Rpc;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
@@ -22,13 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two sidecars where everything is protected: the members by mutual TLS and a password, the API by TLS and a token. */
 class SecuredSidecarsIT {
 
-    private final Path home;
+    @TempDir
+    private Path home;
+
     private final int leaderPort = ServerSetup.freePort();
     private final int learnerPort = ServerSetup.freePort();
-
-    SecuredSidecarsIT(@TempDir Path home) {
-        this.home = home;
-    }
 
     @LongTest
     @Test
@@ -40,15 +33,10 @@ class SecuredSidecarsIT {
             Path keys = leader.folder;
             launch(leader, leader.ownConfig(List.of(leader)), leaderPort, keys);
             leader.put("kept", "value");
-            leader.call(
-                    Rpc.memberAdd(),
-                    MemberAddRequest.newBuilder()
-                            .addPeerURLs(learner.peerUrl())
-                            .setIsLearner(true)
-                            .build());
+            leader.client().addLearner(learner.peerUrl()).orThrow();
             launch(learner, learner.ownConfig(both) + "initial-cluster-state: existing\n", learnerPort, keys);
             assertThat(learner.status().getIsLearner()).isTrue();
-            requireLogins(leader);
+            leader.client().requireLogins("secret");
 
             Files.writeString(home.resolve("token"), "open-sesame\n");
             for (Pod pod : both) Files.writeString(pod.configFile(), pod.sharedConfig(both));
@@ -87,22 +75,6 @@ class SecuredSidecarsIT {
         return "https://127.0.0.1:" + port;
     }
 
-    private static void requireLogins(Pod pod) {
-        pod.call(
-                Rpc.userAdd(),
-                AuthUserAddRequest.newBuilder()
-                        .setName("root")
-                        .setPassword("secret")
-                        .build());
-        pod.call(
-                Rpc.userGrant(),
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build());
-        pod.call(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance());
-    }
-
     private List<String> flags(Pod pod, int port, Path keys) {
         return List.of(
                 "--endpoints=" + url(port),
@@ -120,20 +92,9 @@ class SecuredSidecarsIT {
     }
 
     private static String askForBase(Pod pod, Path keys, String token) {
-        List<String> curl = List.of(
-                "curl",
-                "-sS",
-                "--max-time",
-                "60",
-                "--noproxy",
-                "*",
-                "-XPOST",
-                "--cacert",
-                keys.resolve("c").toString(),
-                "--oauth2-bearer",
-                token,
-                "https://127.0.0.2:" + pod.port() + "/snapshot/full");
-        ToolRun run = ToolRun.of(curl);
+        List<String> curl = List.of("curl", "-sS", "--max-time", "60", "--noproxy", "*", "-XPOST");
+        String url = "https://127.0.0.2:" + pod.port() + "/snapshot/full";
+        ToolRun run = ToolRun.of(curl, "--cacert", keys.resolve("c").toString(), "--oauth2-bearer", token, url);
         return run.stdout() + run.stderr();
     }
 }

@@ -1,12 +1,9 @@
 package io.binnacle.prove.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.base.LongTest;
-import io.binnacle.client.etcd.Rpc;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.MemberDamage;
@@ -33,11 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The sidecar's duties in a cluster of real etcd and Binnacle. */
 @LongTest
 class SidecarClusterIT {
-    private final Path home;
-
-    SidecarClusterIT(@TempDir Path home) {
-        this.home = home;
-    }
+    @TempDir
+    private Path home;
 
     private void serve(Pod pod, String... more) {
         Stream<String> usual = Stream.of(
@@ -81,8 +75,7 @@ class SidecarClusterIT {
             startAsWrapperDoes(third);
 
             assertThat(third.status().getHeader().getMemberId()).isNotEqualTo(formerId);
-            assertThat(third.call(Rpc.range(), Kv.get(first.name).build()).getCount())
-                    .isOne();
+            assertThat(third.client().read(Kv.get(first.name)).getCount()).isOne();
             assertThat(third.dataDir).isDirectoryContaining("glob:**/quarantine-*");
             assertThat(third.get("/metrics"))
                     .contains(
@@ -118,17 +111,12 @@ class SidecarClusterIT {
             Waiting.until(
                     "a round of defragmentation",
                     Pod.PATIENCE,
-                    () -> round.matcher(new String(tool.stderr(), UTF_8)).find());
+                    () -> round.matcher(tool.errors()).find());
         } finally {
             tool.await(Duration.ZERO);
             tool.await(Pod.PATIENCE);
         }
-        for (Pod pod : all) {
-            Waiting.until(
-                    pod.name + " to log it",
-                    Pod.PATIENCE,
-                    () -> pod.member().log().lines().stream().anyMatch(line -> line.contains("finished defragment")));
-        }
+        for (Pod pod : all) pod.member().log().await("finished defragment", Pod.PATIENCE);
     }
 
     @Test
@@ -149,7 +137,7 @@ class SidecarClusterIT {
             serve(pod, "--use-etcd-wrapper", "--etcd-wrapper-port=" + wrapper.port());
 
             assertThat(stops.poll(2, TimeUnit.MINUTES)).isEqualTo("POST");
-            MemberListResponse list = pod.call(Rpc.memberList(), MemberListRequest.getDefaultInstance());
+            MemberListResponse list = pod.client().members().orThrow();
             assertThat(list.getMembers(0).getPeerURLsList()).containsExactly(secure);
         }
     }

@@ -3,10 +3,9 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.RunningTool;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Path;
@@ -32,43 +31,39 @@ final class SnapshotUndoIT {
         String snapshot = temp.resolve("night.db").toString();
         List<String> etcdctl = List.of(Repository.launcher("etcdctl"), endpoints);
         List<String> binnacle = List.of(Repository.launcher("binnacle"));
-        try (ServerProcess _ = ServerProcess.start(Needs.server(server), setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "");
+        try (Node member = Node.serving(Needs.server(server), setup);
                 KubeApiServer api = new KubeApiServer(Needs.kubernetes(), temp, setup.clientAddress())) {
             api.await("/readyz", "ok"::equals);
             RunningTool controllers = api.startControllers();
             populate(api);
-            String content = api.kubectl(CONTENT).output();
-            String ids = api.kubectl(IDS).output();
+            String content = api.run(CONTENT);
+            String ids = api.run(IDS);
             ToolRun.of(etcdctl, "snapshot", "save", snapshot).output();
             delete(api);
-            ToolRun.of(etcdctl, "compact", Long.toString(client.awaitReads())).output();
+            ToolRun.of(etcdctl, "compact", Long.toString(member.client().awaitReads()))
+                    .output();
 
             controllers.await(Duration.ZERO); // stops it, as the plan advises
             ToolRun putBack =
                     ToolRun.of(binnacle, "put-back", endpoints, "--snapshot", snapshot, "--namespace=shop", "--yes");
             assertThat(putBack.output() + putBack.stderr()).contains("kube-controller-manager is stopped meanwhile: 6");
             api.startControllers();
-            assertThat(api.kubectl(CONTENT).output())
-                    .contains("cGFzdA==", "web:1")
-                    .isEqualTo(content);
-            api.kubectl("scale deployment web -n shop --replicas=3").output();
+            assertThat(api.run(CONTENT)).contains("cGFzdA==", "web:1").isEqualTo(content);
+            api.run("scale deployment web -n shop --replicas=3");
             awaitPods(api, 5);
-            assertThat(api.kubectl(IDS).output()).contains(ids.strip().split(" ", -1));
+            assertThat(api.run(IDS)).contains(ids.strip().split(" ", -1));
 
             delete(api);
-            api.kubectl(
-                            "apply -f -",
-                            ToolRun.of(binnacle, "export", "--snapshot", snapshot, "--namespace=shop", "--show-secrets")
-                                    .output())
-                    .output();
+            ToolRun export =
+                    ToolRun.of(binnacle, "export", "--snapshot", snapshot, "--namespace=shop", "--show-secrets");
+            api.kubectl("apply -f -", export.output()).output();
             awaitPods(api, 4);
-            assertThat(api.kubectl(CONTENT).output()).isEqualTo(content);
+            assertThat(api.run(CONTENT)).isEqualTo(content);
         }
     }
 
     private static void populate(KubeApiServer api) {
-        api.kubectl("create namespace shop").output();
+        api.run("create namespace shop");
         api.await("/api/v1/namespaces/shop/serviceaccounts/default", _ -> true);
         for (String line : List.of(
                 "create deployment web --image=web:1 --replicas=2",
@@ -81,7 +76,7 @@ final class SnapshotUndoIT {
                 "create job once --image=job:1",
                 "create cronjob yearly --image=job:1 --schedule=@yearly",
                 "run bare --image=bare:1")) {
-            api.kubectl(line + " -n shop").output();
+            api.run(line + " -n shop");
         }
         awaitPods(api, 4);
     }
@@ -91,7 +86,7 @@ final class SnapshotUndoIT {
     }
 
     private static void delete(KubeApiServer api) {
-        api.kubectl("delete namespace shop --wait=false").output();
+        api.run("delete namespace shop --wait=false");
         api.await("/api/v1/namespaces", list -> !list.contains("shop"));
     }
 }

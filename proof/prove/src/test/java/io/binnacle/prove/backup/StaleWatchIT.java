@@ -2,7 +2,6 @@ package io.binnacle.prove.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchResponse;
@@ -10,13 +9,10 @@ import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.wire.OpenCall;
-import io.binnacle.prove.wire.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,26 +26,19 @@ final class StaleWatchIT {
     @Test
     void revisionsFromBeforeARestoreAreRefusedAndARelistWorks(@TempDir Path temp) throws Exception {
         BackupFolder folder = new BackupFolder(temp);
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), List.of("--unsafe-no-fsync"));
-        long past;
-        long seen;
-        try (var _ = ServerProcess.start(Needs.ourServer(), setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
-            past = update(client, 0, "past").getHeader().getRevision();
+        try (Node member = Node.serving(Needs.ourServer(), temp.resolve("member"), "--unsafe-no-fsync")) {
+            EtcdClient client = member.client();
+            long past = update(client, 0, "past").getHeader().getRevision();
             long stored = update(client, past, "stored").getHeader().getRevision();
-            folder.run("snapshot", folder.writerFlags(setup.clientAddress(), "--once"))
-                    .output();
-            seen = update(client, stored, "never stored").getHeader().getRevision();
-        }
-        folder.run("restore", folder.flags("--data-dir=member", "--to-revision=" + past))
-                .output();
-        try (var _ = ServerProcess.start(Needs.ourServer(), setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
-            RangeRequest.Builder page =
-                    Kv.get(PODS).setRangeEnd(Kv.bytes(PODS_END)).setLimit(10_000);
-            long relisted = client.range(page.build()).orThrow().getHeader().getRevision();
+            folder.backUp(member.address());
+            long seen = update(client, stored, "never stored").getHeader().getRevision();
+
+            member.kill();
+            folder.require("restore", "--data-dir=member", "--to-revision=" + past);
+            member.serve(Needs.ourServer());
+
+            RangeRequest.Builder page = Kv.get(PODS, PODS_END).setLimit(10_000);
+            long relisted = client.read(page).getHeader().getRevision();
             for (long revision = past; revision <= seen; revision++) {
                 assertThat(client.range(page.setRevision(revision).build()).toString())
                         .contains("has been compacted");
@@ -65,15 +54,8 @@ final class StaleWatchIT {
     }
 
     private static TxnResponse update(EtcdClient client, long modRevision, String value) {
-        Compare.Builder unchanged = Compare.newBuilder()
-                .setKey(Kv.bytes(POD))
-                .setTarget(Compare.CompareTarget.MOD)
-                .setModRevision(modRevision);
-        return client.txn(Kv.txn(Kv.op(Kv.put(POD, value)))
-                        .addCompare(unchanged)
-                        .addFailure(Kv.op(Kv.get(POD)))
-                        .build())
-                .orThrow();
+        var update = Kv.txn(Kv.op(Kv.put(POD, value))).addCompare(Kv.unchanged(POD, modRevision));
+        return client.txn(update.addFailure(Kv.op(Kv.get(POD))).build()).orThrow();
     }
 
     /** Watches as a watch cache does, and returns the first response after the confirmation. */
@@ -91,8 +73,6 @@ final class StaleWatchIT {
     }
 
     private static WatchResponse next(OpenCall watch) throws IOException {
-        Outcome outcome = watch.receive(EmbeddedWriter.PATIENCE);
-        if (outcome instanceof Outcome.Message(byte[] bytes)) return WatchResponse.parseFrom(bytes);
-        throw new AssertionError("expected a response, got " + outcome);
+        return WatchResponse.parseFrom(watch.message(EmbeddedWriter.PATIENCE));
     }
 }

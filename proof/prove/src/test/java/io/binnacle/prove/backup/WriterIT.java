@@ -10,9 +10,10 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.cluster.MemberDamage;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.RealEtcd;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
@@ -40,34 +41,26 @@ final class WriterIT {
 
     private final Path temp;
     private final BackupFolder folder;
-    private final ServerSetup setup;
+    private final Node member;
     private final String address;
     private final RandomHistory history;
-    private ServerProcess server;
 
     WriterIT(@TempDir Path temp) throws StartFailure {
         this.temp = temp;
         folder = new BackupFolder(temp);
-        setup = ServerSetup.recorded(temp.resolve("member"), QUICK);
-        address = setup.clientAddress();
-        server = ServerProcess.start(Needs.etcd37().server(), setup);
-        long seed = Seed.value();
-        history = new RandomHistory(address, seed);
+        member = Node.serving(Needs.etcd37().server(), ServerSetup.recorded(temp.resolve("member"), QUICK));
+        address = member.address();
+        history = new RandomHistory(address, Seed.value());
     }
 
     @AfterEach
     void stop() {
         history.close();
-        server.close();
-    }
-
-    private void wipe() throws IOException {
-        server.kill();
-        Directories.delete(setup.dataDir());
+        member.close();
     }
 
     private void start(RealEtcd version) throws StartFailure {
-        server = ServerProcess.start(version.server(), setup);
+        member.serve(version.server());
         history.client().reconnect();
     }
 
@@ -100,14 +93,12 @@ final class WriterIT {
 
         history.addUser();
         Path second = temp.resolve("second");
-        folder.run(
-                        "prune",
-                        folder.flags(
-                                "--set-retention",
-                                "--garbage-collection-policy=LimitBased",
-                                "--max-backups=1",
-                                "--delta-snapshot-retention-period=0s"))
-                .output();
+        folder.require(
+                "prune",
+                "--set-retention",
+                "--garbage-collection-policy=LimitBased",
+                "--max-backups=1",
+                "--delta-snapshot-retention-period=0s");
         assertThat(once(
                         0,
                         "--garbage-collection-period=1m",
@@ -135,7 +126,7 @@ final class WriterIT {
     void aFreshClusterWithTheSameIdAndAHigherRevisionIsRefusedUntilItIsAccepted() throws Exception {
         history.steps(1);
         once(0);
-        wipe();
+        member.wipe();
         start(Needs.etcd37());
         history.steps(1);
         RandomHistory.Moment last = history.steps(1);
@@ -143,7 +134,7 @@ final class WriterIT {
                 .containsOnlyOnce("revision 2 differs from the stored one")
                 .contains("etcdbrctl accept --timeline 2");
         folder.requireHonest(1);
-        folder.run("accept", folder.flags("--timeline=2")).output();
+        folder.require("accept", "--timeline=2");
         once(0);
         folder.requireHonest(2);
         folder.requireRestores(last, "--latest");
@@ -156,9 +147,7 @@ final class WriterIT {
         once(0);
         String delta = objects(folder.store(), "Incr").getFirst();
         Path file = folder.store().resolve("v2").resolve(delta);
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[bytes.length / 2] ^= 1;
-        Files.write(file, bytes);
+        MemberDamage.flip(file, Files.size(file) / 2, 1);
         Instant due = Instant.now().plusSeconds(1);
         Waiting.until(
                 "the schedule", EmbeddedWriter.PATIENCE, () -> Instant.now().isAfter(due));
@@ -203,11 +192,7 @@ final class WriterIT {
         once(0);
         for (String words : List.of("user add root:s3cret", "user grant-role root root", "auth enable")) {
             if (words.startsWith("auth")) once(0);
-            ToolRun.of(Stream.concat(
-                                    Stream.of(Needs.etcd37().ctl(), "--endpoints=" + address),
-                                    Stream.of(words.split(" ", -1)))
-                            .toList())
-                    .output();
+            Needs.etcd37().etcdctl(address, words.split(" ", -1));
         }
         assertThat(once(1)).contains("--etcd-username");
         Files.writeString(temp.resolve("password"), "\uFEFFs3cret\r\n \r\n");
@@ -219,14 +204,14 @@ final class WriterIT {
     @Test
     void theRealProgramsBucketIsContinued() throws Exception {
         Path recorded = SharedFolder.file("golden/backup/buckets/gzip-3.7/etcd-main");
-        wipe();
+        member.wipe();
         Directories.copy(recorded, folder.store());
         // By way of a file, the member is like the one that was backed up.
         String file = "--snapshot-file=" + temp.resolve("last.db");
-        folder.run("compact", folder.flags(file)).output();
+        folder.require("compact", file);
         folder.run(
                         "restore",
-                        List.of(file, "--data-dir=" + setup.dataDir(), "--bump-revision=0", "--mark-compacted=false"))
+                        List.of(file, "--data-dir=" + member.dataDir(), "--bump-revision=0", "--mark-compacted=false"))
                 .output();
         Directories.delete(folder.store().resolve("binnacle"));
         start(Needs.etcd37());
@@ -266,7 +251,7 @@ final class WriterIT {
             writer.store().inject(FaultyStore.Fault.AWAY, name -> name.startsWith("v2/Incr"), Integer.MAX_VALUE);
             RandomHistory.Moment last = history.steps(1);
             assertThatThrownBy(writer.backup()::delta).hasMessageContaining("connection refused");
-            wipe();
+            member.wipe();
             writer.store().heal();
             writer.await(
                     BackupEvent.Saved.class, saved -> !saved.object().name().base());
@@ -278,7 +263,7 @@ final class WriterIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.5", "3.6"})
     void olderServersAreBackedUpAcrossACompactionAtTheLastStoredRevision(String version) throws Exception {
-        wipe();
+        member.wipe();
         start(version.equals("3.5") ? Needs.etcd35() : Needs.etcd36());
         long stored = history.steps(20).revision();
         once(0);
