@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.LongTest;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.process.Manual;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ToolRun;
@@ -16,7 +17,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,9 @@ final class AuthorityRotationIT {
     private static final List<String> HOLDERS = List.of("m0", "m1", "m2", "app");
     private static final int MEMBERS = 3;
 
-    private final Path temp;
+    @TempDir
+    private Path temp;
+
     private final List<SecureMember> members = new ArrayList<>();
     private final List<ServerProcess> processes = new ArrayList<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -46,10 +48,6 @@ final class AuthorityRotationIT {
     private final AtomicIntegerArray puts = new AtomicIntegerArray(2 * MEMBERS);
 
     private volatile boolean over;
-
-    AuthorityRotationIT(@TempDir Path temp) {
-        this.temp = temp;
-    }
 
     @AfterEach
     void stop() {
@@ -115,9 +113,8 @@ final class AuthorityRotationIT {
     }
 
     /** Runs one of the manual's steps for each holder in turn. Every writer gets through in between. */
-    private void step(String name) throws IOException {
-        String manual = Files.readString(Repository.root().resolve("docs/operations/tls.md"));
-        String commands = manual.split("```sh " + name + "\n", -1)[1].split("```", -1)[0];
+    private void step(String name) {
+        String commands = new Manual("docs/operations/tls.md").commands(name);
         for (String holder : HOLDERS) {
             Map<String, String> variables =
                     Map.of("name", holder, "pki", temp.resolve(holder).toString());

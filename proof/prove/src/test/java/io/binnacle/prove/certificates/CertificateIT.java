@@ -3,22 +3,21 @@ package io.binnacle.prove.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.Waiting;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class CertificateIT {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LINE_MAX = Duration.ofSeconds(15);
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();
     private static final TlsProbe ANONYMOUS = TlsProbe.with(null);
@@ -85,27 +83,14 @@ final class CertificateIT {
         outcomes.clear();
         int number = 0;
         for (Bed bed : beds()) {
-            int port = ServerSetup.freePort();
-            int peerPort = ServerSetup.freePort();
-            String peer = "https://127.0.0.1:" + peerPort;
-            List<String> flags = new ArrayList<>(List.of(
-                    "--listen-client-urls=https://127.0.0.1:" + port,
-                    "--advertise-client-urls=https://127.0.0.1:" + port,
-                    "--listen-peer-urls=" + peer,
-                    "--initial-advertise-peer-urls=" + peer,
-                    "--initial-cluster=default=" + peer));
+            SecureMember member = SecureMember.in(directory.resolve("m" + number++));
+            int port = member.clientPort();
+            int peerPort = member.peerPort();
             int metricsPort = ServerSetup.freePort();
+            List<String> flags = new ArrayList<>(bed.flags);
             if (!bed.scrapers.isEmpty()) flags.add("--listen-metrics-urls=https://127.0.0.1:" + metricsPort);
-            flags.addAll(bed.flags);
-            ServerSetup setup = new ServerSetup(
-                    directory.resolve("m" + number++),
-                    ServerSetup.LOOPBACK,
-                    port,
-                    peerPort,
-                    List.of("--name=default"),
-                    flags);
-            try (ServerProcess server = ServerProcess.start(command, setup)) {
-                Waiting.until("the port is served", LINE_MAX, () -> server.log().contains("serving client traffic"));
+            try (ServerProcess server = ServerProcess.start(command, member.setup(flags))) {
+                server.log().await("serving client traffic", LINE_MAX);
                 for (Case each : bed.clients) run(server, bed.name + " client " + each.name, each, port, "client");
                 for (Case each : bed.peers) run(server, bed.name + " peer " + each.name, each, peerPort, "peer");
                 for (Case each : bed.scrapers) {
@@ -135,17 +120,13 @@ final class CertificateIT {
         List<String> found = new ArrayList<>();
         for (String line : server.log().lines()) {
             if (!line.contains("rejected connection on " + side + " endpoint")) continue;
-            try {
-                JsonNode fields = JSON.readTree(line);
-                String text = fields.path("level").asText() + " server-name="
-                        + fields.path("server-name").asText() + " ips=" + fields.path("ip-addresses") + " names="
-                        + fields.path("dns-names") + " " + fields.path("error").asText();
-                found.add(text.replaceAll("127\\.0\\.0\\.1:\\d+", "HOST:PORT")
-                        .replaceAll("current time [^ ]+", "current time NOW")
-                        .replaceAll("DNSNames (\\[[^]]*]).*", "DNSNames $1")); // resolver messages differ
-            } catch (IOException malformed) {
-                throw new UncheckedIOException(line, malformed);
-            }
+            JsonNode fields = Texts.json(line);
+            String text = fields.path("level").asText() + " server-name="
+                    + fields.path("server-name").asText() + " ips=" + fields.path("ip-addresses") + " names="
+                    + fields.path("dns-names") + " " + fields.path("error").asText();
+            found.add(text.replaceAll("127\\.0\\.0\\.1:\\d+", "HOST:PORT")
+                    .replaceAll("current time [^ ]+", "current time NOW")
+                    .replaceAll("DNSNames (\\[[^]]*]).*", "DNSNames $1")); // resolver messages differ
         }
         return found;
     }
@@ -201,22 +182,21 @@ final class CertificateIT {
     }
 
     private List<Bed> revocationBeds() {
-        List<Bed> beds = new ArrayList<>();
         String list = certificates.file("revoked.crl").toString();
-        beds.add(new Bed(
-                "revocations",
-                mutualFlags("--client-crl-file=" + list, "--peer-crl-file=" + list),
-                shown("good", "revoked", "strange"),
-                shown("server", "revoked", "elsewhere"),
-                shown("nameless", "revoked")));
-        beds.add(new Bed(
-                "bad lists",
-                mutualFlags(
-                        "--client-crl-file=" + certificates.file("pem.crl"),
-                        "--peer-crl-file=" + certificates.file("none.crl")),
-                shown("good"),
-                shown("server")));
-        return beds;
+        return List.of(
+                new Bed(
+                        "revocations",
+                        mutualFlags("--client-crl-file=" + list, "--peer-crl-file=" + list),
+                        shown("good", "revoked", "strange"),
+                        shown("server", "revoked", "elsewhere"),
+                        shown("nameless", "revoked")),
+                new Bed(
+                        "bad lists",
+                        mutualFlags(
+                                "--client-crl-file=" + certificates.file("pem.crl"),
+                                "--peer-crl-file=" + certificates.file("none.crl")),
+                        shown("good"),
+                        shown("server")));
     }
 
     private List<Bed> nameBeds() {
@@ -296,23 +276,8 @@ final class CertificateIT {
 
     /** A minimal ClientHello with an old version and two cipher suites. */
     private static byte[] hello(int version) {
-        byte[] hello = new byte[5 + 4 + 2 + 32 + 1 + 6 + 2];
-        byte[] head = {
-            22,
-            3,
-            1,
-            0,
-            (byte) (hello.length - 5),
-            1,
-            0,
-            0,
-            (byte) (hello.length - 9),
-            (byte) (version >> 8),
-            (byte) version
-        };
-        System.arraycopy(head, 0, hello, 0, head.length);
-        byte[] tail = {0, 4, (byte) 0xc0, 0x2b, (byte) 0xc0, 0x2f, 1, 0}; // suites, compression
-        System.arraycopy(tail, 0, hello, hello.length - tail.length, tail.length);
-        return hello;
+        String head = "160301002f" + "0100002b" + "%04x".formatted(version); // a record, a handshake, the version
+        String tail = "00" + "0004c02bc02f" + "0100"; // no session, the suites, no compression
+        return HexFormat.of().parseHex(head + "00".repeat(32) + tail);
     }
 }

@@ -11,7 +11,6 @@ import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
@@ -25,12 +24,12 @@ import io.binnacle.base.LongTest;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.client.Methods;
 import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
-import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
 import io.binnacle.prove.wire.RawCalls;
@@ -44,15 +43,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code --client-cert-auth}, each log entry names its caller's certificate, even while authentication is off. */
 @LongTest
 final class CertificateNameIT {
 
     private static final Duration CALL_MAX = Duration.ofSeconds(30);
-    private static final String PUT = "/etcdserverpb.KV/Put";
     private static final int QUOTA_BYTES = 1 << 20;
 
     /** Each entry's kind, key, user and auth revision. */
@@ -94,28 +93,23 @@ final class CertificateNameIT {
         certificates.add("nameless", "", List.of(), CertificateFolder.CLIENT, "ca");
     }
 
-    @Test
-    void ourEntriesNameTheirCallers() throws Exception {
-        assertThat(headers(Needs.ourServer())).containsExactlyInAnyOrderElementsOf(HEADERS);
-    }
-
-    @Test
-    void realEtcdWritesTheSameHeaders() throws Exception {
-        assertThat(headers(Needs.etcd37().server())).containsExactlyInAnyOrderElementsOf(HEADERS);
+    @ParameterizedTest
+    @ValueSource(strings = {"ours", "3.7"})
+    void entriesNameTheirCallers(String kind) throws Exception {
+        assertThat(headers(Needs.server(kind))).containsExactlyInAnyOrderElementsOf(HEADERS);
     }
 
     private Set<String> headers(ServerCommand command) throws Exception {
         ServerSetup setup = certificates.member(temp.resolve("data"), "server");
-        List<String> flags = new ArrayList<>(setup.flags());
-        flags.addAll(List.of("--quota-backend-bytes=" + QUOTA_BYTES, "--bcrypt-cost=4"));
-        try (ServerProcess server = ServerProcess.start(command, setup.withFlags(flags));
+        List<String> flags = List.of("--quota-backend-bytes=" + QUOTA_BYTES, "--bcrypt-cost=4");
+        try (ServerProcess server = ServerProcess.start(command, setup.plus(flags));
                 RawCalls root = client(setup, "root");
                 RawCalls nameless = client(setup, "nameless")) {
-            Waiting.until("a cluster version", CALL_MAX, () -> server.log().contains("set initial cluster version"));
-            call(root, PUT, put("named"));
-            call(root, PUT, put("ignored-token"), Map.of("token", "invalid"));
-            call(nameless, PUT, put("nameless"));
-            call(root, PUT, put("as-gateway"), Map.of("grpcgateway-accept", "*/*"));
+            server.log().await("set initial cluster version", CALL_MAX);
+            call(root, put("named"));
+            call(root, put("ignored-token"), Map.of("token", "invalid"));
+            call(nameless, put("nameless"));
+            call(root, put("as-gateway"), Map.of("grpcgateway-accept", "*/*"));
             putJson(setup);
             writeOtherKinds(root);
             enableAuthAheadOfWrites(root);
@@ -139,56 +133,40 @@ final class CertificateNameIT {
     }
 
     private static void writeOtherKinds(RawCalls root) {
-        call(
-                root,
-                "/etcdserverpb.KV/DeleteRange",
-                DeleteRangeRequest.newBuilder().setKey(Kv.bytes("named")));
-        call(root, "/etcdserverpb.KV/Compact", CompactionRequest.newBuilder().setRevision(2));
-        call(
-                root,
-                "/etcdserverpb.Lease/LeaseGrant",
-                LeaseGrantRequest.newBuilder().setID(7).setTTL(600));
-        call(
-                root,
-                "/v3lockpb.Lock/Lock",
-                LockRequest.newBuilder().setName(Kv.bytes("lock")).setLease(7));
-        call(
-                root,
-                "/etcdserverpb.Lease/LeaseRevoke",
-                LeaseRevokeRequest.newBuilder().setID(7));
-        call(root, "/etcdserverpb.Maintenance/Alarm", AlarmRequest.newBuilder());
+        call(root, Kv.delete("named"));
+        call(root, CompactionRequest.newBuilder().setRevision(2));
+        call(root, LeaseGrantRequest.newBuilder().setID(7).setTTL(600));
+        call(root, LockRequest.newBuilder().setName(Kv.bytes("lock")).setLease(7));
+        call(root, LeaseRevokeRequest.newBuilder().setID(7));
+        call(root, AlarmRequest.newBuilder());
     }
 
     /** The puts arrive while authentication is still off, and most are applied once it is on. */
     private static void enableAuthAheadOfWrites(RawCalls root) {
         List<String> users = List.of("root", "ann");
         for (String user : users) {
-            call(
-                    root,
-                    "/etcdserverpb.Auth/UserAdd",
-                    AuthUserAddRequest.newBuilder().setName(user).setPassword("p"));
+            call(root, AuthUserAddRequest.newBuilder().setName(user).setPassword("p"));
         }
-        call(root, "/etcdserverpb.Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName("root"));
+        call(root, AuthRoleAddRequest.newBuilder().setName("root"));
         for (String user : users) {
             var grant = AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole("root");
-            call(root, "/etcdserverpb.Auth/UserGrantRole", grant);
+            call(root, grant);
         }
         List<OpenCall> calls = new ArrayList<>();
-        calls.add(start(root, "/etcdserverpb.Auth/AuthEnable", AuthEnableRequest.newBuilder(), Map.of()));
-        while (calls.size() < 50) calls.add(start(root, PUT, put("overtaken"), Map.of()));
+        calls.add(start(root, AuthEnableRequest.newBuilder(), Map.of()));
+        while (calls.size() < 50) calls.add(start(root, put("overtaken"), Map.of()));
         calls.forEach(CertificateNameIT::answer);
     }
 
     private static void writeWithAuth(RawCalls root) throws IOException {
         var login = AuthenticateRequest.newBuilder().setName("ann").setPassword("p");
-        String token = AuthenticateResponse.parseFrom(call(root, "/etcdserverpb.Auth/Authenticate", login))
-                .getToken();
-        call(root, PUT, put("token"), Map.of("token", token));
+        String token = AuthenticateResponse.parseFrom(call(root, login)).getToken();
+        call(root, put("token"), Map.of("token", token));
         var downgrade = DowngradeRequest.newBuilder()
                 .setAction(DowngradeRequest.DowngradeAction.ENABLE)
                 .setVersion("3.6");
-        call(root, "/etcdserverpb.Maintenance/Downgrade", downgrade);
-        OpenCall tooLarge = start(root, PUT, Kv.put("large", "v".repeat(QUOTA_BYTES)), Map.of());
+        call(root, downgrade);
+        OpenCall tooLarge = start(root, Kv.put("large", "v".repeat(QUOTA_BYTES)), Map.of());
         assertThat(RawCalls.answer(tooLarge, CALL_MAX).toString()).contains("database space exceeded");
     }
 
@@ -203,12 +181,9 @@ final class CertificateNameIT {
             RaftRequest request = RaftRequest.decode(data);
             RequestHeader header = request.header();
             if (header == null) continue;
-            String key = request.kind() == RaftRequest.Kind.PUT
-                    ? " "
-                            + PutRequest.parseFrom(request.request().toByteArray())
-                                    .getKey()
-                                    .toStringUtf8()
-                    : "";
+            byte[] body = request.request().toByteArray();
+            boolean isPut = request.kind() == RaftRequest.Kind.PUT;
+            String key = isPut ? " " + PutRequest.parseFrom(body).getKey().toStringUtf8() : "";
             headers.add(request.kind() + key + " '" + header.username() + "' " + header.authRevision());
         }
         return headers;
@@ -230,16 +205,16 @@ final class CertificateNameIT {
         return Kv.put(key, "v");
     }
 
-    private static byte[] call(RawCalls client, String path, Message.Builder request) {
-        return call(client, path, request, Map.of());
+    private static byte[] call(RawCalls client, Message.Builder request) {
+        return call(client, request, Map.of());
     }
 
-    private static byte[] call(RawCalls client, String path, Message.Builder request, Map<String, String> metadata) {
-        return answer(start(client, path, request, metadata));
+    private static byte[] call(RawCalls client, Message.Builder request, Map<String, String> metadata) {
+        return answer(start(client, request, metadata));
     }
 
-    private static OpenCall start(RawCalls client, String path, Message.Builder request, Map<String, String> metadata) {
-        return client.start(path, request.build().toByteArray(), metadata, CALL_MAX);
+    private static OpenCall start(RawCalls client, Message.Builder request, Map<String, String> metadata) {
+        return client.start(Methods.path(request), request.build().toByteArray(), metadata, CALL_MAX);
     }
 
     private static byte[] answer(OpenCall call) {

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 final class CertificateWatchIT {
     private static final String CA = "basicConstraints=CA:true";
-    private static final String HOST = "subjectAltName=IP:127.0.0.1";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -44,7 +43,8 @@ final class CertificateWatchIT {
     }
 
     private Specimen holder(Issued root, String options) {
-        return Specimens.of("holder", GOOD, root, openssl.issue("/O=holder", openssl.key(P256), root, HOST, options));
+        return Specimens.of(
+                "holder", GOOD, root, openssl.issue("/O=holder", openssl.key(P256), root, Specimens.HOST, options));
     }
 
     /** Validity from so long ago until so long from now. */

@@ -102,19 +102,8 @@ final class KeyKindsIT {
                     ServerProcess second = etcd.launch(Needs.etcd37().server(), "--name=etcd", cluster)) {
                 SecureMember.awaitServing(first);
                 SecureMember.awaitServing(second);
-                Path files = etcd.folder();
-                assertThat(ToolRun.of(List.of(
-                                        Needs.etcd37().ctl(),
-                                        "put",
-                                        "k",
-                                        "v",
-                                        "--endpoints=" + SecureMember.url(ours.clientPort()),
-                                        "--cacert=" + files.resolve("ca.crt"),
-                                        "--cert=" + files.resolve("tls.crt"),
-                                        "--key=" + files.resolve("tls.key"),
-                                        "--dial-timeout=30s",
-                                        "--command-timeout=30s"))
-                                .output())
+                String[] put = ours.put(etcd.folder(), "30s").toArray(String[]::new);
+                assertThat(ToolRun.of(List.of(Needs.etcd37().ctl()), put).output())
                         .isEqualTo("OK\n");
             }
         }

@@ -1,10 +1,8 @@
 package io.binnacle.prove.certificates;
 
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,10 +87,6 @@ public final class OpenSsl {
     }
 
     private Path write(String name, String text) {
-        try {
-            return Files.writeString(folder.resolve(name), text);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return Texts.write(folder.resolve(name), text);
     }
 }

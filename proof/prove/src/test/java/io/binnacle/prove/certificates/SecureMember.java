@@ -1,6 +1,7 @@
 package io.binnacle.prove.certificates;
 
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -40,23 +41,35 @@ record SecureMember(Path folder, int clientPort, int peerPort) {
         return folder.getFileName() + "=" + url(peerPort);
     }
 
-    /** Starts it alone, unless the flags name a cluster. */
-    ServerProcess launch(ServerCommand command, String... more) {
-        List<String> flags = new ArrayList<>(List.of(
+    /** Its setup with TLS on both ports. It is alone, unless these further flags name a cluster. */
+    ServerSetup setup(List<String> more) {
+        List<String> name = List.of("--name=" + folder.getFileName());
+        List<String> flags = List.of(
                 "--listen-client-urls=" + url(clientPort),
                 "--advertise-client-urls=" + url(clientPort),
                 "--initial-advertise-peer-urls=" + url(peerPort),
-                "--initial-cluster=" + entry()));
+                "--initial-cluster=" + entry());
+        return new ServerSetup(folder.resolve("data"), ServerSetup.LOOPBACK, clientPort, peerPort, name, flags)
+                .plus(more);
+    }
+
+    /** Starts it with the files in its folder, without waiting. */
+    ServerProcess launch(ServerCommand command, String... more) {
+        List<String> flags = new ArrayList<>();
         for (String side : List.of("--", "--peer-")) {
             flags.add(side + "cert-file=" + folder.resolve("tls.crt"));
             flags.add(side + "key-file=" + folder.resolve("tls.key"));
             flags.add(side + "trusted-ca-file=" + folder.resolve("ca.crt"));
         }
-        flags.addAll(List.of(more));
-        List<String> name = List.of("--name=" + folder.getFileName());
-        return ServerProcess.launch(
-                command,
-                new ServerSetup(folder.resolve("data"), ServerSetup.LOOPBACK, clientPort, peerPort, name, flags));
+        return ServerProcess.launch(command, setup(flags).plus(List.of(more)));
+    }
+
+    /** The arguments with which etcdctl puts a key, presents the certificate in a folder and trusts its CA. */
+    List<String> put(Path client, String timeout) {
+        List<String> words = new ArrayList<>(List.of("put", "k", "v", "--endpoints=" + url(clientPort)));
+        words.addAll(CertificateFolder.toolFlags(client, "tls"));
+        words.addAll(List.of("--dial-timeout=" + timeout, "--command-timeout=" + timeout));
+        return words;
     }
 
     static void awaitServing(ServerProcess process) {

@@ -2,25 +2,20 @@ package io.binnacle.prove.certificates;
 
 import static io.binnacle.prove.certificates.SecureMember.admits;
 import static io.binnacle.prove.certificates.SecureMember.awaitServing;
-import static io.binnacle.prove.certificates.SecureMember.url;
 import static io.binnacle.prove.certificates.Specimen.Verdict.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
+import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ToolRun;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,12 +37,10 @@ final class SpecimensIT {
     private static Specimens specimens;
     private static Specimen plain;
 
-    private final Path temp;
-    private final SoftAssertions softly = new SoftAssertions();
+    @TempDir
+    private Path temp;
 
-    SpecimensIT(@TempDir Path temp) {
-        this.temp = temp;
-    }
+    private final SoftAssertions softly = new SoftAssertions();
 
     @BeforeAll
     static void issue(@TempDir Path folder) {
@@ -143,16 +136,7 @@ final class SpecimensIT {
     private void ask(String what, boolean good, Function<List<String>, String> tool, Path files, SecureMember member) {
         String said = "";
         for (int millis = good ? 6400 : 200; millis < 30_000 && !said.matches("(?s)OK\n|.*x509: .*"); millis *= 4) {
-            said = tool.apply(List.of(
-                    "put",
-                    "k",
-                    "v",
-                    "--endpoints=" + url(member.clientPort()),
-                    "--cacert=" + files.resolve("ca.crt"),
-                    "--cert=" + files.resolve("tls.crt"),
-                    "--key=" + files.resolve("tls.key"),
-                    "--dial-timeout=" + millis + "ms",
-                    "--command-timeout=" + millis + "ms"));
+            said = tool.apply(member.put(files, millis + "ms"));
         }
         softly.assertThat(said).as(what).contains(good ? "OK\n" : "x509: ");
     }
@@ -165,10 +149,7 @@ final class SpecimensIT {
     }
 
     private String ourTool(List<String> arguments) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output output = new Output(said);
-        Etcdctl.run(arguments, new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
-        return said.toString(StandardCharsets.UTF_8);
+        return InProcessTool.run(Etcdctl::run, temp, arguments).stdout();
     }
 
     @Test
@@ -184,16 +165,9 @@ final class SpecimensIT {
             assertThat(process.log().lines())
                     .anyMatch(line -> line.contains("nobody is trusted") && line.contains(empty.toString()));
             for (String tool : List.of(Needs.etcd37().ctl(), Repository.root() + "/bin/etcdctl")) {
-                List<String> line = List.of(
-                        tool,
-                        "put",
-                        "k",
-                        "v",
-                        "--endpoints=" + url(member.clientPort()),
-                        "--cert=" + files.resolve("tls.crt"),
-                        "--key=" + files.resolve("tls.key"),
-                        "--dial-timeout=60s",
-                        "--command-timeout=60s");
+                List<String> line = member.put(files, "60s");
+                line.removeIf(word -> word.startsWith("--cacert="));
+                line.addFirst(tool);
                 Map<String, String> variables = Map.of("SSL_CERT_FILE", files + "/ca.crt");
                 assertThat(ToolRun.of(line, "", variables).output()).isEqualTo("OK\n");
             }

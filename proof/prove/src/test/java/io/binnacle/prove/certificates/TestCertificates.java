@@ -6,7 +6,7 @@ import static io.binnacle.prove.process.CertificateFolder.SERVER;
 
 import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.rpc.CertificateMaker.Subject;
-import java.io.ByteArrayOutputStream;
+import io.binnacle.tls.Der;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +16,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import javax.security.auth.x500.X500Principal;
 
 /** Valid and invalid certificates for the tests of TLS. */
 public final class TestCertificates {
@@ -58,26 +59,13 @@ public final class TestCertificates {
     /** A revocation list with one serial number. Its signature is never checked. */
     private static byte[] list(BigInteger serial) {
         // ECDSA with SHA-256
-        byte[] algorithm = der(0x30, new byte[] {6, 8, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2});
-        byte[] time = der(23, "260101000000Z".getBytes(StandardCharsets.US_ASCII));
-        byte[] until = der(23, "490101000000Z".getBytes(StandardCharsets.US_ASCII));
-        byte[] name = der(
-                0x31,
-                der(0x30, new byte[] {6, 3, 0x55, 4, 3}, der(12, "authority".getBytes(StandardCharsets.US_ASCII))));
-        byte[] issuer = der(0x30, name);
-        byte[] entry = der(0x30, der(2, serial.toByteArray()), time);
-        byte[] body = der(0x30, der(2, new byte[] {1}), algorithm, issuer, time, until, der(0x30, entry));
-        return der(0x30, body, algorithm, der(3, new byte[] {0, 1}));
-    }
-
-    private static byte[] der(int tag, byte[]... parts) {
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        for (byte[] part : parts) content.writeBytes(part);
-        ByteArrayOutputStream whole = new ByteArrayOutputStream();
-        whole.write(tag);
-        if (content.size() >= 0x80) whole.write(0x81);
-        whole.write(content.size());
-        whole.writeBytes(content.toByteArray());
-        return whole.toByteArray();
+        byte[] algorithm = Der.of(Der.SEQUENCE, new byte[] {6, 8, 0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 4, 3, 2});
+        byte[] time = Der.of(Der.UTC_TIME, "260101000000Z".getBytes(StandardCharsets.US_ASCII));
+        byte[] until = Der.of(Der.UTC_TIME, "490101000000Z".getBytes(StandardCharsets.US_ASCII));
+        byte[] issuer = new X500Principal("CN=authority").getEncoded();
+        byte[] entry = Der.of(Der.SEQUENCE, Der.integer(serial), time);
+        byte[] body = Der.of(
+                Der.SEQUENCE, Der.integer(BigInteger.ONE), algorithm, issuer, time, until, Der.of(Der.SEQUENCE, entry));
+        return Der.of(Der.SEQUENCE, body, algorithm, Der.of(Der.BIT_STRING, new byte[] {0, 1}));
     }
 }

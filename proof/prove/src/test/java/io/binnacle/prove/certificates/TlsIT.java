@@ -75,14 +75,9 @@ final class TlsIT {
 
     private record Tool(String ctl, String endpoint, CertificateFolder authority, List<String> outputs) {
         void run(String as, String... arguments) {
-            List<String> command = List.of(
-                    ctl,
-                    "--endpoints=" + endpoint,
-                    "--cacert=" + authority.file("ca.crt"),
-                    "--cert=" + authority.file(as + ".crt"),
-                    "--key=" + authority.file(as + ".key"),
-                    "--command-timeout=2s",
-                    "--dial-timeout=2s");
+            List<String> command = new ArrayList<>(List.of(ctl, "--endpoints=" + endpoint));
+            command.addAll(authority.toolFlags(as));
+            command.addAll(List.of("--command-timeout=2s", "--dial-timeout=2s"));
             ToolRun run = ToolRun.of(command, arguments);
 
             outputs.add(as + " " + String.join(" ", arguments) + ": " + run.exit() + " " + run.stdout() + run.error());

@@ -10,7 +10,6 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
-import io.binnacle.prove.process.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,23 +81,14 @@ final class TlsToolIT {
         int number = 0;
         for (Bed bed : beds(certificates)) {
             Path data = directory.resolve("m" + number++);
-            int port = ServerSetup.freePort();
+            ServerSetup plain = ServerSetup.recorded(data, List.of());
+            int port = plain.clientPort();
             List<String> flags = new ArrayList<>();
             flags.add("--listen-client-urls=" + filled(String.join(",", bed.urls), port, data));
             flags.add("--advertise-client-urls=" + filled(bed.urls.getFirst(), port, data));
             for (String flag : bed.flags) flags.add(filled(flag, port, data));
-            ServerSetup setup = new ServerSetup(
-                    data,
-                    ServerSetup.LOOPBACK,
-                    port,
-                    ServerSetup.freePort(),
-                    List.of(
-                            "--name=default",
-                            "--initial-advertise-peer-urls=http://localhost:2380",
-                            "--initial-cluster=default=http://localhost:2380"),
-                    flags);
-            try (ServerProcess server = ServerProcess.start(command, setup)) {
-                Waiting.until("the port is served", LINE_MAX, () -> server.log().contains("serving client traffic"));
+            try (ServerProcess server = ServerProcess.start(command, plain.withFlags(flags))) {
+                server.log().await("serving client traffic", LINE_MAX);
                 for (Run each : bed.runs) run(etcd.ctl(), bed.name, each, port, data);
                 server.stop();
             }
@@ -115,18 +105,13 @@ final class TlsToolIT {
         for (String flag : run.flags) command.add(filled(flag, port, data));
         command.addAll(List.of("put", "a", "b"));
         ToolRun done = ToolRun.of(command);
-        String error = done.stderr()
-                .lines()
-                .filter(line -> line.startsWith("Error:"))
-                .findFirst()
-                .orElse("");
         String warning = done.stderr()
                 .lines()
                 .filter(line -> line.contains("\"error\":"))
                 .findFirst()
                 .orElse("")
                 .replaceAll(".*\"error\":\"", "");
-        String text = done.exit() + " " + done.stdout().strip() + " " + error + " " + warning;
+        String text = done.exit() + " " + done.stdout().strip() + " " + done.error() + " " + warning;
         outcomes.put(
                 bed + " " + run.endpoint + " " + run.flags,
                 text.replace(data.toString(), "DIR").replaceAll("(127\\.0\\.0\\.1|\\[::1]):\\d+", "$1:PORT"));

@@ -7,6 +7,7 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -106,12 +107,8 @@ final class KubeadmIT {
     }
 
     private String ctl(String etcdctl, Path pki, String... words) {
-        List<String> line = List.of(
-                etcdctl,
-                "--endpoints=https://127.0.0.1:" + client,
-                "--cacert=" + pki.resolve("ca.crt"),
-                "--cert=" + pki.resolve("healthcheck-client.crt"),
-                "--key=" + pki.resolve("healthcheck-client.key"));
+        List<String> line = new ArrayList<>(List.of(etcdctl, "--endpoints=https://127.0.0.1:" + client));
+        line.addAll(CertificateFolder.toolFlags(pki, "healthcheck-client"));
         return ToolRun.of(line, words).output();
     }
 
