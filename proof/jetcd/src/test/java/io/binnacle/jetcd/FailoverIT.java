@@ -4,7 +4,6 @@ import static io.binnacle.jetcd.Jetcd.bytes;
 import static io.binnacle.jetcd.Jetcd.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -18,11 +17,9 @@ import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.CloseableClient;
 import io.etcd.jetcd.support.Observers;
 import io.etcd.jetcd.watch.WatchResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +29,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One jetcd client uses three members that are killed in turn. It keeps working, and neither its watch nor its lease is
@@ -48,14 +46,11 @@ final class FailoverIT {
     private final List<ServerSetup> setups = new ArrayList<>();
     private final List<ServerProcess> members = new ArrayList<>();
     private final ServerCommand command = OurServer.find().orElseThrow();
-    private Path directory;
     private Client client;
 
     @BeforeEach
-    void start() throws Exception {
-        directory = Files.createTempDirectory("jetcd");
-        List<String> hosts = Collections.nCopies(MEMBERS, ServerSetup.LOOPBACK);
-        setups.addAll(ServerSetup.cluster(member -> directory.resolve("m" + member), hosts, List.of()));
+    void start(@TempDir Path directory) throws Exception {
+        setups.addAll(ServerSetup.cluster(directory, MEMBERS, List.of()));
         for (ServerSetup setup : setups) members.add(ServerProcess.launch(command, setup));
         for (ServerProcess member : members) member.requireReady(Duration.ofMinutes(1));
         client = Client.builder()
@@ -64,10 +59,9 @@ final class FailoverIT {
     }
 
     @AfterEach
-    void stop() throws Exception {
+    void stop() {
         client.close();
         members.forEach(ServerProcess::close);
-        Directories.delete(directory);
     }
 
     private static String url(ServerSetup setup) {

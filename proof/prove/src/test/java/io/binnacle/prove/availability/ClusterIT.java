@@ -76,15 +76,13 @@ final class ClusterIT {
             int leader = cluster.awaitLeader();
             try (EtcdClient client = new EtcdClient(cluster.address(leader), "")) {
                 for (int from = 0; from < KEYS; from += TXN_KEYS) {
-                    client.txn(puts(from)).orThrow();
+                    client.write(puts(from));
                 }
                 long term = client.status().orThrow().getRaftTerm();
 
                 long begun = System.nanoTime();
-                long deleted = client.delete(
-                                Kv.delete("\0").setRangeEnd(Kv.bytes("\0")).build())
-                        .orThrow()
-                        .getDeleted();
+                long deleted =
+                        client.delete(Kv.delete("\0", "\0").build()).orThrow().getDeleted();
                 System.out.printf("%d keys deleted in %d ms%n", deleted, (System.nanoTime() - begun) / 1_000_000);
 
                 assertThat(deleted).isEqualTo(KEYS);
@@ -96,12 +94,12 @@ final class ClusterIT {
         }
     }
 
-    private static TxnRequest puts(int from) {
+    private static TxnRequest.Builder puts(int from) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (int number = from; number < from + TXN_KEYS; number++) {
             txn.addSuccess(Kv.op(Kv.put("k" + number, "")));
         }
-        return txn.build();
+        return txn;
     }
 
     private static Map<String, String> refusals(ServerCommand server, Path directory) throws Exception {

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
@@ -23,6 +21,7 @@ import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +34,8 @@ import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests mixed clusters of our server and real etcd, with either in the majority and during a migration.
@@ -43,57 +44,35 @@ import org.junit.jupiter.api.io.TempDir;
 final class MixedClusterIT {
     private static final long SEED = Seed.value();
 
-    @Test
+    /** The first row checks the proof itself. */
     @FullTest
-    void realEtcdsOfTwoVersionsPassTheProofOfMixedClusters(@TempDir Path temp) throws Exception {
-        mixed(
-                temp,
-                Needs.etcd37().server(),
-                Needs.etcd36().server(),
-                Needs.etcd37().server());
-    }
-
-    @Test
-    @FullTest
-    void oneOfOursServesWithTwoOfEtcd(@TempDir Path temp) throws Exception {
-        ServerCommand etcd = etcdOfThisSeed();
-        mixed(temp, Needs.ourServer(), etcd, etcd);
-    }
-
-    @Test
-    @FullTest
-    void twoOfOursServeWithOneOfEtcd(@TempDir Path temp) throws Exception {
-        mixed(temp, Needs.ourServer(), Needs.ourServer(), etcdOfThisSeed());
+    @ParameterizedTest
+    @ValueSource(strings = {"3.7 3.6 3.7", "ours etcd etcd", "ours ours etcd"})
+    void membersOfSeveralKindsServeTogether(String kinds, @TempDir Path temp) throws Exception {
+        mixed(temp, kinds, List.of());
     }
 
     @LongTest
     @Test
     void membersOfBothKindsSpeakTlsToEachOther(@TempDir Path temp) throws Exception {
-        mixedByTls(temp, Needs.ourServer(), etcdOfThisSeed(), etcdOfThisSeed());
+        mixedByTls(temp, "ours etcd etcd");
     }
 
     @Test
     @FullTest
     void ourMembersSpeakTlsToEachOther(@TempDir Path temp) throws Exception {
-        mixedByTls(temp, Needs.ourServer(), Needs.ourServer(), Needs.ourServer());
+        mixedByTls(temp, "ours ours ours");
     }
 
     /** Requires mutual TLS between all members, covering streams, POSTs and snapshots. */
-    private static void mixedByTls(Path temp, ServerCommand... commands) throws Exception {
+    private static void mixedByTls(Path temp, String kinds) throws Exception {
         CertificateFolder certificates = TestCertificates.in(temp);
         List<String> flags = new ArrayList<>(certificates.flags("peer-", "server"));
         flags.addAll(List.of(
                 "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
                 "--peer-client-cert-auth",
                 "--peer-cert-allowed-cn=server"));
-        assertThat(MixedProof.run(List.of(commands), temp.resolve("members"), SEED, false, flags))
-                .as("-Dtest.seed=%d", SEED)
-                .isEmpty();
-    }
-
-    /** Alternates between the versions by seed; {@code bin/prove peers} runs both. */
-    private static ServerCommand etcdOfThisSeed() {
-        return (SEED % 2 == 0 ? Needs.etcd37() : Needs.etcd36()).server();
+        mixed(temp.resolve("members"), kinds, flags);
     }
 
     @LongTest
@@ -130,10 +109,9 @@ final class MixedClusterIT {
                 Cluster.found(temp, List.of(etcd, etcd, etcd), List.of("--enable-v2", "--snapshot-count=1"))) {
             ServerSetup first = cluster.setup(0);
             for (int i = 0; i < 5; i++) { // enough entries for a snapshot
-                assertThat(Http1.exchange(
-                                        first.clientPort(), "PUT", "/v2/keys/k" + i + "?value=v", Map.of(), new byte[0])
-                                .status())
-                        .isEqualTo(201);
+                String path = "/v2/keys/k" + i + "?value=v";
+                Exchange put = Http1.exchange(first.clientPort(), "PUT", path, Map.of(), new byte[0]);
+                assertThat(put.status()).isEqualTo(201);
             }
             cluster.stop(0);
 
@@ -154,28 +132,24 @@ final class MixedClusterIT {
         UnknownFieldSet.Field empty = UnknownFieldSet.Field.newBuilder()
                 .addLengthDelimited(ByteString.EMPTY)
                 .build();
-        DeleteRangeRequest delete = Kv.delete("a")
-                .setUnknownFields(UnknownFieldSet.newBuilder()
-                        .addField(DeleteRangeRequest.RANGE_END_FIELD_NUMBER, empty)
-                        .build())
-                .build();
-        TxnRequest nested = TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete))
-                .build();
+        var spelledOut = UnknownFieldSet.newBuilder().addField(DeleteRangeRequest.RANGE_END_FIELD_NUMBER, empty);
+        DeleteRangeRequest.Builder delete = Kv.delete("a").setUnknownFields(spelledOut.build());
         try (Cluster cluster =
                 Cluster.found(temp, List.of(Needs.ourServer(), Needs.etcd36().server()), List.of())) {
             cluster.awaitLeader();
             EtcdClient ours = cluster.client(0);
             ours.put("b", "").orThrow();
-            ours.delete(delete).orThrow();
-            ours.txn(nested).orThrow();
+            ours.write(delete);
+            ours.write(Kv.txn(Kv.op(delete)));
             assertThat(ours.everything().getCount()).isEqualTo(1);
             assertThat(cluster.client(1).everything().getCount()).isEqualTo(1);
         }
     }
 
-    private static void mixed(Path temp, ServerCommand... commands) throws Exception {
-        assertThat(MixedProof.run(List.of(commands), temp, SEED, false, List.of()))
+    /** The version of "etcd" alternates by seed; {@code bin/prove peers} runs both. */
+    private static void mixed(Path temp, String kinds, List<String> flags) throws Exception {
+        List<ServerCommand> commands = Needs.servers(kinds.replace("etcd", SEED % 2 == 0 ? "3.7" : "3.6"));
+        assertThat(MixedProof.run(commands, temp, SEED, false, flags))
                 .as("-Dtest.seed=%d", SEED)
                 .isEmpty();
     }

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -42,12 +41,7 @@ class AmnesiaIT {
     @TempDir
     Path temp;
 
-    private ServerCommand ours;
-
-    @BeforeEach
-    void needs() {
-        ours = Needs.ourServer();
-    }
+    private final ServerCommand ours = Needs.ourServer();
 
     @Test
     void besideEtcdAWipedFounderServesNothingAndComesBackUnderANewId() throws Exception {
@@ -121,10 +115,7 @@ class AmnesiaIT {
             cluster.join(0, etcd, cluster.initialCluster());
 
             try (ServerProcess holder = ServerProcess.launch(ours, cluster.setup(1))) {
-                Waiting.until(
-                        "the member with the write to refuse the leader",
-                        WAIT_MAX,
-                        () -> holder.log().contains("lacks entries that are committed here"));
+                holder.log().await("lacks entries that are committed here");
                 put(cluster.client(2), "later");
                 assertThat(holder.exit()).isNull();
                 assertThat(cluster.process(2).exit()).isNull();
@@ -178,7 +169,7 @@ class AmnesiaIT {
                     .contains("found data inconsistency with peers", "binnacle member replace");
             if (mixed) return;
             cluster.start(0, ours);
-            Waiting.until("the repair", WAIT_MAX, () -> cluster.process(0).log().contains("unfence"));
+            cluster.node(0).awaitLog("unfence");
             assertThat(cluster.client(0).awaitValue("k")).isEqualTo(VALUE);
         }
     }

@@ -11,6 +11,7 @@ import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.history.EventLog;
 import io.binnacle.prove.history.Operation;
 import io.binnacle.prove.history.RecordingClients;
@@ -104,9 +105,7 @@ final class ManyLoopsIT {
         try (EtcdClient first = new EtcdClient(addresses.getFirst(), "")) {
             first.put(SWAPPED, "0").orThrow();
             first.put(LOCKED, "0").orThrow();
-            first.addUser(ROOT, PASSWORD).orThrow();
-            first.grantRole(ROOT, ROOT).orThrow();
-            first.enableAuth().orThrow();
+            first.requireLogins(PASSWORD);
             for (int loop = 0; loop < LOOPS; loop++) {
                 for (String address : addresses) connections.add(logIn(address));
             }
@@ -134,7 +133,7 @@ final class ManyLoopsIT {
             history = recorded.stop();
         }
         EtcdClient client = connections.getFirst();
-        long last = client.put(LAST, "").orThrow().getHeader().getRevision();
+        long last = client.write(Kv.put(LAST, ""));
 
         assertThat(List.of(client.awaitValue(SWAPPED), client.awaitValue(LOCKED)))
                 .containsOnly(Integer.toString(CLIENTS * ROUNDS));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
-import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
@@ -67,10 +66,7 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
         var create = Kv.watch(name).addFilters(WatchCreateRequest.FilterType.NODELETE);
         long from = any().get(name).orThrow().getHeader().getRevision() + 1;
         OpenCall watch = watching.watch(create.setStartRevision(from));
-        long written = any().put(Kv.put(name, "").setLease(lease).build())
-                .orThrow()
-                .getHeader()
-                .getRevision();
+        long written = any().write(Kv.put(name, "").setLease(lease));
         assertThat(next(watch, WatchResponse.parser()).getCreated()).isTrue();
         assertThat(next(watch, WatchResponse.parser()).getEventsList())
                 .extracting(event -> event.getKv().getModRevision())
@@ -95,21 +91,15 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
         boolean swapped = false;
         while (!swapped) {
             KeyValue read = any().get(SWAPPED).orThrow().getKvs(0);
-            Compare.Builder unchanged = Compare.newBuilder()
-                    .setKey(read.getKey())
-                    .setTarget(Compare.CompareTarget.MOD)
-                    .setModRevision(read.getModRevision());
+            var unchanged = Kv.unchanged(SWAPPED, read.getModRevision());
             var swap = Kv.txn(Kv.op(Kv.put(SWAPPED, plusOne(read)))).addCompare(unchanged);
             swapped = any().txn(swap.build()).orThrow().getSucceeded();
         }
     }
 
     private void addUnderLock(long lease) {
-        LockRequest lock = LockRequest.newBuilder()
-                .setName(Kv.bytes("lock"))
-                .setLease(lease)
-                .build();
-        LockResponse held = any().call(lock, LockResponse.parser()).orThrow();
+        var lock = LockRequest.newBuilder().setName(Kv.bytes("lock")).setLease(lease);
+        LockResponse held = any().call(lock.build(), LockResponse.parser()).orThrow();
         any().put(LOCKED, plusOne(any().get(LOCKED).orThrow().getKvs(0))).orThrow();
         any().call(UnlockRequest.newBuilder().setKey(held.getKey())).orThrow();
     }

@@ -20,11 +20,8 @@ final class MovedMemberIT {
     private static final int START_MILLIS_MAX = 120_000;
     private static final int REDIAL_MILLIS_MAX = 20_000; // less than the 30 s for which a JVM caches addresses
 
-    private final Path temp;
-
-    MovedMemberIT(@TempDir Path temp) {
-        this.temp = temp;
-    }
+    @TempDir
+    private Path temp;
 
     @Test
     void etcdctlFollowsAMember() throws Exception {

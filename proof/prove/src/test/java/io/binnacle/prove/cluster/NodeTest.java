@@ -26,9 +26,8 @@ final class NodeTest {
                 client -> client.members().orThrow(),
                 client -> client.call(Kv.delete("k")).orThrow(),
                 client -> client.watch(Kv.watch("k")).message(WAIT_MAX));
-        try (Cluster cluster = new Cluster(List.of(setup))) {
-            cluster.embed(0, List.of());
-            long id = cluster.client(0).awaitHeader().getClusterId();
+        try (Node member = Node.embedded(setup)) {
+            long id = member.client().awaitHeader().getClusterId();
             for (Consumer<EtcdClient> call : calls) {
                 try (Node node = new Node("m", setup.host(), setup, WAIT_MAX)) {
                     node.expectCluster(id);
@@ -47,9 +46,8 @@ final class NodeTest {
 
     @Test
     void aPutIsLostIfItsKeyIsAbsentOrOlder(@TempDir Path temp) throws Exception {
-        try (Cluster cluster = new Cluster(List.of(ServerSetup.recorded(temp, List.of())))) {
-            cluster.embed(0, List.of());
-            EtcdClient client = cluster.client(0);
+        try (Node member = Node.embedded(ServerSetup.recorded(temp, List.of()))) {
+            EtcdClient client = member.client();
             Acknowledged writes = new Acknowledged("/");
             client.awaitPut("/older", "");
             PutResponse response = client.awaitPut("/kept", "");

@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.prove.Needs;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import io.binnacle.prove.wire.Exchange;
+import io.binnacle.prove.wire.Http1;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,42 +21,32 @@ class PeerGuardIT {
     private static final List<String> ROUTES =
             List.of(OFFER, PART, "POST /binnacle/database/end", "POST /binnacle/membership");
 
-    private record Peer(HttpClient http, String url, long cluster, long member) {
-        String ask(String route) throws Exception {
+    private record Peer(int port, long cluster, long member) {
+        String ask(String route) throws IOException {
             String[] words = route.split(" ", -1);
-            HttpRequest request = HttpRequest.newBuilder(URI.create(url + words[1]))
-                    .method(words[0], BodyPublishers.noBody())
-                    .header("X-Etcd-Cluster-ID", Long.toHexString(cluster))
-                    .header("X-Binnacle-Member", Long.toHexString(member))
-                    .timeout(Duration.ofMinutes(1))
-                    .build();
-            HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
-            return response.statusCode() + " " + response.body();
+            var ids = Map.of(
+                    "X-Etcd-Cluster-ID", Long.toHexString(cluster), "X-Binnacle-Member", Long.toHexString(member));
+            Exchange answer = Http1.exchange(port, words[0], words[1], ids, new byte[0]);
+            return answer.status() + " " + answer.text();
         }
     }
 
     @Test
     void strangersAreRefusedAndWithAuthenticationSoArePeersWithoutACertificate(@TempDir Path temp) throws Exception {
         List<String> flags = List.of("--autopilot=full", "--bcrypt-cost=4");
-        try (Cluster cluster = Cluster.foundOne(temp, Needs.ourServer(), 1, flags);
-                HttpClient http = HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .build()) {
+        try (Cluster cluster = Cluster.foundOne(temp, Needs.ourServer(), 1, flags)) {
             ResponseHeader ids = cluster.client(0).awaitHeader();
-            String url = cluster.peerUrl(0);
-            Peer member = new Peer(http, url, ids.getClusterId(), ids.getMemberId());
-            Peer foreigner = new Peer(http, url, ids.getClusterId() + 1, ids.getMemberId());
-            Peer stranger = new Peer(http, url, ids.getClusterId(), ids.getMemberId() + 1);
+            int port = cluster.setup(0).peerPort();
+            Peer member = new Peer(port, ids.getClusterId(), ids.getMemberId());
+            Peer foreigner = new Peer(port, ids.getClusterId() + 1, ids.getMemberId());
+            Peer stranger = new Peer(port, ids.getClusterId(), ids.getMemberId() + 1);
 
             for (String route : ROUTES) assertThat(foreigner.ask(route)).startsWith("412 cluster ID mismatch");
             assertThat(stranger.ask(OFFER)).startsWith("403 only a member");
             assertThat(member.ask(OFFER)).startsWith("200 ");
             assertThat(member.ask(PART)).as("a part of no transfer").startsWith("410 ");
 
-            Membership admin = new Membership(cluster, Needs.etcd37());
-            for (String line : List.of("user add root:a", "user grant-role root root", "auth enable")) {
-                admin.ctl(0, line.split(" ", -1)).output();
-            }
+            cluster.client(0).requireLogins("a");
             for (String route : ROUTES) assertThat(member.ask(route)).startsWith("403 clients must authenticate");
         }
     }

@@ -70,7 +70,7 @@ final class PlannedRestartIT {
                 cluster.process(2).pause();
                 cluster.client(0).awaitPut("past", "the paused member"); // so the other is the heir
                 leader.handle().destroy();
-                Waiting.until("the transfer", WAIT_MAX, () -> leader.log().contains("leadership transfer finished"));
+                leader.log().await("leadership transfer finished");
                 assertThat(leader.awaitExit(Duration.ofMillis(500))).isNull();
                 cluster.process(2).resume();
                 assertThat(leader.awaitExit(Duration.ofMillis(3500)))

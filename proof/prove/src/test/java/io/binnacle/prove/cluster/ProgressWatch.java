@@ -3,8 +3,6 @@ package io.binnacle.prove.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.binnacle.api.etcdserverpb.WatchProgressRequest;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.prove.client.EtcdClient;
@@ -46,10 +44,7 @@ final class ProgressWatch {
             Outcome next = call.receive(ASK_AGAIN);
             assertThat(next).isNotInstanceOf(Outcome.End.class);
             if (next instanceof Outcome.Message(byte[] bytes) && !take(WatchResponse.parseFrom(bytes))) continue;
-            call.send(WatchRequest.newBuilder()
-                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                    .build()
-                    .toByteArray());
+            call.send(Kv.progress());
         }
         call.cancel();
         return this;

@@ -66,9 +66,7 @@ final class RenewalsIT {
         }
         call.halfClose();
         for (int at = 0; at < RENEWALS; at++) {
-            Outcome outcome = call.receive(WAIT_MAX);
-            assertThat(outcome).as("response %d", at).isInstanceOf(Outcome.Message.class);
-            var response = LeaseKeepAliveResponse.parseFrom(((Outcome.Message) outcome).bytes());
+            var response = LeaseKeepAliveResponse.parseFrom(call.message(WAIT_MAX));
             assertThat(response.getID()).isEqualTo(idAt(at));
             assertThat(response.getTTL()).isEqualTo(ttlOf(idAt(at)));
         }

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -47,10 +46,9 @@ final class GrpcProxyIT {
     void proxiesOfBothKindsHandKeysOverToEachOther(@TempDir Path temp) throws Exception {
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
-        try (ServerProcess member = ServerProcess.start(ours, ServerSetup.recorded(temp.resolve("data"), List.of()));
-                ProxyProcess own = ProxyProcess.start(ours, member.setup().clientAddress(), LEASING);
-                ProxyProcess real =
-                        ProxyProcess.start(etcd.server(), member.setup().clientAddress(), LEASING)) {
+        try (Node member = Node.serving(ours, temp.resolve("data"));
+                ProxyProcess own = ProxyProcess.start(ours, member.address(), LEASING);
+                ProxyProcess real = ProxyProcess.start(etcd.server(), member.address(), LEASING)) {
             List<ProxyProcess> proxies = List.of(own, real);
             for (int round = 0; round < 6; round++) {
                 String value = "round " + round;
@@ -62,8 +60,7 @@ final class GrpcProxyIT {
                             .isEqualTo(value + "\n");
                 }
                 int reads = 0;
-                while (etcd.etcdctl(member.setup().clientAddress(), "get", "held/key")
-                        .isEmpty()) {
+                while (etcd.etcdctl(member.address(), "get", "held/key").isEmpty()) {
                     assertThat(etcd.etcdctl(holder.address(), "get", "key", "--print-value-only"))
                             .isEqualTo(value + "\n");
                     assertThat(reads++).as("until the key is held").isLessThan(1_000);

@@ -8,13 +8,11 @@ import io.binnacle.base.Seed;
 import io.binnacle.base.text.RawText;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.RunningTool;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Tool;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +88,7 @@ final class HostileInputIT {
 
     private final long seed = Seed.value();
     private final Random random = new Random(seed);
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final List<Node> servers = new ArrayList<>();
     private Side ours;
     private Side theirs;
 
@@ -105,7 +103,7 @@ final class HostileInputIT {
             }
             RunningTool run = tool.start(arguments, environment, directory, input, false);
             Integer exit = run.await(RUN_MAX);
-            String stderr = new String(run.stderr(), StandardCharsets.UTF_8)
+            String stderr = run.errors()
                     .lines()
                     .filter(line -> !line.startsWith("{\"level\""))
                     .map(line -> line.replace(endpoint, "ENDPOINT"))
@@ -139,17 +137,13 @@ final class HostileInputIT {
     }
 
     private Side withServer(Tool tool, Path temp) throws StartFailure {
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("data" + servers.size()), List.of());
-        servers.add(ServerProcess.start(Needs.etcd37().server(), setup));
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
-        }
-        return new Side(tool, setup.clientAddress(), temp);
+        servers.add(Node.serving(Needs.etcd37().server(), temp.resolve("data" + servers.size())));
+        return new Side(tool, servers.getLast().address(), temp);
     }
 
     @AfterEach
     void stop() {
-        servers.forEach(ServerProcess::close);
+        servers.forEach(Node::close);
     }
 
     private void same(byte[] input, List<String> arguments) {
@@ -262,17 +256,9 @@ final class HostileInputIT {
         for (Side side : List.of(ours, theirs)) {
             List<String> endpoints = new ArrayList<>(Collections.nCopies(2_000, "127.0.0.1:1"));
             endpoints.add(random.nextInt(endpoints.size()), side.endpoint);
-            assertThat(side.run(
-                                    List.of(
-                                            "put",
-                                            "key",
-                                            "value",
-                                            "--command-timeout=30s",
-                                            "--endpoints",
-                                            String.join(",", endpoints)),
-                                    new byte[0])
-                            .exit)
-                    .isZero();
+            var put =
+                    List.of("put", "key", "value", "--command-timeout=30s", "--endpoints", String.join(",", endpoints));
+            assertThat(side.run(put, new byte[0]).exit).isZero();
         }
         same("get", "key", "--endpoints", ",".repeat(3_000), "--command-timeout=300ms");
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.base.FullTest;
@@ -22,6 +22,7 @@ import io.binnacle.prove.process.EmbeddedServer;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class CuresIT {
             String doctor = "doctor -w json --observe=0" + at;
             await("/registry/hot/", doctor); // our member counts its prefixes at most once a second
             ToolRun full = await("\"history\"", doctor);
-            JsonNode report = JsonMapper.builder().build().readTree(full.stdout());
+            JsonNode report = Texts.json(full.stdout());
             assertThat(full.exit()).isEqualTo(3);
             assertThat(report.at("/prefixes/0/name").asText()).isEqualTo("/registry/hot/");
             assertThat(report.at("/prefixes/0/bytes").asLong()).isBetween(100_000L, 101_000L);
@@ -118,10 +119,8 @@ final class CuresIT {
         try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, server), flags)) {
             String at = " --endpoints=" + cluster.address(0) + user;
             if (!user.isEmpty()) {
-                for (String line : List.of("user add root:a", "user grant-role root root", "auth enable")) {
-                    run(Etcdctl::run, line + " --endpoints=" + cluster.address(0) + PATIENT)
-                            .output();
-                }
+                cluster.client(0).awaitReads();
+                cluster.client(0).requireLogins("a");
                 cluster.logIn("root", "a");
             }
             cluster.lead(0);
@@ -173,10 +172,8 @@ final class CuresIT {
         assertThat(read.getKvs(0).getModRevision()).isEqualTo(revision);
         assertThat(read.getHeader().getRevision()).isEqualTo(revision + 1_000_000_000);
         assertThat(read.getHeader().getRaftTerm()).isGreaterThan(before.getRaftTerm());
-        assertThat(cluster.client(0)
-                        .range(Kv.get("acknowledged").setRevision(revision).build())
-                        .toString())
-                .contains("compacted");
+        RangeRequest past = Kv.get("acknowledged").setRevision(revision).build();
+        assertThat(cluster.client(0).range(past).toString()).contains("compacted");
         Waiting.until("m1 to end", SETTLE_MAX, () -> cluster.process(1).exit() != null);
         cluster.client(0).awaitPut("afterwards", "v");
     }

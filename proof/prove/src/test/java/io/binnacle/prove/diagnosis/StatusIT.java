@@ -3,8 +3,6 @@ package io.binnacle.prove.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
@@ -12,21 +10,23 @@ import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.TestCertificates;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.CertificateFolder;
-import io.binnacle.prove.process.EmbeddedServer;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.process.ToolRun;
-import java.io.IOException;
+import io.binnacle.prove.process.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,17 +50,15 @@ final class StatusIT {
     }
 
     /** Asks until the exit code and the members' states are these, since elections take their time. */
-    private static JsonNode await(int exit, String states, String endpoints, String... flags) throws IOException {
+    private static JsonNode await(int exit, String states, String endpoints, String... flags) {
         String[] line = Stream.concat(Stream.of("status", "-w", "json"), Stream.of(flags))
                 .toArray(String[]::new);
-        long deadline = System.nanoTime() + SETTLE_MAX.toNanos();
-        while (true) {
-            ToolRun run = binnacle(Map.of("ETCDCTL_ENDPOINTS", endpoints), "", line);
+        Supplier<ToolRun> ask = () -> binnacle(Map.of("ETCDCTL_ENDPOINTS", endpoints), "", line);
+        ToolRun wanted = Waiting.answer(states, SETTLE_MAX, Duration.ZERO, ask, run -> {
             assertThat(run.stderr()).isEmpty();
-            JsonNode status = JsonMapper.builder().build().readTree(run.stdout());
-            if (run.exit() == exit && String.join(" ", of(status, "state")).equals(states)) return status;
-            assertThat(deadline - System.nanoTime()).as("%s: %s", states, run).isPositive();
-        }
+            return String.join(" ", of(Texts.json(run.stdout()), "state")).equals(states) && run.exit() == exit;
+        });
+        return Texts.json(wanted.stdout());
     }
 
     private static List<String> of(JsonNode status, String field) {
@@ -78,16 +76,12 @@ final class StatusIT {
         }
     }
 
-    private static List<ServerCommand> servers(String kinds) {
-        return Stream.of(kinds.split(" ", -1)).map(Needs::server).toList();
-    }
-
     @LongTest
     @ParameterizedTest
     @ValueSource(strings = {"ours ours ours", "3.5 3.5 3.5", "3.6 3.7 ours"})
     void aClusterIsFollowedFromHealthToALostQuorum(String kinds) throws Exception {
         List<String> flags = List.of("--quota-backend-bytes=" + QUOTA_BYTES, "--bcrypt-cost=4");
-        try (Cluster cluster = Cluster.found(temp, servers(kinds), flags)) {
+        try (Cluster cluster = Cluster.found(temp, Needs.servers(kinds), flags)) {
             String first = cluster.address(0);
             JsonNode well = await(0, "healthy healthy healthy", first, PATIENT);
             assertThat(well.get("tolerance").asInt()).isEqualTo(1);
@@ -133,12 +127,8 @@ final class StatusIT {
             assertThat(await(1, "healthy", cluster.address(1)).toString()).contains("Add a voter to --endpoints");
 
             String learner = of(joined, "id").getLast();
-            AlarmRequest raise = AlarmRequest.newBuilder()
-                    .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                    .setMemberID(Long.parseUnsignedLong(learner, 16))
-                    .setAlarm(AlarmType.NOSPACE)
-                    .build();
-            EtcdClient.await("an alarm", () -> cluster.client(0).alarm(raise));
+            var raise = Kv.alarm(true, AlarmType.NOSPACE, Long.parseUnsignedLong(learner, 16));
+            EtcdClient.await("an alarm", () -> cluster.client(0).call(raise));
             String alarms = "[{\"type\":\"NOSPACE\",\"member\":\"" + learner + "\"}]";
             assertThat(await(3, "healthy healthy", first).get("alarms")).hasToString(alarms);
 
@@ -163,8 +153,7 @@ final class StatusIT {
     @Test
     void statusAndTheDoctorNameTheReleaseThatAMemberRuns() throws Exception {
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of());
-        try (EmbeddedServer member = EmbeddedServer.launch(setup)) {
-            member.requireReady(SETTLE_MAX);
+        try (Node _ = Node.embedded(setup)) {
             Release release = Release.running();
             JsonNode status = await(0, "healthy", setup.clientAddress(), PATIENT);
             Map<String, String> endpoint = Map.of("ETCDCTL_ENDPOINTS", setup.clientAddress());
@@ -178,27 +167,19 @@ final class StatusIT {
     }
 
     private ServerSetup behindTls(CertificateFolder certificates) {
-        ServerSetup setup = certificates.member(temp.resolve("data"), "server");
-        List<String> flags = new ArrayList<>(setup.flags());
-        flags.addAll(certificates.flags("peer-", "expired"));
-        return setup.withFlags(flags);
+        return certificates.member(temp.resolve("data"), "server").plus(certificates.flags("peer-", "expired"));
     }
 
     private static String[] asAlice(CertificateFolder certificates) {
-        return new String[] {
-            "--cacert=" + certificates.file("ca.crt"),
-            "--cert=" + certificates.file("good.crt"),
-            "--key=" + certificates.file("good.key"),
-            PATIENT
-        };
+        return Stream.concat(certificates.toolFlags("good").stream(), Stream.of(PATIENT))
+                .toArray(String[]::new);
     }
 
     @Test
     void behindTlsBinnacleShowsItsPeerCertificateToo() throws Exception {
         CertificateFolder certificates = TestCertificates.in(temp);
         ServerSetup setup = behindTls(certificates);
-        try (EmbeddedServer member = EmbeddedServer.launch(setup)) {
-            member.requireReady(SETTLE_MAX);
+        try (Node _ = Node.embedded(setup)) {
             JsonNode shown = await(2, "healthy", setup.clientAddress(), asAlice(certificates))
                     .get("certificates");
 
@@ -231,7 +212,7 @@ final class StatusIT {
     @LongTest
     @Test
     void takeoverAsksForThePasswordOnceAndNamesAMemberThatIsDown() throws Exception {
-        try (Cluster cluster = Cluster.found(temp, servers("3.7 3.7 3.7"), List.of("--bcrypt-cost=4"))) {
+        try (Cluster cluster = Cluster.found(temp, Needs.servers("3.7 3.7 3.7"), List.of("--bcrypt-cost=4"))) {
             String first = cluster.address(0);
             enableAuth(first);
             cluster.stop(2);
@@ -249,8 +230,7 @@ final class StatusIT {
     void takeoverChecksAClusterOrADirectoryAsTheOldSpellingsDo() throws Exception {
         ServerSetup recorded = ServerSetup.recorded(temp.resolve("data"), List.of());
         ServerSetup setup = recorded.withFlags(List.of("--advertise-client-urls=http://" + recorded.clientAddress()));
-        try (EmbeddedServer member = EmbeddedServer.launch(setup)) {
-            member.requireReady(SETTLE_MAX);
+        try (Node _ = Node.embedded(setup)) {
             assertThat(binnacle(Map.of(), "", "check", "takeover", "--endpoints=" + setup.clientAddress(), PATIENT)
                             .output())
                     .startsWith("this cluster can be taken over")

@@ -2,9 +2,7 @@ package io.binnacle.prove.extremes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.Compare;
@@ -18,20 +16,17 @@ import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.client.Methods;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.fuzz.FuzzProof;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.wire.RawCalls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,19 +58,16 @@ final class BadRequestIT {
     }
 
     private Map<String, String> answers(ServerCommand command, Path directory) throws StartFailure {
-        ServerSetup setup = ServerSetup.recorded(directory, List.of());
         Map<String, String> answers = new LinkedHashMap<>();
-        try (ServerProcess _ = ServerProcess.start(command, setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "");
-                RawCalls calls = new RawCalls(setup.clientAddress())) {
-            client.awaitReads();
-            client.put(Kv.put("a", "1").build()).orThrow();
+        try (Node member = Node.serving(command, directory);
+                RawCalls calls = new RawCalls(member.address())) {
+            member.client().write(Kv.put("a", "1"));
             requests.forEach((name, request) -> {
                 String path = name.substring(0, name.indexOf(' '));
                 answers.put(name, brief(FuzzProof.shown(calls.unary(path, request, Map.of(), CALL_MAX))));
             });
-            client.put(Kv.put("z", "last").build()).orThrow();
-            Facts facts = Facts.of(client);
+            member.client().write(Kv.put("z", "last"));
+            Facts facts = Facts.of(member.client());
             answers.put("state", facts.revision() + " " + facts.hashes() + " " + facts.live() + " " + facts.leases());
         }
         return answers;
@@ -111,7 +103,7 @@ final class BadRequestIT {
         add("Range with a negative limit", Kv.get("a").setLimit(-5));
         add("Range with negative bounds", Kv.get("a").setMinModRevision(-1).setMaxCreateRevision(-9));
         add("DeleteRange without a key", DeleteRangeRequest.newBuilder());
-        add("DeleteRange with the end first", Kv.delete("b").setRangeEnd(ByteString.copyFromUtf8("a")));
+        add("DeleteRange with the end first", Kv.delete("b", "a"));
         add("Compact in the future", CompactionRequest.newBuilder().setRevision(1_000_000));
         add("Compact below zero", CompactionRequest.newBuilder().setRevision(-1));
     }
@@ -145,12 +137,7 @@ final class BadRequestIT {
                 DowngradeRequest.newBuilder()
                         .setAction(DowngradeRequest.DowngradeAction.VALIDATE)
                         .setVersion("x"));
-        add(
-                "Alarm of an unknown kind",
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                        .setAlarm(AlarmType.NONE)
-                        .setMemberID(1));
+        add("Alarm of an unknown kind", Kv.alarm(false, AlarmType.NONE, 1));
     }
 
     private void notMessages() {

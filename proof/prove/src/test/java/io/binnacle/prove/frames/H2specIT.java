@@ -56,18 +56,9 @@ final class H2specIT {
     private static Set<String> failures(String h2spec, ServerCommand command, Path directory) throws StartFailure {
         ServerSetup setup = ServerSetup.recorded(directory, List.of());
         try (ServerProcess _ = ServerProcess.start(command, setup)) {
-            String output = ToolRun.of(
-                            h2spec,
-                            "-h",
-                            "127.0.0.1",
-                            "-p",
-                            Integer.toString(setup.clientPort()),
-                            "-P",
-                            "/health",
-                            "-o",
-                            TIMEOUT_SECONDS)
-                    .stdout()
-                    .replaceAll("\u001B\\[[0-9;]*m", "");
+            String options = "-h 127.0.0.1 -p " + setup.clientPort() + " -P /health -o " + TIMEOUT_SECONDS;
+            String output =
+                    ToolRun.of(List.of(h2spec), options.split(" ")).stdout().replaceAll("\u001B\\[[0-9;]*m", "");
             Matcher summary = SUMMARY.matcher(output);
             assertThat(summary.find()).as("h2spec came to its end:%n%s", output).isTrue();
             System.out.println("h2spec on " + command.name() + ": " + summary.group());

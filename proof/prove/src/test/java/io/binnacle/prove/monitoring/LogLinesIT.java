@@ -3,12 +3,11 @@ package io.binnacle.prove.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.prove.Recording;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
-import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.process.Texts;
 import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
 import java.io.IOException;
@@ -86,7 +85,7 @@ final class LogLinesIT {
         try (ServerProcess server = ServerProcess.start(Recording.server(), setup)) {
             ask(server, "/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"YQ==\"}");
             ask(server, "/v3/kv/compaction", "{\"revision\":2}");
-            Waiting.until("the compaction is done", LOG_MAX, () -> server.log().contains("storing new hash"));
+            server.log().await("storing new hash", LOG_MAX);
             ask(server, "/v3/maintenance/defragment", "{}");
             ask(server, "/v3/maintenance/snapshot", "{}");
             ask(server, "/v3/maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\"}");
@@ -113,19 +112,17 @@ final class LogLinesIT {
             };
             for (ServerProcess member : members) awaitVersion(member);
             cluster.stop(follower);
-            Waiting.until("the follower is missed", LOG_MAX, () -> leading.log().contains("peer became inactive"));
+            leading.log().await("peer became inactive", LOG_MAX);
             cluster.stop(leader);
             // Which member sees which election event is random, so compare their combined logs.
             compare(List.of("log-cluster-leader.jsonl", "log-cluster-follower.jsonl"), members);
         }
     }
 
-    private static void awaitVersion(ServerProcess server) throws InterruptedException {
-        Waiting.until(
-                "the cluster's version is decided", LOG_MAX, () -> server.log().contains("updated storage version"));
-        if (Recording.isOn()) { // until then a signal ends etcd without a word
-            Waiting.until("etcd handles signals", LOG_MAX, () -> server.log().contains("notified init daemon"));
-        }
+    private static void awaitVersion(ServerProcess server) {
+        server.log().await("updated storage version", LOG_MAX);
+        // Until then a signal ends etcd without a word.
+        if (Recording.isOn()) server.log().await("notified init daemon", LOG_MAX);
     }
 
     /** Sends a request and accepts any response. Uses POST if there is a body. */
@@ -171,11 +168,11 @@ final class LogLinesIT {
     }
 
     /** The fields of each message, keyed by level and text, with the variable parts of the text removed. */
-    private static Map<String, Set<String>> messages(List<String> lines) throws IOException {
+    private static Map<String, Set<String>> messages(List<String> lines) {
         Map<String, Set<String>> found = new TreeMap<>();
         for (String line : lines) {
             if (!line.startsWith("{")) continue;
-            JsonNode json = JsonMapper.builder().build().readTree(line);
+            JsonNode json = Texts.json(line);
             String message = json.get("level").asText() + " "
                     + VARYING.matcher(json.get("msg").asText()).replaceAll("#");
             Set<String> fields = found.computeIfAbsent(message, each -> new TreeSet<>());

@@ -2,10 +2,9 @@ package io.binnacle.prove.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import java.io.BufferedReader;
@@ -36,10 +35,7 @@ final class StuckLogIT {
                     .isTrue();
             client.awaitReads();
 
-            for (int i = 0; i < PUTS; i++) {
-                ByteString key = ByteString.copyFromUtf8(i + "k".repeat(KEY_BYTES));
-                client.put(PutRequest.newBuilder().setKey(key).build()).orThrow();
-            }
+            for (int i = 0; i < PUTS; i++) client.write(Kv.put(i + "k".repeat(KEY_BYTES), ""));
 
             // makes all further file writes fail
             ToolRun.of("prlimit", "--pid=" + member.pid(), "--fsize=1").output();

@@ -58,7 +58,7 @@ final class TracingIT {
             new Step("KV/Put", ByteString.copyFrom(new byte[] {-1, -1}), "INTERNAL", "[]", ""),
             new Step(
                     "KV/Range",
-                    Kv.get("a").setRangeEnd(Kv.bytes("b")).setLimit(3).setKeysOnly(true),
+                    Kv.get("a", "b").setLimit(3).setKeysOnly(true),
                     "OK",
                     "range {count_only=false keys_only=true limit=3 range_begin=\"a\" range_end=\"b\" rev=0} []"),
             new Step(

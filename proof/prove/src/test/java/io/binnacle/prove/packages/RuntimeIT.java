@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,28 +45,16 @@ final class RuntimeIT {
                             .filter(name -> name.toString().startsWith("protobuf-java")))
                     .hasSize(1);
         }
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of("--peer-auto-tls"));
         ServerCommand etcd = new ServerCommand("runtime", "", bare(made, "etcd"));
-        try (ServerProcess _ = ServerProcess.start(etcd, setup)) {
-            assertThat(run(made, "etcdctl", "--endpoints=" + setup.clientAddress(), "put", "a", "b"))
-                    .isEqualTo("OK\n");
-            assertThat(run(made, "binnacle", "status", "--endpoints=" + setup.clientAddress(), "--command-timeout=1m"))
+        String saved = temp.resolve("saved").toString();
+        try (Node member = Node.serving(etcd, temp.resolve("data"), "--peer-auto-tls")) {
+            String at = "--endpoints=" + member.address();
+            assertThat(run(made, "etcdctl", at, "put", "a", "b")).isEqualTo("OK\n");
+            assertThat(run(made, "binnacle", "status", at, "--command-timeout=1m"))
                     .startsWith("The cluster is healthy");
-            run(
-                    made,
-                    "etcdctl",
-                    "--endpoints=" + setup.clientAddress(),
-                    "snapshot",
-                    "save",
-                    temp.resolve("saved").toString());
+            run(made, "etcdctl", at, "snapshot", "save", saved);
         }
-        run(
-                made,
-                "etcdutl",
-                "snapshot",
-                "restore",
-                temp.resolve("saved").toString(),
-                "--data-dir=" + temp.resolve("restored"));
+        run(made, "etcdutl", "snapshot", "restore", saved, "--data-dir=" + temp.resolve("restored"));
         assertThat(temp.resolve("restored/member/snap/db")).isNotEmptyFile();
 
         Path added = Files.writeString(made.resolve("lib/server/notes.txt"), "mine");

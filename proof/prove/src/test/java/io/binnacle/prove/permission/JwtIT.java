@@ -2,13 +2,11 @@ package io.binnacle.prove.permission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import java.io.IOException;
@@ -20,7 +18,6 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +42,7 @@ final class JwtIT {
                     commands,
                     List.of("--auth-token=" + tokenFlag(algorithm, directory), "--bcrypt-cost=4"))) {
                 cluster.awaitLeader();
-                enable(cluster.client(0));
+                cluster.client(0).requireLogins("p");
                 for (int maker = 0; maker < 2; maker++) {
                     String token = login(cluster, maker);
                     for (int taker = 0; taker < 2; taker++) {
@@ -101,23 +98,15 @@ final class JwtIT {
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 
-    private static void enable(EtcdClient client) {
-        client.addUser("root", "p").orThrow();
-        client.grantRole("root", "root").orThrow();
-        client.enableAuth().orThrow();
-    }
-
     private static String login(Cluster cluster, int member) {
         return cluster.client(member).authenticate("root", "p").orThrow().getToken();
     }
 
     private static String put(Cluster cluster, int member, String token) {
         try (EtcdClient client = new EtcdClient(cluster.address(member), token)) {
-            PutRequest put = Kv.put("k", "v").build();
-            return switch (client.put(put)) {
+            return switch (client.put("k", "v")) {
                 case CallResult.Done<?> _ -> "OK";
-                case CallResult.Failed<?>(int code, String message) ->
-                    String.format(Locale.ROOT, "%d %s", code, message);
+                case CallResult.Failed<?>(int code, String message) -> code + " " + message;
             };
         }
     }

@@ -9,13 +9,11 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
-import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -59,11 +57,10 @@ final class BadStartIT {
         ServerCommand ours = Needs.ourServer();
 
         for (Wrong wrong : WRONG_FLAGS) {
-            List<String> arguments = new ArrayList<>(
-                    ServerSetup.recorded(temp.resolve("never"), List.of()).arguments());
-            arguments.addAll(wrong.flags);
-            ToolRun expected = run(etcd, arguments);
-            ToolRun actual = run(ours, arguments);
+            List<String> arguments =
+                    ServerSetup.recorded(temp.resolve("never"), wrong.flags).arguments();
+            ToolRun expected = ToolRun.of(etcd.command(), arguments.toArray(String[]::new));
+            ToolRun actual = ToolRun.of(ours.command(), arguments.toArray(String[]::new));
 
             assertThat(actual.exit()).as("%s", wrong.flags).isEqualTo(expected.exit());
             String plain = wrong.words.replace("\\", "");
@@ -71,12 +68,6 @@ final class BadStartIT {
             assertThat(actual.stderr()).as("ours").containsAnyOf(wrong.words, plain);
         }
         assertThat(temp.resolve("never")).doesNotExist();
-    }
-
-    private static ToolRun run(ServerCommand server, List<String> arguments) {
-        List<String> line = new ArrayList<>(server.command());
-        line.addAll(arguments);
-        return ToolRun.of(line);
     }
 
     @Test
@@ -126,13 +117,8 @@ final class BadStartIT {
         ServerSetup first = ServerSetup.recorded(temp.resolve("first"), List.of());
         try (ServerProcess _ = ServerProcess.start(Needs.etcd37().server(), first)) {
             for (ServerCommand command : List.of(Needs.etcd37().server(), Needs.ourServer())) {
-                ServerSetup second = new ServerSetup(
-                        temp.resolve(command.name()),
-                        first.host(),
-                        first.clientPort(),
-                        ServerSetup.freePort(),
-                        first.identity(),
-                        List.of());
+                List<String> taken = List.of("--listen-client-urls=http://" + first.clientAddress());
+                ServerSetup second = ServerSetup.recorded(temp.resolve(command.name()), taken);
                 try (ServerProcess server = ServerProcess.launch(command, second)) {
                     assertThat(server.awaitExit(END_MAX)).as(command.name()).isEqualTo(1);
                     assertThat(server.log().tail(1000))
@@ -150,19 +136,14 @@ final class BadStartIT {
     void aLockedDatabaseIsWaitedFor(@TempDir Path temp) throws Exception {
         for (ServerCommand command : List.of(Needs.etcd37().server(), Needs.ourServer())) {
             ServerSetup setup = ServerSetup.recorded(temp.resolve(command.name()), List.of());
-            try (ServerProcess server = ServerProcess.start(command, setup)) {
-                server.stop();
-            }
+            ServerProcess.start(command, setup).stop();
             // A separate process holds the lock with flock(1) on the whole file, the same lock that etcd and this
             // server take.
             Process holder = new ProcessBuilder(
                             "flock", setup.dataDir().resolve("member/snap/db").toString(), "sleep", "600")
                     .start();
             try (ServerProcess server = ServerProcess.launch(command, setup)) {
-                Waiting.until(
-                        command.name() + " says that it waits",
-                        END_MAX,
-                        () -> server.log().contains("db file is flocked by another process, or taking too long"));
+                server.log().await("db file is flocked by another process, or taking too long", END_MAX);
                 assertThat(server.exit()).as(command.name()).isNull();
                 holder.descendants().forEach(ProcessHandle::destroy);
                 holder.toHandle().destroy();
@@ -181,9 +162,8 @@ final class BadStartIT {
     void directoriesOpenToOthersAreWarnedOfInTheSameWords(@TempDir Path temp) throws Exception {
         Path directory = temp.resolve("data");
         for (ServerCommand command : List.of(Needs.etcd37().server(), Needs.ourServer())) {
-            try (ServerProcess server = ServerProcess.start(command, ServerSetup.recorded(directory, List.of()))) {
-                server.stop();
-            }
+            ServerProcess.start(command, ServerSetup.recorded(directory, List.of()))
+                    .stop();
             for (String part : List.of("", "member", "member/snap", "member/wal")) {
                 Files.setPosixFilePermissions(directory.resolve(part), PosixFilePermissions.fromString("rwxr-xr-x"));
             }

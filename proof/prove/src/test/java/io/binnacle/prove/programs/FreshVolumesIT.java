@@ -3,10 +3,8 @@ package io.binnacle.prove.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.Repository;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,12 +42,10 @@ final class FreshVolumesIT {
     @Test
     void aMemberIsFoundedBackedUpAndRestoredOnThem() throws Exception {
         serve("first", member -> {
-            try (EtcdClient client = new EtcdClient(member.setup().clientAddress(), "")) {
-                client.awaitPut("kept", "");
-            }
-            assertThat(member.log().lines()).noneMatch(line -> line.contains("lost+found"));
+            member.client().awaitPut("kept", "");
+            assertThat(member.process().log().lines()).noneMatch(line -> line.contains("lost+found"));
             run("etcdbrctl snapshot --once --store-folder=store --snapstore-temp-directory=temp --endpoints="
-                    + member.setup().clientAddress());
+                    + member.address());
         });
 
         run("etcdbrctl restore --latest --store-folder=store --data-dir=first --wal-dir=first-log");
@@ -60,19 +56,15 @@ final class FreshVolumesIT {
         serve("second", FreshVolumesIT::assertKept);
     }
 
-    private static void assertKept(ServerProcess member) {
-        try (EtcdClient client = new EtcdClient(member.setup().clientAddress(), "")) {
-            client.awaitReads();
-            assertThat(client.everything().getKvsList())
-                    .extracting(pair -> pair.getKey().toStringUtf8())
-                    .containsExactly("kept");
-        }
+    private static void assertKept(Node member) {
+        assertThat(member.client().everything().getKvsList())
+                .extracting(pair -> pair.getKey().toStringUtf8())
+                .containsExactly("kept");
     }
 
-    private void serve(String name, Consumer<ServerProcess> use) throws Exception {
-        ServerSetup setup =
-                ServerSetup.recorded(volumes.resolve(name), List.of("--wal-dir=" + volumes.resolve(name + "-log")));
-        try (ServerProcess member = ServerProcess.start(Needs.ourServer().under(wrapper), setup)) {
+    private void serve(String name, Consumer<Node> use) throws Exception {
+        String log = "--wal-dir=" + volumes.resolve(name + "-log");
+        try (Node member = Node.serving(Needs.ourServer().under(wrapper), volumes.resolve(name), log)) {
             use.accept(member);
             member.stop();
         }

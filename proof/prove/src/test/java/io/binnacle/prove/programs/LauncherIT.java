@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Skip;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
@@ -75,10 +75,7 @@ final class LauncherIT {
         same("with the cache", copy, version, wrong);
         serves("with the cache", copy, temp.resolve("warm"));
 
-        Path cache = caches.resolve(names(caches).stream()
-                .filter(name -> name.endsWith(".aot"))
-                .findFirst()
-                .orElseThrow());
+        Path cache = cacheIn(caches);
         try (FileChannel open = FileChannel.open(cache, StandardOpenOption.WRITE)) {
             open.truncate(open.size() / 2);
         }
@@ -100,42 +97,30 @@ final class LauncherIT {
         copyProgram("tools/etcdctl", copy);
         Path note = copy.resolve("tools/etcdctl/target/dist/quick");
         List<String> words = List.of("get", "a b", "c'd", "$e", "--no-such-flag");
-        Path link = Files.createSymbolicLink(temp.resolve("link"), copy.resolve("bin/etcdctl"));
-        Said slow = tool(copy.resolve("bin/etcdctl"), words, OFF);
+        Path etcdctl = copy.resolve("bin/etcdctl");
+        Path link = Files.createSymbolicLink(temp.resolve("link"), etcdctl);
+        Said slow = tool(etcdctl, words, OFF);
         assertThat(slow.exit).isEqualTo(1);
         assertThat(slow.stderr).startsWith("Error: unknown flag: --no-such-flag\n");
 
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE))
-                .as("a first start")
-                .isEqualTo(slow);
+        assertThat(tool(etcdctl, words, AT_ONCE)).as("a first start").isEqualTo(slow);
         Path caches = copy.resolve("tools/etcdctl/target/dist/aot");
         Waiting.until("the cache", TRAINING_MAX, () -> isTrained(caches));
         assertThat(note).doesNotExist();
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE))
-                .as("a second start")
-                .isEqualTo(slow);
+        assertThat(tool(etcdctl, words, AT_ONCE)).as("a second start").isEqualTo(slow);
         assertThat(note).exists();
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE))
-                .as("the quick way")
-                .isEqualTo(slow);
+        assertThat(tool(etcdctl, words, AT_ONCE)).as("the quick way").isEqualTo(slow);
         assertThat(tool(link, words, AT_ONCE)).as("through a link").isEqualTo(slow);
         Stream<String> there = Stream.of(
                 "-c", "cd \"$0\" && sh etcdctl \"$@\"", copy.resolve("bin").toString());
         Said argument =
                 tool(Path.of("/bin/sh"), Stream.concat(there, words.stream()).toList(), AT_ONCE);
         assertThat(argument).as("as a shell's argument").isEqualTo(slow);
-        Files.writeString(
-                caches.resolve(names(caches).stream()
-                        .filter(name -> name.endsWith(".aot"))
-                        .findFirst()
-                        .orElseThrow()),
-                "no cache at all");
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, AT_ONCE))
+        Files.writeString(cacheIn(caches), "no cache at all");
+        assertThat(tool(etcdctl, words, AT_ONCE))
                 .as("with a cache that is none")
                 .isEqualTo(slow);
-        assertThat(tool(copy.resolve("bin/etcdctl"), words, OFF))
-                .as("the slow way again")
-                .isEqualTo(slow);
+        assertThat(tool(etcdctl, words, OFF)).as("the slow way again").isEqualTo(slow);
 
         Path other = temp.resolve("other");
         Directories.copy(copy, other);
@@ -217,10 +202,7 @@ final class LauncherIT {
     }
 
     private static Said run(Path copy, List<String> flags, Map<String, String> variables) {
-        List<String> line = Stream.concat(Stream.of(copy.resolve("bin/etcd").toString()), flags.stream())
-                .toList();
-        ToolRun run = ToolRun.of(line, "", variables);
-        return new Said(run.exit(), run.stdout(), run.stderr());
+        return tool(copy.resolve("bin/etcd"), flags, variables);
     }
 
     /** Checks that a complete server run writes only JSON lines. */
@@ -229,13 +211,18 @@ final class LauncherIT {
                 when,
                 "",
                 List.of("env", "BINNACLE_AOT=on", copy.resolve("bin/etcd").toString()));
-        ServerSetup setup = ServerSetup.recorded(data, List.of());
-        try (ServerProcess server = ServerProcess.start(command, setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
+        try (Node member = Node.serving(command, data)) {
+            ServerProcess server = member.process();
             server.stop();
             assertThat(server.log().lines()).as(when).allMatch(line -> line.startsWith("{\"level\":\""));
         }
+    }
+
+    private static Path cacheIn(Path caches) {
+        return caches.resolve(names(caches).stream()
+                .filter(name -> name.endsWith(".aot"))
+                .findFirst()
+                .orElseThrow());
     }
 
     private static boolean isTrained(Path caches) {

@@ -24,7 +24,6 @@ final class NamedMembersIT {
     private static final String SECURED = "first bytes [22]\n"; // a TLS handshake
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // set before each test
     private Path temp;
 
     @BeforeEach

@@ -6,7 +6,7 @@ import io.binnacle.base.LongTest;
 import io.binnacle.etcd.flags.OwnFlags;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -18,21 +18,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the {@code etcd} program has beyond etcd's: its settings, their help, and its first main class. */
 final class OwnSettingsIT {
 
-    private static ToolRun run(ServerCommand server, String flag) {
-        return ToolRun.of(server.command(), flag);
-    }
-
     @Test
     void theHelpIsEtcdsAndThenOurs() {
-        ToolRun theirs = run(Needs.etcd37().server(), "--help");
-        ToolRun ours = run(Needs.ourServer(), "--help");
+        ToolRun theirs = ToolRun.of(Needs.etcd37().server().command(), "--help");
+        ToolRun ours = ToolRun.of(Needs.ourServer().command(), "--help");
 
         assertThat(ours.stderr()).isEqualTo(theirs.stderr());
         assertThat(ours.output())
@@ -77,8 +72,7 @@ final class OwnSettingsIT {
         try (ServerProcess _ = ServerProcess.start(Needs.ourServer(), setup)) {
             assertThat(InProcessTool.run(Etcdctl::run, temp, put).stdout())
                     .endsWith(noSpace + ": the prefix /logs+%/ is full\n");
-            ToolRun theirs = ToolRun.of(
-                    Stream.concat(Stream.of(Needs.etcd37().ctl()), put.stream()).toList());
+            ToolRun theirs = ToolRun.of(List.of(Needs.etcd37().ctl()), put.toArray(String[]::new));
             assertThat(theirs.stderr()).endsWith(noSpace + "\n");
         }
     }
@@ -98,11 +92,8 @@ final class OwnSettingsIT {
                         "-cp",
                         Repository.root().resolve("server/etcd/target/dist/lib") + "/*",
                         "io.binnacle.server.boot.Etcd"));
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of());
-        try (ServerProcess member = ServerProcess.start(java, setup);
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.awaitReads();
-            assertThat(member.log().lines())
+        try (Node member = Node.serving(java, temp.resolve("data"))) {
+            assertThat(member.process().log().lines())
                     .anyMatch(line -> line.contains("unrecognized environment") && line.contains("BINNACLE_MISSPELT"));
             assertThat(member.stop()).isEqualTo(143);
         }

@@ -2,17 +2,19 @@ package io.binnacle.prove.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
 import io.binnacle.base.Skip;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
+import io.binnacle.prove.process.EmbeddedServer;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.io.IOException;
@@ -38,41 +40,42 @@ final class ProgramsIT {
     private static final String ETCDCTL = Repository.launcher("etcdctl");
 
     private final Path temp;
-    private final ServerSetup setup;
+    private final Node member;
+    private final EtcdClient client;
     private final List<ProcessHandle> started = new ArrayList<>();
 
     ProgramsIT(@TempDir Path temp) {
         this.temp = temp;
-        this.setup = ServerSetup.recorded(temp.resolve("data"), List.of());
+        this.member = Node.alone(ServerSetup.recorded(temp.resolve("data"), List.of()));
+        this.client = member.client();
     }
 
     @AfterEach
     void stop() {
         started.forEach(ProcessHandle::destroyForcibly);
+        member.close();
     }
 
-    private EmbeddedMember member() throws Exception {
+    private void embed() throws StartFailure {
         EmbeddedMember.log("error");
-        EmbeddedMember member = EmbeddedMember.start(setup.arguments());
-        member.ready().get();
-        return member;
+        member.launch(EmbeddedServer::launch);
+        member.requireReady(WAIT_MAX);
+    }
+
+    /** Runs etcdctl on the member, from a shell that first runs {@code before}. */
+    private Process etcdctl(String before, String words) throws IOException {
+        String script = before + "exec \"$0\" --endpoints=" + member.address() + " " + words;
+        Process process = new ProcessBuilder("sh", "-c", script, ETCDCTL)
+                .directory(temp.toFile())
+                .start();
+        started.add(process.toHandle());
+        return process;
     }
 
     /** Returns once the lock is held by a child that runs until {@link #finishChild}. */
     private Process lock() throws IOException {
-        Process lock = new ProcessBuilder(
-                        ETCDCTL,
-                        "--endpoints=" + setup.clientAddress(),
-                        "lock",
-                        "--ttl=8",
-                        "job",
-                        "--",
-                        "sh",
-                        "-c",
-                        "echo running; until [ -e finished ]; do sleep 0.1; done")
-                .directory(temp.toFile())
-                .start();
-        started.add(lock.toHandle());
+        Process lock =
+                etcdctl("", "lock --ttl=8 job -- sh -c 'echo running; until [ -e finished ]; do sleep 0.1; done'");
         assertThat(lock.inputReader().readLine()).isEqualTo("running");
         lock.children().forEach(started::add);
         return lock;
@@ -86,79 +89,52 @@ final class ProgramsIT {
     @LongTest
     @Test
     void aLockIsHeldAfterSigtermUntilItsChildEnds() throws Exception {
-        try (EmbeddedMember _ = member();
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            Process lock = lock();
+        embed();
+        Process lock = lock();
 
-            lock.toHandle().destroy();
+        lock.toHandle().destroy();
 
-            assertThat(lock.waitFor(SLOW_SHUTDOWN)).as("ended before its child").isFalse();
-            assertThat(client.everything().getKvsList()).hasSize(1);
-            assertThat(finishChild(lock)).isZero();
-            assertThat(client.everything().getKvsList()).isEmpty();
-        }
+        assertThat(lock.waitFor(SLOW_SHUTDOWN)).as("ended before its child").isFalse();
+        assertThat(client.everything().getKvsList()).hasSize(1);
+        assertThat(finishChild(lock)).isZero();
+        assertThat(client.everything().getKvsList()).isEmpty();
     }
 
     @Test
     void sigintReleasesALockThatAScriptTookInTheBackground() throws Exception {
-        try (EmbeddedMember _ = member();
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            String ignoringSigint = "trap '' INT; exec \"$0\" --endpoints=\"$1\" lock job";
-            Process lock = new ProcessBuilder("sh", "-c", ignoringSigint, ETCDCTL, setup.clientAddress()).start();
-            started.add(lock.toHandle());
-            assertThat(lock.inputReader().readLine()).startsWith("job/");
+        embed();
+        Process lock = etcdctl("trap '' INT; ", "lock job");
+        assertThat(lock.inputReader().readLine()).startsWith("job/");
 
-            ToolRun.of("kill", "-INT", Long.toString(lock.pid()));
+        ToolRun.of("kill", "-INT", Long.toString(lock.pid()));
 
-            assertThat(lock.waitFor(WAIT_MAX)).as("ended").isTrue();
-            assertThat(lock.exitValue()).isZero();
-            assertThat(client.everything().getKvsList()).isEmpty();
-        }
+        assertThat(lock.waitFor(WAIT_MAX)).as("ended").isTrue();
+        assertThat(lock.exitValue()).isZero();
+        assertThat(client.everything().getKvsList()).isEmpty();
     }
 
     @Test
     void aLockFailsIfItsLeaseIsRevokedWhileItsChildRuns() throws Exception {
-        try (EmbeddedMember _ = member();
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            Process lock = lock();
-            client.revoke(client.everything().getKvs(0).getLease()).orThrow();
+        embed();
+        Process lock = lock();
+        client.revoke(client.everything().getKvs(0).getLease()).orThrow();
 
-            assertThat(finishChild(lock)).isEqualTo(1);
-            assertThat(lock.errorReader().readAllAsString()).contains("Error: session expired while the command ran");
-        }
+        assertThat(finishChild(lock)).isEqualTo(1);
+        assertThat(lock.errorReader().readAllAsString()).contains("Error: session expired while the command ran");
     }
 
     @LongTest
     @Test
     void etcdctlReadsA150MegabyteResponse() throws Exception {
         int keys = 150;
-        ByteString value = ByteString.copyFrom(new byte[1_000_000]);
-        try (EmbeddedMember _ = member();
-                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            for (int key = 0; key < keys; key++) {
-                client.put(PutRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8("k" + key))
-                                .setValue(value)
-                                .build())
-                        .orThrow();
-            }
+        int valueBytes = 1_000_000;
+        embed();
+        for (int key = 0; key < keys; key++) client.write(Kv.putZeros("k" + key, valueBytes));
+        Process get = etcdctl("", "--command-timeout=2m get --prefix k --print-value-only");
 
-            Process get = new ProcessBuilder(
-                            ETCDCTL,
-                            "--endpoints=" + setup.clientAddress(),
-                            "--command-timeout=2m",
-                            "get",
-                            "--prefix",
-                            "k",
-                            "--print-value-only")
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            started.add(get.toHandle());
-
-            assertThat(get.getInputStream().transferTo(OutputStream.nullOutputStream()))
-                    .isEqualTo(keys * (value.size() + 1L));
-            assertThat(get.waitFor()).isZero();
-        }
+        assertThat(get.getInputStream().transferTo(OutputStream.nullOutputStream()))
+                .isEqualTo(keys * (valueBytes + 1L));
+        assertThat(get.waitFor()).as(get.errorReader().readAllAsString()).isZero();
     }
 
     @Test
@@ -178,8 +154,8 @@ final class ProgramsIT {
             throw Skip.absent("PID namespaces");
         }
         ServerCommand contained = Needs.ourServer().under("env", "BINNACLE_AOT=off", "unshare", "-rpf", "--mount-proc");
-        try (ServerProcess unshare = ServerProcess.start(contained, setup)) {
-            ProcessHandle.of(unshare.pid()).orElseThrow().children().forEach(ProcessHandle::destroy);
+        try (ServerProcess unshare = ServerProcess.start(contained, member.setup())) {
+            unshare.handle().children().forEach(ProcessHandle::destroy);
 
             assertThat(unshare.awaitExit(WAIT_MAX)).isZero();
             assertThat(unshare.log().lines()).anyMatch(line -> line.contains("received signal; shutting down"));

@@ -3,13 +3,13 @@ package io.binnacle.prove.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.base.FullTest;
 import io.binnacle.prove.Recording;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Texts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -72,7 +72,7 @@ final class StartupIT {
         int compared = 0;
         for (String file : List.of("startup.jsonl", "config-file.jsonl")) {
             for (String line : Recording.read(file)) {
-                JsonNode row = JsonMapper.builder().build().readTree(line);
+                JsonNode row = Texts.json(line);
                 boolean ends =
                         !row.path("started").asBoolean() && row.path("exit").isInt();
                 boolean wanted = only.isEmpty()
@@ -124,9 +124,8 @@ final class StartupIT {
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile());
             builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
-            for (Map.Entry<String, JsonNode> each : row.path("env").properties()) {
-                builder.environment().put(each.getKey(), filled(each.getValue().asText()));
-            }
+            Texts.fields(row.path("env"))
+                    .forEach((name, value) -> builder.environment().put(name, filled(value)));
             Process process = builder.start();
             if (Recording.isOn()) {
                 record.fill((ObjectNode) row, process, out, err, this::named);
@@ -139,14 +138,14 @@ final class StartupIT {
         }
     }
 
-    private void compare(String id, JsonNode row, String exit, List<String> lines) throws IOException {
+    private void compare(String id, JsonNode row, String exit, List<String> lines) {
         Set<String> expected = new TreeSet<>();
         for (JsonNode line : row.path("stderr")) take(expected, line);
         Set<String> actual = new TreeSet<>();
         boolean plainExpected =
                 !row.path("stderr").isEmpty() && row.path("stderr").path(0).isTextual();
         for (String line : lines) {
-            JsonNode json = line.startsWith("{") ? JsonMapper.builder().build().readTree(line) : null;
+            JsonNode json = line.startsWith("{") ? Texts.json(line) : null;
             if (json != null) {
                 take(actual, json);
             } else if (plainExpected && actual.isEmpty()) {
@@ -185,8 +184,11 @@ final class StartupIT {
     }
 
     private static void prepare(String id, JsonNode row, Path directory) throws IOException {
-        Files.writeString(directory.resolve("x"), "junk");
-        Files.writeString(directory.resolve("y"), "junk");
+        if (row.path("setup").asText().contains("junk")) {
+            if (!id.startsWith("cert-missing") && !id.endsWith("cert-missing"))
+                Texts.write(directory.resolve("x"), "junk");
+            Texts.write(directory.resolve("y"), "junk");
+        }
         Path data = directory.resolve("data");
         switch (id) {
             case "datadir-is-file" -> Files.writeString(data, "");
@@ -203,11 +205,6 @@ final class StartupIT {
                 }
             }
             default -> {}
-        }
-        if (id.startsWith("cert-missing") || id.endsWith("cert-missing")) Files.delete(directory.resolve("x"));
-        if (!row.path("setup").asText().contains("junk")) {
-            Files.deleteIfExists(directory.resolve("x"));
-            Files.deleteIfExists(directory.resolve("y"));
         }
     }
 
@@ -235,8 +232,7 @@ final class StartupIT {
         }
         List<String> arguments = new ArrayList<>();
         if (row.path("base").asBoolean()) {
-            List<String> dropped = new ArrayList<>();
-            row.path("drop").forEach(name -> dropped.add(name.asText()));
+            List<String> dropped = Texts.elements(row.path("drop"));
             for (String[] flag : base()) {
                 if (!dropped.contains(flag[0])) arguments.add("--" + flag[0] + "=" + filled(flag[1]));
             }

@@ -20,7 +20,6 @@ final class RestoredFilesTest {
     private static final String LOG = "member/wal/0000000000000000-0000000000000000.wal";
 
     @TempDir
-    @SuppressWarnings("NullAway.Init") // set before each test
     Path temp;
 
     @Test
