@@ -159,7 +159,7 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     private static void apply(JsonNode edit, Path root) throws IOException {
         Path file = root.resolve(edit.path("file").asText());
         long offset = edit.path("offset").asLong();
-        byte[] bytes = HexFormat.of().parseHex(edit.path("bytes").asText());
+        byte[] bytes = HexFormat.of().parseHex(edit.path("bytes").asText(""));
         switch (edit.path("op").asText()) {
             case "delete" -> Files.deleteIfExists(file);
             case "create" -> {

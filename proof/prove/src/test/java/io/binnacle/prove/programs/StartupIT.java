@@ -34,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replays startups recorded from real etcd against our server process, expecting the same exit code and the same text
- * in every warning, error and final line. Covers the cases that exit; {@code -Dstartup.all=true} adds those that go on
- * to serve.
+ * in every warning, error and final line. Covers the cases that exit; {@code -Dstartup.all=true} adds those that the
+ * flags alone decide.
  */
 final class StartupIT {
     private static final Duration END_MAX = Duration.ofMinutes(1);
