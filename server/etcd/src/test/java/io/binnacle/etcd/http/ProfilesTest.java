@@ -28,8 +28,9 @@ class ProfilesTest {
     void aRecordingHoldsNoEnvironmentAndNoCommandLineEvenBesideAnotherOneThatDoes(@TempDir Path directory)
             throws Exception {
         String variable = System.getenv("PATH");
-        String argument = Stream.of(ProcessHandle.current().info().arguments().orElseThrow())
-                .filter(word -> word.endsWith(".jar"))
+        // Maven's booter, or where bin/test has the reports written. ProcessHandle would cut a long command line short.
+        String argument = Stream.of(System.getProperty("sun.java.command").split(" ", -1))
+                .filter(word -> word.endsWith(".jar") || word.endsWith("-reports"))
                 .findFirst()
                 .orElseThrow();
         Profiles profiles =
