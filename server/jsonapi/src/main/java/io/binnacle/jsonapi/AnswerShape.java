@@ -1,31 +1,28 @@
 package io.binnacle.jsonapi;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.binnacle.base.Check;
-import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON encoding of a message type's fields, indexed by field number. Immutable after construction. */
 final class AnswerShape {
 
-    /** How a value is written. */
-    enum Kind {
-        MESSAGE,
-        BASE64,
-        TEXT,
-        BOOL,
-        ENUM,
-        /** As a quoted string. */
-        SIGNED_64,
-        UNSIGNED_64,
-        /** As a number. */
-        SIGNED_32,
-        UNSIGNED_32
-    }
+    private static final Set<FieldDescriptor.Type> SUPPORTED = EnumSet.of(
+            FieldDescriptor.Type.MESSAGE,
+            FieldDescriptor.Type.BYTES,
+            FieldDescriptor.Type.STRING,
+            FieldDescriptor.Type.BOOL,
+            FieldDescriptor.Type.ENUM,
+            FieldDescriptor.Type.INT64,
+            FieldDescriptor.Type.UINT64,
+            FieldDescriptor.Type.INT32,
+            FieldDescriptor.Type.UINT32);
 
     private final @Nullable Field[] fields;
 
@@ -49,40 +46,17 @@ final class AnswerShape {
         AnswerShape shape = new AnswerShape(maxNumber);
         known.put(type.getFullName(), shape);
         for (FieldDescriptor each : type.getFields()) {
-            boolean message = each.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+            FieldDescriptor.Type kind = each.getType();
+            Check.that(SUPPORTED.contains(kind), "unsupported response field type %s", kind);
             shape.fields[each.getNumber()] = new Field(
                     "\"" + each.getName() + "\":",
-                    kindOf(each),
+                    kind,
                     each.isRepeated(),
                     each.isRepeated() || each.hasPresence(),
-                    message ? of(each.getMessageType(), known) : null,
-                    names(each));
+                    kind == FieldDescriptor.Type.MESSAGE ? of(each.getMessageType(), known) : null,
+                    kind == FieldDescriptor.Type.ENUM ? each.getEnumType() : null);
         }
         return shape;
-    }
-
-    private static Kind kindOf(FieldDescriptor field) {
-        return switch (field.getType()) {
-            case MESSAGE -> Kind.MESSAGE;
-            case BYTES -> Kind.BASE64;
-            case STRING -> Kind.TEXT;
-            case BOOL -> Kind.BOOL;
-            case ENUM -> Kind.ENUM;
-            case INT64 -> Kind.SIGNED_64;
-            case UINT64 -> Kind.UNSIGNED_64;
-            case INT32 -> Kind.SIGNED_32;
-            case UINT32 -> Kind.UNSIGNED_32;
-            default -> throw new Check.BrokenInvariant("unsupported response field type " + field.getType());
-        };
-    }
-
-    private static Map<Integer, String> names(FieldDescriptor field) {
-        if (field.getType() != FieldDescriptor.Type.ENUM) return Map.of();
-        Map<Integer, String> names = new HashMap<>();
-        for (EnumValueDescriptor value : field.getEnumType().getValues()) {
-            names.putIfAbsent(value.getNumber(), value.getName());
-        }
-        return Collections.unmodifiableMap(names);
     }
 
     /** The field with this number; null if unknown. */
@@ -96,13 +70,13 @@ final class AnswerShape {
      *
      * @param label the quoted field name, followed by a colon
      * @param showsZero whether a zero value is written rather than omitted
-     * @param names enum value names
+     * @param values those of an enum
      */
     record Field(
             String label,
-            Kind kind,
+            FieldDescriptor.Type kind,
             boolean repeated,
             boolean showsZero,
             @Nullable AnswerShape message,
-            Map<Integer, String> names) {}
+            @Nullable EnumDescriptor values) {}
 }

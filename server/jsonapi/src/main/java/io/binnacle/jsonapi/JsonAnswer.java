@@ -1,5 +1,7 @@
 package io.binnacle.jsonapi;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -159,15 +161,15 @@ final class JsonAnswer {
         label(present);
         switch (present.kind()) {
             case BOOL -> out.raw(value != 0 ? "true" : "false");
-            case SIGNED_64 -> out.raw("\"" + value + "\"");
-            case UNSIGNED_64 -> out.raw("\"" + Long.toUnsignedString(value) + "\"");
-            case SIGNED_32 -> out.raw(Integer.toString((int) value));
-            case UNSIGNED_32 -> out.raw(Integer.toUnsignedString((int) value));
+            case INT64 -> out.raw("\"" + value + "\"");
+            case UINT64 -> out.raw("\"" + Long.toUnsignedString(value) + "\"");
+            case INT32 -> out.raw(Integer.toString((int) value));
+            case UINT32 -> out.raw(Integer.toUnsignedString((int) value));
             case ENUM -> {
-                String name = present.names().get((int) value);
-                out.raw(name == null ? Integer.toString((int) value) : "\"" + name + "\"");
+                EnumValueDescriptor known = Check.present(present.values()).findValueByNumber((int) value);
+                out.raw(known == null ? Integer.toString((int) value) : "\"" + known.getName() + "\"");
             }
-            case MESSAGE, BASE64, TEXT -> throw new Check.BrokenInvariant("unexpected varint for " + present.label());
+            default -> throw new Check.BrokenInvariant("unexpected varint for " + present.label());
         }
     }
 
@@ -176,7 +178,7 @@ final class JsonAnswer {
         contentLeft -= length;
         Field present = field;
         if (part == Part.CONTENT && present != null) {
-            if (present.kind() == AnswerShape.Kind.TEXT) {
+            if (present.kind() == FieldDescriptor.Type.STRING) {
                 out.text(array, from, length);
             } else {
                 base64(array, from, length);

@@ -2,6 +2,7 @@ package io.binnacle.jsonapi;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.json.BadJson;
@@ -22,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 final class JsonRequest {
 
     private final JsonText text;
-    private final NestedWriter out = new NestedWriter();
+    private final ProtoWriter out = new ProtoWriter(256);
     private Frame[] frames = new Frame[8];
     private int depth;
 
     /** A message being parsed. */
     private static final class Frame {
         final RequestShape shape;
+        final long opened; // for the writer; unused in the outermost message
         long seen; // bit set of fields
 
         @Nullable
@@ -37,8 +39,9 @@ final class JsonRequest {
         @Nullable
         Field list; // the repeated field being read
 
-        Frame(RequestShape shape) {
+        Frame(RequestShape shape, long opened) {
             this.shape = shape;
+            this.opened = opened;
         }
     }
 
@@ -58,7 +61,7 @@ final class JsonRequest {
     }
 
     private void message(RequestShape type) throws BadJson {
-        open(type);
+        open(type, 0);
         while (depth > 0) {
             Frame frame = frames[depth - 1];
             int next = text.peek();
@@ -66,18 +69,18 @@ final class JsonRequest {
                 element(frame, frame.list, next);
             } else if (next == '}') {
                 text.take();
-                if (--depth > 0) out.close();
+                if (--depth > 0) out.endLong(frame.opened);
             } else {
                 field(frame);
             }
         }
     }
 
-    private void open(RequestShape type) throws BadJson {
+    private void open(RequestShape type, long opened) throws BadJson {
         if (text.peek() != '{') throw unexpected();
         text.take();
         if (depth == frames.length) frames = Arrays.copyOf(frames, 2 * depth);
-        frames[depth++] = new Frame(type);
+        frames[depth++] = new Frame(type, opened);
     }
 
     private BadJson unexpected() throws BadJson {
@@ -130,11 +133,9 @@ final class JsonRequest {
         RequestShape message = field.message();
         if (message == null) {
             scalar(field);
-            return;
+        } else {
+            open(message, out.beginLong(field.number()));
         }
-        if (text.peek() != '{') throw unexpected();
-        out.open(field.number());
-        open(message);
     }
 
     private void scalar(Field field) throws BadJson {
@@ -186,11 +187,11 @@ final class JsonRequest {
     }
 
     private void varint(Field field, long value) {
-        if (value != 0 || field.keepsZero()) out.fields().varintField(field.number(), value);
+        if (value != 0 || field.keepsZero()) out.varintField(field.number(), value);
     }
 
     private boolean bytes(Field field, Bytes value) {
-        if (!value.isEmpty() || field.keepsZero()) out.fields().bytesField(field.number(), value);
+        if (!value.isEmpty() || field.keepsZero()) out.bytesField(field.number(), value);
         return true;
     }
 

@@ -41,7 +41,7 @@ final class WebSocketExchange implements HttpExchange {
     private WebSocketExchange(HttpExchange outer, int messageBytesMax) {
         this.outer = outer;
         this.headers = forwarded(outer.headers());
-        this.frames = new WebSocketFrames(messageBytesMax, this::received, this::control, outer::holds);
+        this.frames = new WebSocketFrames(messageBytesMax, this::received, this::reply, this::left, outer::holds);
     }
 
     /** Whether the request asks for a WebSocket upgrade. */
@@ -138,16 +138,8 @@ final class WebSocketExchange implements HttpExchange {
         if (!over) receiver.chunk(LINE_END);
     }
 
-    private void control(WebSocketFrames.Control control) {
-        if (over) return;
-        switch (control) {
-            case WebSocketFrames.Ping(Bytes payload) -> outer.write(WebSocketFrames.pong(payload));
-            case WebSocketFrames.Close(Bytes answer) -> {
-                outer.write(answer);
-                left();
-            }
-            case WebSocketFrames.Ended unused -> left();
-        }
+    private void reply(Bytes frame) {
+        if (!over) outer.write(frame);
     }
 
     /** Handles a client disconnect or close request. */

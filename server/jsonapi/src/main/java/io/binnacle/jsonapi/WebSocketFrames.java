@@ -26,20 +26,10 @@ final class WebSocketFrames implements HttpBody {
     private static final int PROTOCOL_ERROR = 1002;
     private static final int TOO_BIG = 1009;
 
-    /** An event other than a data message. */
-    sealed interface Control {}
-
-    record Ping(Bytes payload) implements Control {}
-
-    /** The client is closing the connection or has violated the protocol. Holds the frame to send in response. */
-    record Close(Bytes answer) implements Control {}
-
-    /** The connection has ended. */
-    record Ended() implements Control {}
-
     private final int messageBytesMax;
     private final Consumer<Bytes> messages;
-    private final Consumer<Control> controls;
+    private final Consumer<Bytes> replies;
+    private final Runnable ended;
     private final IntPredicate holds;
     private final ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES_MAX);
     private ByteArrayOutputStream message = new ByteArrayOutputStream();
@@ -54,14 +44,21 @@ final class WebSocketFrames implements HttpBody {
     private boolean over;
 
     /**
-     * Takes the maximum message size. Data messages go to {@code messages} and everything else to {@code controls}.
+     * Takes the maximum message size. Data messages go to {@code messages}, and frames for the client to
+     * {@code replies}. {@code ended} runs when the client closes the connection or violates the protocol.
      * {@code holds} accounts for an unfinished message, like {@link io.binnacle.rpc.HttpExchange#holds}.
      */
-    WebSocketFrames(int messageBytesMax, Consumer<Bytes> messages, Consumer<Control> controls, IntPredicate holds) {
+    WebSocketFrames(
+            int messageBytesMax,
+            Consumer<Bytes> messages,
+            Consumer<Bytes> replies,
+            Runnable ended,
+            IntPredicate holds) {
         this.holds = holds;
         this.messageBytesMax = messageBytesMax;
         this.messages = messages;
-        this.controls = controls;
+        this.replies = replies;
+        this.ended = ended;
     }
 
     @Override
@@ -84,7 +81,7 @@ final class WebSocketFrames implements HttpBody {
     public void end() {
         if (over) return;
         over = true;
-        controls.accept(new Ended());
+        ended.run();
     }
 
     /** Parses the frame header once it is complete. */
@@ -136,13 +133,9 @@ final class WebSocketFrames implements HttpBody {
         Bytes payload = Bytes.of(control.toByteArray());
         control.reset();
         switch (kind) {
-            case PING -> controls.accept(new Ping(payload));
-            case CLOSE -> {
-                over = true;
-                // Echo the status code, if any, without the reason text.
-                controls.accept(
-                        new Close(frame(LAST | CLOSE, payload.length() < 2 ? Bytes.EMPTY : payload.slice(0, 2))));
-            }
+            case PING -> replies.accept(frame(LAST | PONG, payload));
+            // Echo the status code, if any, without the reason text.
+            case CLOSE -> closeWith(payload.length() < 2 ? Bytes.EMPTY : payload.slice(0, 2));
             case PONG -> {}
             default -> {
                 inMessage = !last;
@@ -166,17 +159,18 @@ final class WebSocketFrames implements HttpBody {
     }
 
     private void breakOff(int status) {
+        closeWith(Bytes.of(new byte[] {(byte) (status >>> 8), (byte) status}));
+    }
+
+    private void closeWith(Bytes status) {
         over = true;
-        controls.accept(new Close(frame(LAST | CLOSE, Bytes.of(new byte[] {(byte) (status >>> 8), (byte) status}))));
+        replies.accept(frame(LAST | CLOSE, status));
+        ended.run();
     }
 
     /** Builds one frame of a text message for the client. */
     static Bytes text(Bytes payload, boolean first, boolean last) {
         return frame((last ? LAST : 0) | (first ? TEXT : CONTINUATION), payload);
-    }
-
-    static Bytes pong(Bytes payload) {
-        return frame(LAST | PONG, payload);
     }
 
     private static Bytes frame(int firstByte, Bytes payload) {
