@@ -31,24 +31,11 @@ public final class HttpRoutes implements HttpHandler {
     public HttpHandler find(String path) {
         HttpHandler handler = exact.get(path);
         if (handler != null) return handler;
-        // Every prefix of the path sorts at or below it. If the floor key is not a prefix, the next lookup uses the
-        // prefix it shares with the path, so the bound gets shorter at each step.
-        String bound = path;
-        Map.Entry<String, HttpHandler> below = prefixes.floorEntry(bound);
-        while (below != null) {
-            String candidate = below.getKey();
-            if (path.startsWith(candidate)) return below.getValue();
-            bound = path.substring(0, common(path, candidate));
-            below = prefixes.floorEntry(bound);
+        // Of two prefixes of the path, the longer one sorts last.
+        for (Map.Entry<String, HttpHandler> route : prefixes.descendingMap().entrySet()) {
+            if (path.startsWith(route.getKey())) return route.getValue();
         }
         return otherwise;
-    }
-
-    private static int common(String a, String b) {
-        int limit = Math.min(a.length(), b.length());
-        int at = 0;
-        while (at < limit && a.charAt(at) == b.charAt(at)) at++;
-        return at;
     }
 
     /** Collects routes. Not thread-safe. */

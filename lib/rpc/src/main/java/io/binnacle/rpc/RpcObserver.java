@@ -5,12 +5,6 @@ public interface RpcObserver {
 
     RpcObserver NONE = new RpcObserver() {};
 
-    /** A connection was accepted on a loop. */
-    default void connectionOpened(int loopIndex) {}
-
-    /** A connection reported by {@link #connectionOpened} has closed. */
-    default void connectionClosed(int loopIndex) {}
-
     /**
      * Returns the counters for one method on one loop. Called once per combination at startup, so updates need not
      * contend.

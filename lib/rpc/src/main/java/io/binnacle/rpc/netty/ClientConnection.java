@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Loop;
-import io.binnacle.rpc.Metadata;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -16,7 +15,6 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
-import java.util.Map;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -110,9 +108,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
         if (interim) return;
         answering = true;
         reusable = HttpUtil.isKeepAlive(head);
-        Metadata.Builder fields = Metadata.builder();
-        for (Map.Entry<String, String> field : head.headers()) fields.add(field.getKey(), field.getValue());
-        present.head(status, fields.build());
+        present.head(status, HttpFields.metadata(head.headers()));
     }
 
     private void body(NettyClientCall present, HttpContent content) {

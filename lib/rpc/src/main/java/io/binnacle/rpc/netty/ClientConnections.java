@@ -51,7 +51,7 @@ final class ClientConnections {
 
     private final NettyLoop loop;
     private final RpcLoops loops;
-    private final NettyHttpClient.@Nullable Encryption encryption;
+    private final @Nullable TlsDialling encryption;
     private final @Nullable SocketAddress from;
     private final Lookups<String, InetAddress> lookups;
     private final CallLimiter turns;
@@ -60,7 +60,7 @@ final class ClientConnections {
     ClientConnections(
             NettyLoop loop,
             RpcLoops loops,
-            NettyHttpClient.@Nullable Encryption encryption,
+            @Nullable TlsDialling encryption,
             @Nullable SocketAddress from,
             int callsMax,
             Lookups<String, InetAddress> lookups) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,19 +110,10 @@ record ClientHello(
 
     /** The protocols offered, as Go prints them. */
     String offeredProtocols() {
-        StringBuilder text = new StringBuilder("[");
-        for (String protocol : protocols) {
-            text.append(text.length() > 1 ? " " : "")
-                    .append('"')
-                    .append(protocol)
-                    .append('"');
-        }
-        return text.append(']').toString();
+        return protocols.stream().map(name -> '"' + name + '"').collect(Collectors.joining(" ", "[", "]"));
     }
 
     private static String hex(List<Integer> numbers) {
-        StringBuilder text = new StringBuilder("[");
-        for (int number : numbers) text.append(text.length() > 1 ? " " : "").append(Integer.toHexString(number));
-        return text.append(']').toString();
+        return numbers.stream().map(Integer::toHexString).collect(Collectors.joining(" ", "[", "]"));
     }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.rpc.HttpHandler;
-import io.binnacle.rpc.RpcObserver;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
@@ -36,7 +35,6 @@ final class Connections {
     private final List<MethodTable> tables;
     private final @Nullable HttpHandler http;
     private final RpcServer.@Nullable Encryption encryption;
-    private final RpcObserver observer;
     private final Map<Channel, Long> open = new ConcurrentHashMap<>(); // with the time of acceptance
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private final List<Channel> listeners = new ArrayList<>(); // guarded by this
@@ -51,8 +49,7 @@ final class Connections {
             ServerLimits limits,
             List<MethodTable> tables,
             @Nullable HttpHandler http,
-            RpcServer.@Nullable Encryption encryption,
-            RpcObserver observer) {
+            RpcServer.@Nullable Encryption encryption) {
         this.loops = loops;
         this.config = config;
         this.limits = limits;
@@ -60,7 +57,6 @@ final class Connections {
         this.tables = List.copyOf(tables);
         this.http = http;
         this.encryption = encryption;
-        this.observer = observer;
     }
 
     int count() {
@@ -138,12 +134,10 @@ final class Connections {
         }
         NettyLoop loop = loops.of(channel.eventLoop());
         open.put(channel, loop.nanoTime());
-        observer.connectionOpened(loop.index());
         HeadTimer timer = new HeadTimer(channel, config.headReadNanos());
         channel.closeFuture().addListener((ChannelFutureListener) unused -> {
             timer.stop();
             open.remove(channel);
-            observer.connectionClosed(loop.index());
             if (draining && open.isEmpty()) gone.complete(null);
         });
         ReadSizes sizes = new ReadSizes();

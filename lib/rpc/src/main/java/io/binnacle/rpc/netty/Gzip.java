@@ -9,7 +9,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** The only compression supported for calls, in either direction. */
-final class Gzip {
+public final class Gzip {
 
     private Gzip() {}
 
@@ -26,7 +26,7 @@ final class Gzip {
         }
     }
 
-    static Bytes compress(Bytes plain) {
+    public static Bytes compress(Bytes plain) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(64 + plain.length() / 2);
         try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {
             gzip.write(plain.array(), plain.offset(), plain.length());

@@ -7,7 +7,6 @@ import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RequestFailure;
 import io.binnacle.rpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -20,9 +19,6 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.io.ByteArrayOutputStream;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -114,10 +110,6 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
             report(again);
             connection.abort();
         }
-    }
-
-    private void report(Throwable thrown) {
-        connection.loop().failed(new RequestFailure(path(), thrown));
     }
 
     // Inbound events.
@@ -268,7 +260,7 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
             if (!HOP_BY_HOP.contains(name)) head.add(name, fields.value(at));
         }
         if (!head.contains("date")) {
-            head.set("date", DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
+            head.set("date", date());
         }
         return head;
     }

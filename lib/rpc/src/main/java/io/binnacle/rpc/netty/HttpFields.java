@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import io.binnacle.rpc.Metadata;
 import io.netty.handler.codec.http.HttpHeaderValidationUtil;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Map;
 
 /** Validation of HTTP header fields. Pure functions. */
 final class HttpFields {
@@ -35,6 +36,12 @@ final class HttpFields {
             String value = fields.value(at);
             if (isName(fields.name(at))) to.add(fields.name(at), isValue(value) ? value : cleaned(value));
         }
+    }
+
+    static Metadata metadata(HttpHeaders received) {
+        Metadata.Builder fields = Metadata.builder();
+        for (Map.Entry<String, String> field : received) fields.add(field.getKey(), field.getValue());
+        return fields.build();
     }
 
     private static String cleaned(String value) {

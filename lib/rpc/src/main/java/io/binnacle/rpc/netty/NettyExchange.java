@@ -5,7 +5,6 @@ import io.binnacle.base.Check;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RequestFailure;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -21,10 +20,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** One request on an HTTP/1.x connection. Owned by the connection's loop. */
@@ -51,7 +46,7 @@ final class NettyExchange extends ServedExchange {
         super(
                 request.method().name(),
                 request.uri(),
-                headers(request),
+                HttpFields.metadata(request.headers()),
                 connection.peer(),
                 connection.loop(),
                 connection.writes().account());
@@ -60,12 +55,6 @@ final class NettyExchange extends ServedExchange {
         this.http10 = http10;
         this.headRequest = request.method().equals(HttpMethod.HEAD);
         this.continueAwaited = HttpUtil.is100ContinueExpected(request);
-    }
-
-    private static Metadata headers(HttpRequest request) {
-        Metadata.Builder fields = Metadata.builder();
-        for (Map.Entry<String, String> field : request.headers()) fields.add(field.getKey(), field.getValue());
-        return fields.build();
     }
 
     void begin(HttpHandler handler) {
@@ -86,10 +75,6 @@ final class NettyExchange extends ServedExchange {
             report(again);
             abort();
         }
-    }
-
-    private void report(Throwable thrown) {
-        connection.loop().failed(new RequestFailure(path(), thrown));
     }
 
     /**
@@ -246,9 +231,7 @@ final class NettyExchange extends ServedExchange {
         HttpFields.add(always, target);
         HttpFields.add(fields, target);
         if (!target.contains(HttpHeaderNames.DATE)) {
-            target.set(
-                    HttpHeaderNames.DATE,
-                    DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
+            target.set(HttpHeaderNames.DATE, date());
         }
         if (mustClose || !connection.staysOpen()) {
             if (!http10) target.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);

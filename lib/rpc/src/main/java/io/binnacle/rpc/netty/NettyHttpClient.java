@@ -7,19 +7,15 @@ import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.ssl.SslHandler;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,45 +32,28 @@ public final class NettyHttpClient implements HttpClient {
     private final RpcLoops loops;
     private final List<ClientConnections> connections = new ArrayList<>(); // by loop
 
-    /** Creates the TLS handler for a connection to a server. */
-    @FunctionalInterface
-    public interface Encryption {
-        /**
-         * Creates a handler that verifies the identity of the target server.
-         *
-         * @throws GeneralSecurityException if the client certificate is unusable; the message gives the reason
-         * @throws IOException if it cannot be read; the message gives the reason
-         */
-        SslHandler handler(ByteBufAllocator allocator, HttpTarget target) throws GeneralSecurityException, IOException;
-
-        /** Learns that a handshake has failed, and returns whether the next handler might complete it. */
-        default boolean worthRetrying(HttpTarget target, SslHandler handler, Throwable failure) {
-            return false;
-        }
-    }
-
     /**
      * Creates a client on the given loops, without a limit on its requests.
      *
      * @param encryption used for secure targets; if null, they are rejected
      */
-    public NettyHttpClient(RpcLoops loops, @Nullable Encryption encryption) {
+    public NettyHttpClient(RpcLoops loops, @Nullable TlsDialling encryption) {
         this(loops, encryption, null, UNLIMITED);
     }
 
     /**
-     * Like {@link #NettyHttpClient(RpcLoops, Encryption)}, with more settings.
+     * Like {@link #NettyHttpClient(RpcLoops, TlsDialling)}, with more settings.
      *
      * @param from the source address of connections; null for any
      * @param callsMax the requests that run at a time, per loop and server; further ones wait
      */
-    public NettyHttpClient(RpcLoops loops, @Nullable Encryption encryption, @Nullable InetAddress from, int callsMax) {
+    public NettyHttpClient(RpcLoops loops, @Nullable TlsDialling encryption, @Nullable InetAddress from, int callsMax) {
         this(loops, encryption, from, callsMax, Lookups.ADDRESSES);
     }
 
     NettyHttpClient(
             RpcLoops loops,
-            @Nullable Encryption encryption,
+            @Nullable TlsDialling encryption,
             @Nullable InetAddress from,
             int callsMax,
             Lookups<String, InetAddress> lookups) {

@@ -129,7 +129,7 @@ public final class RpcServer implements AutoCloseable {
         public RpcServer bind(List<? extends SocketAddress> addresses) throws IOException {
             List<MethodTable> tables = new ArrayList<>();
             for (int loop = 0; loop < loops.count(); loop++) tables.add(new MethodTable(methods, observer, loop));
-            Connections connections = new Connections(loops, config, limits, tables, http, encryption, observer);
+            Connections connections = new Connections(loops, config, limits, tables, http, encryption);
             RpcServer server = new RpcServer(loops, connections);
             for (SocketAddress address : addresses) server.bind(address, reusePort);
             return server;

@@ -4,7 +4,11 @@ import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RequestFailure;
 import java.security.cert.X509Certificate;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,16 @@ abstract sealed class ServedExchange implements HttpExchange, CallLoop.Owner per
         this.headers = headers;
         this.peer = peer;
         this.loop = new CallLoop(owner, this, account);
+    }
+
+    /** Reports an exception thrown for this request to the owner of the loops. */
+    final void report(Throwable thrown) {
+        loop.whole().failed(new RequestFailure(path(), thrown));
+    }
+
+    /** The value of the Date field. */
+    static String date() {
+        return DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
     }
 
     @Override

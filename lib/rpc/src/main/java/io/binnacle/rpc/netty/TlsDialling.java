@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * TLS for outgoing connections, with the library that {@link TlsLibraries} chooses. The client certificate and the CAs
  * can be rotated without a restart. Only HTTP/1.1 is used, so no ALPN protocols are offered. Thread-safe.
  */
-public final class TlsDialling implements NettyHttpClient.Encryption {
+public final class TlsDialling {
 
     private final TlsDialSettings settings;
     private final AllowedNames names;
@@ -45,17 +45,16 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
         return settings.authorities().named().isEmpty() ? SslProvider.JDK : libraries.choose(server);
     }
 
-    @Override
-    public SslHandler handler(ByteBufAllocator allocator, HttpTarget target)
-            throws GeneralSecurityException, IOException {
+    /** Creates a handler that verifies the identity of the target server. Throws as the constructor does. */
+    SslHandler handler(ByteBufAllocator allocator, HttpTarget target) throws GeneralSecurityException, IOException {
         String name = target.socketFile() ? "localhost" : target.host();
         String host = settings.serverName().isEmpty() ? name : settings.serverName();
         return libraries.observed(
                 target.toString(), context.now(library(target.toString())).newHandler(allocator, host, target.port()));
     }
 
-    @Override
-    public boolean worthRetrying(HttpTarget target, SslHandler handler, Throwable failure) {
+    /** Learns that a handshake has failed, and returns whether the next handler might complete it. */
+    boolean worthRetrying(HttpTarget target, SslHandler handler, Throwable failure) {
         return libraries.failed(target.toString(), handler, failure);
     }
 

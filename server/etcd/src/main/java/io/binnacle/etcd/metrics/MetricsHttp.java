@@ -5,27 +5,17 @@ import io.binnacle.io.Offload;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.binnacle.rpc.netty.Gzip;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Serves {@code /metrics} in a format and encoding the client accepts. The page is large, so it is rendered off the
  * event loops to avoid delaying other requests. Safe to use from any event loop.
+ *
+ * @param series the text, regenerated for each request
  */
-public final class MetricsHttp implements HttpHandler {
-
-    private final Supplier<String> series;
-    private final Offload offload;
-
-    /** Serves the supplied text, regenerated for each request. */
-    public MetricsHttp(Supplier<String> series, Offload offload) {
-        this.series = series;
-        this.offload = offload;
-    }
+public record MetricsHttp(Supplier<String> series, Offload offload) implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) {
@@ -38,8 +28,8 @@ public final class MetricsHttp implements HttpHandler {
 
     private Bytes page(ScrapeForm form) {
         byte[] text = series.get().getBytes(StandardCharsets.UTF_8);
-        byte[] body = form.delimited() ? MetricMessages.of(text) : text;
-        return Bytes.of(form.gzip() ? zipped(body) : body);
+        Bytes body = Bytes.of(form.delimited() ? MetricMessages.of(text) : text);
+        return form.gzip() ? Gzip.compress(body) : body;
     }
 
     private static void answer(HttpExchange exchange, ScrapeForm form, Bytes page) {
@@ -48,15 +38,5 @@ public final class MetricsHttp implements HttpHandler {
         exchange.start(200, fields); // no Content-Length, as in etcd
         exchange.write(page);
         exchange.end();
-    }
-
-    private static byte[] zipped(byte[] body) {
-        ByteArrayOutputStream zipped = new ByteArrayOutputStream(body.length / 8);
-        try (GZIPOutputStream gzip = new GZIPOutputStream(zipped)) {
-            gzip.write(body);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("in-memory write failed", impossible);
-        }
-        return zipped.toByteArray();
     }
 }
