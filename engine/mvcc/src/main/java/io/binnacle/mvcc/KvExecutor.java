@@ -195,8 +195,10 @@ public final class KvExecutor {
     public static Outcome readTxn(MvccView view, Txn request, BooleanSupplier wanted) {
         ViewReads state = new ViewReads(view, wanted);
         TxnPlan plan = TxnPlan.of(request, new CompareCheck(state));
-        KvRefusal refusal = plan.refusal(state, NoLeases.INSTANCE);
-        if (refusal != null) return new Outcome.Refused(refusal);
+        for (Op op : plan.ops()) {
+            KvRefusal refusal = op instanceof Range range ? RangeRead.refusalInTxn(state, range) : null;
+            if (refusal != null) return new Outcome.Refused(refusal);
+        }
         ResponseHeader header = new ResponseHeader(0, 0, state.revision(), 0);
         ProtoWriter head = new ProtoWriter(32);
         ResponseWriter writer = new ResponseWriter(head);
@@ -229,25 +231,5 @@ public final class KvExecutor {
     public static @Nullable KeyValue pair(MvccView view, Bytes key, long revision) {
         Bytes record = get(view, key, revision);
         return record == null ? null : KeyValue.decode(record);
-    }
-
-    /** A read-only transaction never uses leases. */
-    private enum NoLeases implements LeaseBook {
-        INSTANCE;
-
-        @Override
-        public boolean exists(long leaseId) {
-            return false;
-        }
-
-        @Override
-        public void attach(long leaseId, Bytes key) {
-            throw new Check.BrokenInvariant("a read-only transaction cannot attach a lease");
-        }
-
-        @Override
-        public void detach(long leaseId, Bytes key) {
-            throw new Check.BrokenInvariant("a read-only transaction cannot detach a lease");
-        }
     }
 }

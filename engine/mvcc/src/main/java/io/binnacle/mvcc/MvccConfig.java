@@ -34,7 +34,7 @@ public record MvccConfig(
         this(compactionBatchRevisions, compactionPauseNanos, new StoreCounts(), end -> {});
     }
 
-    /** Gives responses their share of the heap. */
+    /** Gives responses their share of the heap, and uses the production limits. */
     public MvccConfig(
             int compactionBatchRevisions,
             long compactionPauseNanos,
@@ -45,17 +45,8 @@ public record MvccConfig(
                 compactionPauseNanos,
                 counts,
                 compacted,
-                Math.min(MESSAGE_BYTES_MAX, HeapShares.PROCESS.responseBytes()));
-    }
-
-    /** Uses the production limits. */
-    public MvccConfig(
-            int compactionBatchRevisions,
-            long compactionPauseNanos,
-            StoreCounts counts,
-            Consumer<CompactionEnd> compacted,
-            long answerBytesMax) {
-        this(compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, StoreLimits.DEFAULT);
+                Math.min(MESSAGE_BYTES_MAX, HeapShares.PROCESS.responseBytes()),
+                StoreLimits.DEFAULT);
     }
 
     public MvccConfig with(StoreLimits others) {

@@ -13,6 +13,7 @@ import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyIndex;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ public final class MvccStore {
     }
 
     /** Restores the store on the calling thread, without reading ahead. */
-    public static MvccStore restore(Backend backend, MvccConfig config, AttachmentSink attachments) {
+    public static MvccStore restore(Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments) {
         return restore(backend, config, attachments, ReadAhead.BY_TURNS);
     }
 
@@ -59,15 +60,18 @@ public final class MvccStore {
      * Rebuilds the index in one scan of the backend's {@code key} bucket. A scheduled but unfinished compaction is
      * resumed: its revision is treated as compacted immediately, and its job waits for {@link #compactor}.
      *
+     * @param attachments gets each leased key with the lease recorded in its latest value, which may not exist
      * @param ahead the read-ahead strategy for a large store
      * @throws IllegalStateException if the bucket contains something that is not a revision
      */
-    public static MvccStore restore(Backend backend, MvccConfig config, AttachmentSink attachments, ReadAhead ahead) {
+    public static MvccStore restore(
+            Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments, ReadAhead ahead) {
         return restore(backend, config, attachments, StoredKeys.read(backend, ahead, config.limits()));
     }
 
     /** Restores the store from keys already read from the backend, or from the file it currently uses. */
-    public static MvccStore restore(Backend backend, MvccConfig config, AttachmentSink attachments, StoredKeys keys) {
+    public static MvccStore restore(
+            Backend backend, MvccConfig config, ObjLongConsumer<Bytes> attachments, StoredKeys keys) {
         keys.attach(attachments);
         return new MvccStore(keys.index(), backend, config, keys.progress());
     }

@@ -25,30 +25,11 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
     static final class Batch {
         private static final int RECORDS = 1024;
         private static final int KEY_BYTES_MAX = 256 << 10;
-        private final Bytes[] keys = new Bytes[RECORDS];
-        private final KeyRevision[] revisions = new KeyRevision[RECORDS];
-        private final long[] leases = new long[RECORDS];
-        private int count;
+        final Bytes[] keys = new Bytes[RECORDS];
+        final KeyRevision[] revisions = new KeyRevision[RECORDS];
+        final long[] leases = new long[RECORDS]; // 0 for none
+        int count;
         private long keyBytes;
-
-        /** The number of records. */
-        int count() {
-            return count;
-        }
-
-        Bytes key(int at) {
-            return keys[at];
-        }
-
-        /** The record's index data. */
-        KeyRevision revision(int at) {
-            return revisions[at];
-        }
-
-        /** The record's lease, or 0 for none. */
-        long lease(int at) {
-            return leases[at];
-        }
     }
 
     private final Backend backend;

@@ -14,9 +14,16 @@ public final class StoreCounts {
     private final LongAdder putBytes = new LongAdder();
     private final LongAdder deletes = new LongAdder();
     private final LongAdder txns = new LongAdder();
-    private final Histogram indexPauses = Histogram.doubling(0.5, 14);
-    private final Histogram batchPauses = Histogram.doubling(1, 13);
-    private final Histogram compactions = Histogram.doubling(100, 14);
+
+    /** How long compaction slices blocked the apply thread. */
+    public final Histogram indexPauses = Histogram.doubling(0.5, 14);
+
+    /** How long batches of revisions took to scan. */
+    public final Histogram batchPauses = Histogram.doubling(1, 13);
+
+    /** How long compactions took, pauses included. */
+    public final Histogram compactions = Histogram.doubling(100, 14);
+
     private final LongAdder compactedRevisions = new LongAdder();
     private volatile long compactedSeconds;
 
@@ -69,21 +76,6 @@ public final class StoreCounts {
     /** Transactions of more than one operation. */
     public long txns() {
         return txns.sum();
-    }
-
-    /** How long compaction slices blocked the apply thread. */
-    public Histogram indexPauses() {
-        return indexPauses;
-    }
-
-    /** How long batches of revisions took to scan. */
-    public Histogram batchPauses() {
-        return batchPauses;
-    }
-
-    /** How long compactions took, pauses included. */
-    public Histogram compactions() {
-        return compactions;
     }
 
     /** Revisions deleted. */

@@ -10,6 +10,7 @@ import io.binnacle.mvcc.index.KeyIndex;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,8 +104,8 @@ public final class StoredKeys {
     }
 
     /** Reports each key that is attached to a lease. */
-    void attach(AttachmentSink attachments) {
-        leased.forEach(attachments::attached);
+    void attach(ObjLongConsumer<Bytes> attachments) {
+        leased.forEach(attachments::accept);
     }
 
     private static long compaction(@Nullable Bytes revisionKey) {
@@ -112,7 +113,7 @@ public final class StoredKeys {
     }
 
     private void add(RestoreScan.Batch batch) {
-        for (int at = 0; at < batch.count(); at++) add(batch.key(at), batch.revision(at), batch.lease(at));
+        for (int at = 0; at < batch.count; at++) add(batch.keys[at], batch.revisions[at], batch.leases[at]);
     }
 
     private void add(Bytes key, KeyRevision revision, long lease) {

@@ -76,11 +76,8 @@ final class ViewReads implements ReadState {
     }
 
     static Bytes present(@Nullable Bytes value, KeyRevision revision) {
-        if (value == null) missing(revision);
-        return java.util.Objects.requireNonNull(value);
-    }
-
-    private static void missing(KeyRevision revision) {
-        Check.that(false, "revision %d_%d is in the index and not in the store", revision.main(), revision.sub());
+        if (value != null) return value;
+        throw new Check.BrokenInvariant(
+                "revision %d_%d is in the index and not in the store".formatted(revision.main(), revision.sub()));
     }
 }

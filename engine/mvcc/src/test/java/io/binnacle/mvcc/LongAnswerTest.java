@@ -30,7 +30,7 @@ class LongAnswerTest {
 
     private final MvccStore store = MvccStore.restore(
             new ModelBackend(),
-            new MvccConfig(1000, 0, new StoreCounts(), end -> {}, ANSWER_BYTES_MAX),
+            new MvccConfig(1000, 0, new StoreCounts(), end -> {}, ANSWER_BYTES_MAX, StoreLimits.DEFAULT),
             (key, lease) -> {});
     private final KvExecutor executor = new KvExecutor(store, new NoLeases());
     private MvccView view = store.view();

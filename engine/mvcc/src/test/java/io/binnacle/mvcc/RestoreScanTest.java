@@ -33,9 +33,9 @@ class RestoreScanTest {
 
     private static List<String> texts(RestoreScan.Batch batch) {
         List<String> texts = new ArrayList<>();
-        for (int at = 0; at < batch.count(); at++) {
-            texts.add(batch.key(at).toUtf8() + " " + batch.revision(at).main() + " "
-                    + batch.revision(at).length() + " " + batch.lease(at));
+        for (int at = 0; at < batch.count; at++) {
+            texts.add(batch.keys[at].toUtf8() + " " + batch.revisions[at].main() + " " + batch.revisions[at].length()
+                    + " " + batch.leases[at]);
         }
         return texts;
     }

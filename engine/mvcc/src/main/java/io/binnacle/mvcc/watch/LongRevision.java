@@ -4,6 +4,7 @@ import io.binnacle.backend.Bucket;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.MvccView;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,20 +36,14 @@ record LongRevision(long revision, int flavor, Bytes header, Runs places, long e
         return new LongRevision(revision, flavor, header, found, bytes[0], view.compactRevision());
     }
 
-    /** Receives events one at a time until it stops the scan. */
-    interface Visitor {
-        /** Handles one event and returns whether to continue. */
-        boolean accept(WatchEvent event);
-    }
-
-    /** Reads the events of a revision between two sub revisions. */
-    static void scan(MvccView view, long revision, int from, int to, Visitor visitor) {
+    /** Reads the events of a revision between two sub revisions, until the visitor returns false. */
+    static void scan(MvccView view, long revision, int from, int to, Predicate<WatchEvent> visitor) {
         view.backend()
                 .scan(
                         Bucket.KEY,
                         RevisionKey.put(revision, from),
                         RevisionKey.put(revision, to),
-                        (key, record) -> visitor.accept(WatchEvent.stored(key, record)));
+                        (key, record) -> visitor.test(WatchEvent.stored(key, record)));
     }
 
     /**

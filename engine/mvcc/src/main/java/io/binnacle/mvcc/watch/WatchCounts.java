@@ -9,10 +9,18 @@ import java.util.concurrent.atomic.LongAdder;
 public final class WatchCounts {
 
     private final LongAdder events = new LongAdder();
-    private final Histogram sends = Histogram.doubling(0.001, 14);
-    private final Histogram sendsPerEvent = Histogram.doubling(0.001, 14);
-    private final Histogram answers = Histogram.doubling(0.001, 14);
-    private final Histogram reports = Histogram.doubling(0.001, 14);
+
+    /** Send times of responses with events. */
+    public final Histogram sends = Histogram.doubling(0.001, 14);
+
+    /** Send times divided by the number of events. */
+    public final Histogram sendsPerEvent = Histogram.doubling(0.001, 14);
+
+    /** Send times of replies to client requests. */
+    public final Histogram answers = Histogram.doubling(0.001, 14);
+
+    /** Send times of progress notifications. */
+    public final Histogram reports = Histogram.doubling(0.001, 14);
 
     void sent(int eventsSent, long nanos) {
         events.add(eventsSent);
@@ -31,25 +39,5 @@ public final class WatchCounts {
     /** Events sent. */
     public long events() {
         return events.sum();
-    }
-
-    /** Send times of responses with events. */
-    public Histogram sends() {
-        return sends;
-    }
-
-    /** Send times divided by the number of events. */
-    public Histogram sendsPerEvent() {
-        return sendsPerEvent;
-    }
-
-    /** Send times of replies to client requests. */
-    public Histogram answers() {
-        return answers;
-    }
-
-    /** Send times of progress notifications. */
-    public Histogram reports() {
-        return reports;
     }
 }

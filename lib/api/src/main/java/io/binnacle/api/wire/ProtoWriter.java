@@ -145,7 +145,7 @@ public final class ProtoWriter {
             System.arraycopy(array, begun + 1, array, begun + 1 + more, content);
         }
         length = begun;
-        varintWithinReserve(content);
+        varint(content);
         length = begun + 1 + more + content;
     }
 
@@ -186,7 +186,7 @@ public final class ProtoWriter {
             System.arraycopy(array, begun + 1, array, to - behind, behind);
             to -= behind + Wire.sizeOfVarint(content);
             length = to;
-            varintWithinReserve(content);
+            varint(content);
             from = begun;
         }
         reset();
@@ -208,17 +208,6 @@ public final class ProtoWriter {
     public void single(int value) {
         reserve(1);
         array[length++] = (byte) value;
-    }
-
-    private void varintWithinReserve(int value) {
-        int to = length;
-        int rest = value;
-        while (rest > 0x7F) {
-            array[to++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        array[to++] = (byte) rest;
-        length = to;
     }
 
     private void reserve(int bytes) {

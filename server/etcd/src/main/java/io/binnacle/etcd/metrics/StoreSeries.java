@@ -62,15 +62,15 @@ final class StoreSeries {
         series.histogram(
                 "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
                 "Bucketed histogram of index compaction pause duration.",
-                counts.indexPauses());
+                counts.indexPauses);
         series.histogram(
                 "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds",
                 "Bucketed histogram of db compaction pause duration.",
-                counts.batchPauses());
+                counts.batchPauses);
         series.histogram(
                 "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
                 "Bucketed histogram of db compaction total duration.",
-                counts.compactions());
+                counts.compactions);
         series.gauge(
                 "etcd_debugging_mvcc_db_compaction_last",
                 "The unix time of the last db compaction. Resets to 0 on start.",
@@ -185,18 +185,18 @@ final class StoreSeries {
         series.histogram(
                 "etcd_debugging_server_watch_send_loop_watch_stream_duration_seconds",
                 "The total duration in seconds of running through the send loop watch stream response all events.",
-                counts.sends());
+                counts.sends);
         series.histogram(
                 "etcd_debugging_server_watch_send_loop_watch_stream_duration_per_event_seconds",
                 "The average duration in seconds of running through the send loop watch stream response, per event.",
-                counts.sendsPerEvent());
+                counts.sendsPerEvent);
         series.histogram(
                 "etcd_debugging_server_watch_send_loop_control_stream_duration_seconds",
                 "The total duration in seconds of running through the send loop control stream response.",
-                counts.answers());
+                counts.answers);
         series.histogram(
                 "etcd_debugging_server_watch_send_loop_progress_duration_seconds",
                 "The total duration in seconds of running through the progress loop control stream response.",
-                counts.reports());
+                counts.reports);
     }
 }
