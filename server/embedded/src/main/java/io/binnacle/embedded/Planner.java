@@ -3,7 +3,6 @@ package io.binnacle.embedded;
 import io.binnacle.etcd.InProcessMember;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.ConfigError;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.io.DataLayout;
@@ -143,7 +142,7 @@ final class Planner {
     }
 
     private static Flags parse(List<String> line) throws FlagError, ConfigError {
-        Flags flags = Flags.parse(EtcdFlags.all(), line);
+        Flags flags = Flags.parse(line);
         if (!flags.strays().isEmpty()) throw ConfigError.stray(flags.strays());
         if (flags.helpAsked() || flags.isSet("version")) throw new ConfigError("--help and --version start no member");
         return flags;

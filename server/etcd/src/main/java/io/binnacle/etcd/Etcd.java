@@ -13,7 +13,6 @@ import io.binnacle.etcd.config.TakeoverGuard;
 import io.binnacle.etcd.discovery.DiscoveryService;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.ConfigFile;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.flags.OwnFlags;
@@ -110,7 +109,7 @@ public final class Etcd {
         }
         Flags flags;
         try {
-            flags = Flags.parse(EtcdFlags.all(), arguments);
+            flags = Flags.parse(arguments);
         } catch (FlagError wrong) {
             System.err.println(wrong.getMessage());
             System.err.print(helpText("usage.txt"));
@@ -201,7 +200,7 @@ public final class Etcd {
         String file = named.isEmpty() ? environment.getOrDefault(Flags.variable("config-file"), "") : named;
         Optional<ImageLayouts> image = ImageLayouts.of(environment);
         if (file.isEmpty() && image.isPresent()) file = image.orElseThrow().configFile();
-        Flags flags = file.isEmpty() ? given : ConfigFile.read(EtcdFlags.all(), file);
+        Flags flags = file.isEmpty() ? given : ConfigFile.read(file);
         if (file.isEmpty()) takeEnvironment(flags, environment);
         LogSettings log = LogFlags.settings(flags);
         try {

@@ -4,7 +4,6 @@ import io.binnacle.base.Threads;
 import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.ConfigError;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.log.JournalSocket;
@@ -98,7 +97,7 @@ public final class InProcessMember implements AutoCloseable {
 
     /** Validates flags, and leaves the log as it is. */
     public static ServerConfig configure(List<String> flags) throws FlagError, ConfigError {
-        return Etcd.configure(Flags.parse(EtcdFlags.all(), flags), Map.of(), unused -> {});
+        return Etcd.configure(Flags.parse(flags), Map.of(), unused -> {});
     }
 
     private void failed(String message, Throwable cause) {

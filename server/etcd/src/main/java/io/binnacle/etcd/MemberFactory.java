@@ -43,36 +43,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Turns the configuration into a member's settings, and this process into its host. Confined to the startup thread. */
-final class MemberFactory {
+record MemberFactory(
+        ServerConfig config,
+        WatchedDisk disk,
+        Machine machine,
+        MemberThreads threads,
+        RpcLoops loops,
+        PeerSide peerSide,
+        RejoinPorts rejoinPorts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberFactory.class);
     /** Each batch holds 1,000 keys. A few keep the reading thread ahead of the index, and take little heap. */
     private static final int READ_AHEAD_BATCHES = 4;
-
-    private final ServerConfig config;
-    private final WatchedDisk disk;
-    private final Machine machine;
-    private final MemberThreads threads;
-    private final RpcLoops loops;
-    private final PeerSide peerSide;
-    private final RejoinPorts rejoinPorts;
-
-    MemberFactory(
-            ServerConfig config,
-            WatchedDisk disk,
-            Machine machine,
-            MemberThreads threads,
-            RpcLoops loops,
-            PeerSide peerSide,
-            RejoinPorts rejoinPorts) {
-        this.config = config;
-        this.disk = disk;
-        this.machine = machine;
-        this.threads = threads;
-        this.loops = loops;
-        this.peerSide = peerSide;
-        this.rejoinPorts = rejoinPorts;
-    }
 
     /** Opens the member's files, or creates them. The caller must close the member. */
     WiredMember open(

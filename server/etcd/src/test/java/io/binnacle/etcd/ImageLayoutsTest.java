@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.etcd.config.ImageLayouts;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,10 +89,7 @@ final class ImageLayoutsTest {
         make("opt/bitnami/etcd/a.etcd/member");
         make("log"); // of the same name, but not beside the store
         Path log = make("opt/bitnami/etcd/log");
-        var found = Etcd.configure(
-                        Flags.parse(EtcdFlags.all(), List.of()),
-                        Map.of("_BINNACLE_IMAGE", root.toString()),
-                        unused -> {})
+        var found = Etcd.configure(Flags.parse(List.of()), Map.of("_BINNACLE_IMAGE", root.toString()), unused -> {})
                 .directories();
         assertThat(found.dataDir()).isEqualTo(log.resolveSibling("a.etcd"));
         assertThat(found.walDir()).isEqualTo(log);
@@ -104,7 +100,7 @@ final class ImageLayoutsTest {
     }
 
     private Path dataDir(Map<String, String> environment, String flag) throws Exception {
-        Flags flags = Flags.parse(EtcdFlags.all(), List.of(flag));
+        Flags flags = Flags.parse(List.of(flag));
         flags.takeEnvironment(environment, (name, value) -> {}, unknown -> {});
         new ImageLayouts(root, root.resolve("var/lib/etcd"), environment).locateData(flags);
         return Path.of(flags.text("data-dir", ""));

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.etcd.config.ServerConfig;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.http.AccessControl;
 import io.binnacle.etcd.http.ClientHttp;
@@ -115,7 +114,7 @@ class JsonApiFuzzTest {
         disk.createDirectories(Path.of("/d"));
         WiredMember wired = sim.startWired(disk, List.of(new ManualLoop()));
         member = wired.member();
-        ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of()));
+        ServerConfig config = ServerConfig.of(Flags.parse(List.of()));
         JsonApi gateway = new JsonApi(wired.methods(), RpcObserver.NONE, 1, 1 << 17, 0);
         http = ClientHttp.clientPort(
                 member,
@@ -130,7 +129,7 @@ class JsonApiFuzzTest {
                 new AccessControl(config.http(), () -> false),
                 Map.of("/debug/vars", new DebugVars(member, List.of("etcd"))),
                 List.of(new ClientHttp.Mount(JsonApi.PREFIX, gateway::handle)));
-        paths = gateway.paths();
+        paths = List.copyOf(JsonApi.methodsByPath().keySet());
     }
 
     @Test

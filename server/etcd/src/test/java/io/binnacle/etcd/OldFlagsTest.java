@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.ConfigFile;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +40,7 @@ class OldFlagsTest {
     };
 
     private static ServerConfig configured(List<String> arguments, Map<String, String> environment) throws Exception {
-        return Etcd.configure(Flags.parse(EtcdFlags.all(), arguments), environment, unused -> {});
+        return Etcd.configure(Flags.parse(arguments), environment, unused -> {});
     }
 
     private static ServerConfig configured(String... arguments) throws Exception {
@@ -79,7 +78,7 @@ class OldFlagsTest {
                         "5s",
                         "ETCD_ENABLE_V2",
                         "true"));
-        Flags file = ConfigFile.parse(EtcdFlags.all(), """
+        Flags file = ConfigFile.parse("""
             experimental-initial-corrupt-check: true
             experimental-watch-progress-notify-interval: 5000000000
             experimental-snapshot-catch-up-entries: 77
@@ -97,14 +96,12 @@ class OldFlagsTest {
 
     @Test
     void eachIsToldOfWithWhatToWriteNow() throws Exception {
-        Flags flags = Flags.parse(
-                EtcdFlags.all(),
-                List.of(
-                        "--experimental-compact-hash-check-enabled",
-                        "--experimental-compact-hash-check-time=2m",
-                        "--feature-gates=InitialCorruptCheck=true",
-                        "--enable-v2=false",
-                        "--proxy=off"));
+        Flags flags = Flags.parse(List.of(
+                "--experimental-compact-hash-check-enabled",
+                "--experimental-compact-hash-check-time=2m",
+                "--feature-gates=InitialCorruptCheck=true",
+                "--enable-v2=false",
+                "--proxy=off"));
         List<String> told = new ArrayList<>();
         flags.takeOldNames((old, now) -> told.add(old + " " + now));
 

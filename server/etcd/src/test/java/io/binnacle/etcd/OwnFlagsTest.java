@@ -10,7 +10,6 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.etcd.config.AuthSettings;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.ConfigError;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.flags.OwnFlags;
 import io.binnacle.member.state.actions.Action;
@@ -40,7 +39,7 @@ class OwnFlagsTest {
     private boolean keeps(Map<String, String> environment, String... arguments) throws Exception {
         CapturedLog lines = new CapturedLog(Etcd.class.getName(), Level.WARN);
         try (lines) {
-            return Etcd.configure(Flags.parse(EtcdFlags.all(), List.of(arguments)), environment, unused -> {})
+            return Etcd.configure(Flags.parse(List.of(arguments)), environment, unused -> {})
                     .ops()
                     .keepCompilerPriority();
         } finally {
@@ -100,7 +99,7 @@ class OwnFlagsTest {
 
     private static AutopilotSettings autopilot(Path directory, String yaml) throws Exception {
         Path file = Files.writeString(directory.resolve("etcd.yaml"), yaml);
-        return Etcd.configure(Flags.parse(EtcdFlags.all(), List.of("--config-file=" + file)), Map.of(), line -> {})
+        return Etcd.configure(Flags.parse(List.of("--config-file=" + file)), Map.of(), line -> {})
                 .autopilot();
     }
 
@@ -204,7 +203,7 @@ class OwnFlagsTest {
         List<String> all = new ArrayList<>(List.of(
                 "--statefulset=db", "--name=db-1", "--initial-advertise-peer-urls=https://db-1.db-1-peers:2380"));
         all.addAll(List.of(more));
-        return Etcd.configure(Flags.parse(EtcdFlags.all(), all), Map.of(), line -> {});
+        return Etcd.configure(Flags.parse(all), Map.of(), line -> {});
     }
 
     @Test

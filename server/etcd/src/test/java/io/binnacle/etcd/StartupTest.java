@@ -14,7 +14,7 @@ import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.flags.Flags.Support;
 import io.binnacle.etcd.log.JournalSocket;
-import io.binnacle.etcd.log.JsonLines;
+import io.binnacle.etcd.log.LineFormat;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
 import io.binnacle.member.replication.startup.StartError;
@@ -116,7 +116,7 @@ class StartupTest {
 
     private Configured configure(List<String> arguments, Map<String, String> environment) {
         try {
-            Flags flags = Flags.parse(EtcdFlags.all(), arguments);
+            Flags flags = Flags.parse(arguments);
             if (flags.helpAsked()) return new Configured("help", null);
             if (flags.strays().isEmpty() && flags.bool("version", false)) return new Configured("version", null);
             ServerConfig config =
@@ -225,7 +225,7 @@ class StartupTest {
                     config.discovery().byRecords() ? Founders.ofOld(config) : Founders.of(config),
                     "",
                     config.ops().autoCompaction());
-            byte[] line = new JsonLines().encode(appender.list.getFirst());
+            byte[] line = LineFormat.json(appender.list.getFirst());
             return JsonMapper.builder().build().readTree(new String(line, StandardCharsets.UTF_8));
         } catch (StartError unreadable) {
             throw new AssertionError(unreadable);
@@ -234,7 +234,7 @@ class StartupTest {
 
     @Test
     void harmlessFlagsAreTakenAndNamed() throws Exception {
-        Flags flags = Flags.parse(EtcdFlags.all(), List.of("--memory-mlock", "--v=3", "--max-wals=2"));
+        Flags flags = Flags.parse(List.of("--memory-mlock", "--v=3", "--max-wals=2"));
 
         assertThat(flags.harmless()).containsExactly("memory-mlock");
         assertThat(EtcdFlags.all().values())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.SharedFolder;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +97,6 @@ final class TakeoverGuardTest {
     }
 
     private static void configure(Map<String, String> environment, String... flags) throws Exception {
-        Etcd.configure(Flags.parse(EtcdFlags.all(), List.of(flags)), environment, unused -> {});
+        Etcd.configure(Flags.parse(List.of(flags)), environment, unused -> {});
     }
 }

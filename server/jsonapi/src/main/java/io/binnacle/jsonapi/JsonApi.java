@@ -44,11 +44,6 @@ public final class JsonApi {
         return JsonRoutes.methodsByPath();
     }
 
-    /** All paths, sorted. */
-    public List<String> paths() {
-        return List.copyOf(methodsByPath().keySet());
-    }
-
     /**
      * Handles a request on its event loop.
      *

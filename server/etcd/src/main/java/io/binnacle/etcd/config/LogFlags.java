@@ -2,6 +2,7 @@ package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogRotation;
 import io.binnacle.etcd.log.LogSettings;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class LogFlags {
         }
         try {
             return LogRotation.of(flags.text("log-rotation-config-json", LogRotation.DEFAULT_JSON));
-        } catch (LogRotation.Invalid invalid) {
+        } catch (LogError invalid) {
             throw new ConfigError(String.valueOf(invalid.getMessage()));
         }
     }

@@ -16,29 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Discovers a cluster's initial members from SRV records, listing TLS members before plaintext ones. */
-public final class DnsFounders {
+/**
+ * Discovers a cluster's initial members from SRV records, listing TLS members before plaintext ones.
+ *
+ * @param name this member's name, assigned to its own record
+ * @param domain the domain to query
+ * @param advertised this member's peer URLs, which identify its own record
+ */
+record DnsFounders(String name, String domain, List<String> advertised, SrvRecords records) {
 
     private static final Logger LOG = LoggerFactory.getLogger(DnsFounders.class);
-
-    private final String name;
-    private final String domain;
-    private final List<String> advertised;
-    private final SrvRecords records;
-
-    /**
-     * Creates a lookup for one member.
-     *
-     * @param name this member's name, assigned to its own record
-     * @param domain the domain to query
-     * @param advertised this member's peer URLs, which identify its own record
-     */
-    public DnsFounders(String name, String domain, List<String> advertised, SrvRecords records) {
-        this.name = name;
-        this.domain = domain;
-        this.advertised = advertised;
-        this.records = records;
-    }
 
     /** The lookup result for one service: the members found, or the reason for failure. */
     private record Answer(List<String> founders, String failure) {}
@@ -50,7 +37,7 @@ public final class DnsFounders {
      * @return {@code name=url} for each initial member
      * @throws StartError with etcd's message if neither service has usable records
      */
-    public List<String> find(String suffix) throws StartError {
+    List<String> find(String suffix) throws StartError {
         String ending = suffix.isEmpty() ? "" : "-" + suffix;
         Answer encrypted = ask("https", "etcd-server-ssl" + ending);
         say(

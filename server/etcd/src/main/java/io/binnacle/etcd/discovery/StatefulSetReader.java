@@ -5,6 +5,7 @@ import io.binnacle.base.TextFile;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
 import io.binnacle.etcd.net.CertificateWatch;
+import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
@@ -12,11 +13,9 @@ import io.binnacle.member.replication.transport.http.PeerRequests;
 import io.binnacle.member.safety.autopilot.membership.Scale;
 import io.binnacle.member.state.config.Pod;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.TlsDialSettings;
 import io.binnacle.rpc.netty.NettyHttpClient;
 import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.TlsDialling;
-import io.binnacle.tls.Authorities;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -64,9 +63,7 @@ public final class StatefulSetReader implements Scale.Source {
         try {
             this.path =
                     "/apis/apps/v1/namespaces/" + TextFile.read(account.resolve("namespace")) + "/statefulsets/" + name;
-            Authorities trusted = watch.authorities(account.resolve("ca.crt").toString());
-            var tls = new TlsDialSettings(
-                    null, null, trusted, false, "", List.of(), List.of(), List.of(), List.of("TLSv1.2", "TLSv1.3"));
+            var tls = new ClientFiles("", "", account.resolve("ca.crt").toString(), false).dialSettings(watch);
             this.requests = new PeerRequests(
                     new NettyHttpClient(loops, new TlsDialling(tls)),
                     List.of(loops.loops().getFirst()));

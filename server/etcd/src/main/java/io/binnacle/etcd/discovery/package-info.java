@@ -2,7 +2,7 @@
  * Cluster discovery: the members of a new cluster find each other through DNS SRV records or by registering with
  * another etcd.
  *
- * <p>The entry points are {@code DnsFounders} and {@code ServiceFounders}, which {@code boot} calls once, blocking the
+ * <p>The entry point is {@code Founders}, which {@code Server} asks once, blocking the
  * startup thread. This package does not depend on the member being started.
  */
 @NullMarked

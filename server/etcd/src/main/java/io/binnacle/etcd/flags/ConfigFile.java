@@ -5,7 +5,6 @@ import io.binnacle.base.TextFile;
 import io.binnacle.etcd.flags.FileKey.Group;
 import io.binnacle.etcd.flags.FileKey.Leaf;
 import io.binnacle.etcd.flags.FileKey.Mismatch;
-import io.binnacle.etcd.flags.Flags.Definition;
 import io.binnacle.yaml.YamlText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -57,12 +56,12 @@ public final class ConfigFile {
      *
      * @throws ConfigError if the file is unreadable or invalid
      */
-    public static Flags read(Map<String, Definition> definitions, String path) throws ConfigError {
-        return parse(definitions, text(path));
+    public static Flags read(String path) throws ConfigError {
+        return parse(text(path));
     }
 
     /** Like {@link #read}, but takes the file's contents. */
-    public static Flags parse(Map<String, Definition> definitions, String text) throws ConfigError {
+    public static Flags parse(String text) throws ConfigError {
         Object json;
         try {
             json = YamlText.read(text);
@@ -71,7 +70,7 @@ public final class ConfigFile {
         }
         ConfigFile file = new ConfigFile();
         if (json instanceof Map<?, ?> top) {
-            file.take(FileKeys.all(definitions), top, "configYAML", "");
+            file.take(FileKeys.all(), top, "configYAML", "");
         } else if (json != null) {
             throw new ConfigError(UNMARSHAL + FileKey.kindOf(json) + " into Go value of type embed.configYAML");
         }
@@ -87,7 +86,7 @@ public final class ConfigFile {
         if (Long.valueOf(0).equals(file.values.get("self-signed-cert-validity"))) {
             file.values.remove("self-signed-cert-validity");
         }
-        return Flags.ofFile(definitions, file.values, file.unknown);
+        return Flags.ofFile(file.values, file.unknown);
     }
 
     private static String text(String path) throws ConfigError {

@@ -113,25 +113,23 @@ public final class EtcdFlags {
         obeyed(FlagValue.BOOL, "unsafe-no-fsync", "socket-reuse-port", "socket-reuse-address");
         obeyed(FlagValue.INT, "backend-batch-limit");
         harmless(FlagValue.BOOL, "memory-mlock");
-        for (String ignored : new String[] {
-            "cluster-active-size",
-            "cluster-remove-delay",
-            "cluster-sync-interval",
-            "config",
-            "force",
-            "max-result-buffer",
-            "max-retry-attempts",
-            "peer-heartbeat-interval",
-            "peer-election-timeout",
-            "retry-interval",
-            "snapshot",
-            "v",
-            "vv",
-            "test.coverprofile",
-            "test.outputdir"
-        }) {
-            ALL.put(ignored, new Definition(ignored, FlagValue.IGNORED, Support.HARMLESS));
-        }
+        harmless(
+                FlagValue.IGNORED,
+                "cluster-active-size",
+                "cluster-remove-delay",
+                "cluster-sync-interval",
+                "config",
+                "force",
+                "max-result-buffer",
+                "max-retry-attempts",
+                "peer-heartbeat-interval",
+                "peer-election-timeout",
+                "retry-interval",
+                "snapshot",
+                "v",
+                "vv",
+                "test.coverprofile",
+                "test.outputdir");
 
         obeyed(
                 FlagValue.TEXT,

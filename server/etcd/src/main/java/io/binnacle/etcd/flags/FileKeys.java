@@ -43,7 +43,7 @@ final class FileKeys {
     private FileKeys() {}
 
     /** All top-level keys. */
-    static Map<String, FileKey> all(Map<String, Definition> definitions) {
+    static Map<String, FileKey> all() {
         Map<String, FileKey> keys = new HashMap<>();
         Map<String, FileKey> groups = Map.of(
                 "client-transport-security",
@@ -54,7 +54,7 @@ final class FileKeys {
                 socket(),
                 "discovery-config",
                 discovery());
-        for (Definition definition : definitions.values()) {
+        for (Definition definition : EtcdFlags.all().values()) {
             String name = definition.name();
             boolean grouped = groups.values().stream().anyMatch(group -> holds(group, name));
             if (definition.type() != FlagValue.IGNORED && !grouped && !WITHOUT_KEY.contains(name)) {

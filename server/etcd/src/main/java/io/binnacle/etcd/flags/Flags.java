@@ -41,21 +41,19 @@ public final class Flags {
         OWN
     }
 
-    private final Map<String, Definition> definitions;
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final List<String> strays = new ArrayList<>();
     private final List<String> unknownKeys = new ArrayList<>();
     private final boolean ofFile;
     private boolean helpAsked;
 
-    private Flags(Map<String, Definition> definitions, boolean ofFile) {
-        this.definitions = definitions;
+    private Flags(boolean ofFile) {
         this.ofFile = ofFile;
     }
 
     /** Wraps the settings of a configuration file, which replace the command line and the environment. */
-    static Flags ofFile(Map<String, Definition> definitions, Map<String, Object> values, List<String> unknownKeys) {
-        Flags flags = new Flags(definitions, true);
+    static Flags ofFile(Map<String, Object> values, List<String> unknownKeys) {
+        Flags flags = new Flags(true);
         flags.values.putAll(values);
         flags.unknownKeys.addAll(unknownKeys);
         return flags;
@@ -66,8 +64,8 @@ public final class Flags {
      *
      * @throws FlagError for the first invalid argument, with etcd's message
      */
-    public static Flags parse(Map<String, Definition> definitions, List<String> arguments) throws FlagError {
-        Flags flags = new Flags(definitions, false);
+    public static Flags parse(List<String> arguments) throws FlagError {
+        Flags flags = new Flags(false);
         int at = 0;
         while (at < arguments.size() && !flags.helpAsked) {
             String argument = arguments.get(at);
@@ -90,7 +88,7 @@ public final class Flags {
         int equals = body.indexOf('=');
         String name = equals < 0 ? body : body.substring(0, equals);
         String word = equals < 0 ? null : body.substring(equals + 1);
-        Definition definition = definitions.get(name);
+        Definition definition = EtcdFlags.all().get(name);
         if (definition == null) {
             if (name.equals("h") || name.equals("help")) {
                 helpAsked = true;
@@ -147,7 +145,7 @@ public final class Flags {
             throws ConfigError {
         Set<String> known = new HashSet<>();
         ConfigError wrong = null;
-        for (Definition definition : new TreeMap<>(definitions).values()) {
+        for (Definition definition : new TreeMap<>(EtcdFlags.all()).values()) {
             String variable = definition.variable();
             String word = environment.get(variable);
             if (word == null) continue;
@@ -214,7 +212,7 @@ public final class Flags {
     public List<String> harmless() {
         List<String> names = new ArrayList<>();
         for (String name : values.keySet()) {
-            Definition definition = definitions.get(name);
+            Definition definition = EtcdFlags.all().get(name);
             if (definition != null
                     && definition.support() == Support.HARMLESS
                     && definition.type() != FlagValue.IGNORED) {

@@ -3,7 +3,6 @@ package io.binnacle.etcd.flags;
 import io.binnacle.etcd.flags.Flags.Definition;
 import io.binnacle.etcd.flags.Flags.Support;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -52,16 +51,14 @@ final class OldFlags {
 
     /** Adds the old flags to the current definitions. */
     static void define(Map<String, Definition> flags) {
-        Map<String, Definition> old = new HashMap<>();
         for (String name : RENAMED) {
             Definition now = flags.get(name);
             if (now == null) throw new IllegalStateException("renamed flag is not defined: " + name);
-            old.put(PREFIX + name, new Definition(PREFIX + name, now.type(), Support.RENAMED));
+            flags.put(PREFIX + name, new Definition(PREFIX + name, now.type(), Support.RENAMED));
         }
         for (String name : GATES.keySet()) {
-            old.put(PREFIX + name, new Definition(PREFIX + name, FlagValue.BOOL, Support.RENAMED));
+            flags.put(PREFIX + name, new Definition(PREFIX + name, FlagValue.BOOL, Support.RENAMED));
         }
-        flags.putAll(old);
         // v2 API flags, which a member can safely ignore. A proxy is not a member, so proxy mode is rejected below;
         // --discovery is rejected as an unknown flag.
         define(flags, FlagValue.BOOL, "enable-v2");

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.http;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.replication.consensus.LocalMember;
@@ -19,15 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Serves {@code /debug/vars}: etcd's variables, including the memory statistics that have a JVM equivalent. Safe to use
  * from any event loop.
  */
-public final class DebugVars implements HttpHandler {
-
-    private final LocalMember member;
-    private final List<String> commandLine;
-
-    public DebugVars(LocalMember member, List<String> commandLine) {
-        this.member = member;
-        this.commandLine = commandLine;
-    }
+public record DebugVars(LocalMember member, List<String> commandLine) implements HttpHandler {
 
     @Override
     public void handle(HttpExchange exchange) {
@@ -53,11 +46,8 @@ public final class DebugVars implements HttpHandler {
     }
 
     private static long fileDescriptorLimit() {
-        boolean unix =
-                ManagementFactory.getOperatingSystemMXBean() instanceof com.sun.management.UnixOperatingSystemMXBean;
-        return unix
-                ? ((com.sun.management.UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
-                        .getMaxFileDescriptorCount()
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
                 : 0;
     }
 

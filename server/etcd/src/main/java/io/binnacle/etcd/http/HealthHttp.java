@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code /health}, {@code /livez} and {@code /readyz}. */
-final class HealthHttp {
+record HealthHttp(LocalMember member, Metrics metrics) {
 
     static final List<String> PROBES = List.of(
             "/livez",
@@ -39,14 +39,6 @@ final class HealthHttp {
     private static final Logger LOG = LoggerFactory.getLogger(HealthHttp.class);
     private static final String OK = "";
     private static final String DISK_STALLED = "the disk has stalled";
-
-    private final LocalMember member;
-    private final Metrics metrics;
-
-    HealthHttp(LocalMember member, Metrics metrics) {
-        this.member = member;
-        this.metrics = metrics;
-    }
 
     void health(HttpExchange exchange) {
         Map<String, List<String>> query = query(exchange);

@@ -6,6 +6,10 @@ public final class LogError extends Exception {
 
     private final boolean panic;
 
+    LogError(String message) {
+        this(message, false);
+    }
+
     LogError(String message, boolean panic) {
         super(message);
         this.panic = panic;

@@ -22,20 +22,11 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
 
     private static final int MEGABYTES_DEFAULT = 100;
 
-    /** The flag's value is invalid; the message is etcd's. */
-    public static final class Invalid extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        Invalid(String reason) {
-            super(reason);
-        }
-    }
-
     /** Parses the flag's value. Unknown keys are ignored, as in etcd. */
-    public static LogRotation of(String json) throws Invalid {
+    public static LogRotation of(String json) throws LogError {
         Json object = read(json);
         if (object.kind() != Json.Kind.OBJECT && object.kind() != Json.Kind.NULL) {
-            throw new Invalid("invalid log rotation config: json: cannot unmarshal " + kind(object)
+            throw new LogError("invalid log rotation config: json: cannot unmarshal " + kind(object)
                     + " into Go value of type embed.logRotationConfig");
         }
         int megabytes = number(object, "maxsize");
@@ -47,15 +38,15 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
                 bool(object, "compress"));
     }
 
-    private static Json read(String json) throws Invalid {
+    private static Json read(String json) throws LogError {
         try {
             return Json.parse(Bytes.utf8(json));
         } catch (BadJson wrong) {
-            throw new Invalid("improperly formatted log rotation config: " + wrong.text());
+            throw new LogError("improperly formatted log rotation config: " + wrong.text());
         }
     }
 
-    private static int number(Json object, String key) throws Invalid {
+    private static int number(Json object, String key) throws LogError {
         Json value = find(object, key);
         if (value.kind() == Json.Kind.ABSENT || value.kind() == Json.Kind.NULL) return 0;
         Long whole = value.whole();
@@ -63,7 +54,7 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
         throw wrongType(value, key, "int");
     }
 
-    private static boolean bool(Json object, String key) throws Invalid {
+    private static boolean bool(Json object, String key) throws LogError {
         Json value = find(object, key);
         return switch (value.kind()) {
             case ABSENT, NULL -> false;
@@ -81,9 +72,9 @@ public record LogRotation(long bytesMax, int daysMax, int backupsMax, boolean lo
         return found;
     }
 
-    private static Invalid wrongType(Json value, String key, String type) {
+    private static LogError wrongType(Json value, String key, String type) {
         String shown = kind(value) + (value.kind() == Json.Kind.NUMBER && type.equals("int") ? " " + value.text() : "");
-        return new Invalid("invalid log rotation config: json: cannot unmarshal " + shown
+        return new LogError("invalid log rotation config: json: cannot unmarshal " + shown
                 + " into Go struct field logRotationConfig.Logger." + key + " of type " + type);
     }
 

@@ -3,7 +3,6 @@ package io.binnacle.etcd.log;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.binnacle.base.FileFault;
@@ -38,7 +37,7 @@ public final class Logs {
         List<LineOutput> outputs = new ArrayList<>();
         if (settings.outputs().contains(LogSettings.JOURNAL)) {
             if (!journal.absence().isEmpty()) {
-                throw new LogError("can't find journal (" + journal.absence() + ")", false);
+                throw new LogError("can't find journal (" + journal.absence() + ")");
             }
             outputs.add(new JournalStream(journal));
         } else {
@@ -54,8 +53,8 @@ public final class Logs {
         ch.qos.logback.classic.Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(least.level());
         for (LineOutput output : outputs) {
-            Encoder<ILoggingEvent> shape = settings.console() ? new ConsoleLines() : new JsonLines();
-            LineAppender appender = new LineAppender(shape, output, context.getLogger(Logs.class.getName()));
+            LineAppender appender =
+                    new LineAppender(settings.console(), output, context.getLogger(Logs.class.getName()));
             appender.setContext(context);
             for (Filter<ILoggingEvent> filter : List.of(least, new Sampling())) {
                 filter.start();
@@ -100,7 +99,7 @@ public final class Logs {
                             file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND))
                     : RotatingFile.open(file, rotation);
         } catch (IOException refused) {
-            throw new LogError("open sink \"" + name + "\": open " + name + ": " + FileFault.reason(refused), false);
+            throw new LogError("open sink \"" + name + "\": open " + name + ": " + FileFault.reason(refused));
         }
     }
 
@@ -135,8 +134,8 @@ public final class Logs {
         public FilterReply decide(ILoggingEvent event) {
             boolean passes = switch (word) {
                 case "dpanic", "panic" ->
-                    LineFields.isMarked(event, Markers.PANIC) || LineFields.isMarked(event, Markers.FATAL);
-                case "fatal" -> LineFields.isMarked(event, Markers.FATAL);
+                    LineFormat.isMarked(event, Markers.PANIC) || LineFormat.isMarked(event, Markers.FATAL);
+                case "fatal" -> LineFormat.isMarked(event, Markers.FATAL);
                 default -> true;
             };
             return passes ? FilterReply.NEUTRAL : FilterReply.DENY;

@@ -1,6 +1,8 @@
 package io.binnacle.etcd.proxy;
 
 import io.binnacle.base.Threads;
+import io.binnacle.base.metrics.ProcessSeries;
+import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.http.PlainAnswers;
 import io.binnacle.etcd.metrics.MetricsHttp;
 import io.binnacle.io.Offload;
@@ -17,26 +19,32 @@ final class ProxyHttp {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProxyHttp.class);
 
-    private final Upstream cluster;
-    private final Upstream self;
-    private final ProxySeries series;
-    private final HttpHandler memberMetrics;
+    private ProxyHttp() {}
 
     /** {@code self} connects to the proxy the same way its clients do. */
-    ProxyHttp(Upstream cluster, Upstream self, ProxySeries series, HttpHandler memberMetrics) {
-        this.cluster = cluster;
-        this.self = self;
-        this.series = series;
-        this.memberMetrics = memberMetrics;
-    }
-
-    HttpRoutes routes(Offload offload) {
+    static HttpRoutes routes(
+            Upstream cluster, Upstream self, Series series, HttpHandler memberMetrics, Offload offload) {
         return HttpRoutes.builder(PlainAnswers::notFound)
                 .exact("/metrics", memberMetrics)
                 .exact("/health", PlainAnswers.getOnly(exchange -> health(exchange, cluster)))
                 .exact("/proxy/metrics", new MetricsHttp(series::text, offload))
                 .exact("/proxy/health", PlainAnswers.getOnly(exchange -> health(exchange, self)))
                 .build();
+    }
+
+    /** The proxy's own metrics: the cache and watch coalescing under etcd's names, then the others and the process. */
+    static Series series(GrpcProxy proxy, Series.Family... others) {
+        Series series = new Series();
+        series.gauge("etcd_grpc_proxy_cache_hits_total", "Total number of cache hits", proxy::cacheHits);
+        series.gauge("etcd_grpc_proxy_cache_keys_total", "Total number of keys/ranges cached", proxy::cacheSize);
+        series.gauge("etcd_grpc_proxy_cache_misses_total", "Total number of cache misses", proxy::cacheMisses);
+        series.gauge(
+                "etcd_grpc_proxy_watchers_coalescing_total",
+                "Total number of current watchers coalescing",
+                proxy::sharedWatchers);
+        for (Series.Family family : others) series.family(family);
+        ProcessSeries.add(series);
+        return series;
     }
 
     /** Answers with the result of a read, or with 500 if the check itself fails. */

@@ -3,6 +3,7 @@ package io.binnacle.etcd.proxy;
 import io.binnacle.base.Parallelism;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
+import io.binnacle.base.metrics.Series;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.dns.ClientRecord;
@@ -15,6 +16,7 @@ import io.binnacle.etcd.http.ClientHttp;
 import io.binnacle.etcd.http.Profiles;
 import io.binnacle.etcd.log.Markers;
 import io.binnacle.etcd.metrics.LimitSeries;
+import io.binnacle.etcd.metrics.RpcSeries;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
 import io.binnacle.etcd.net.Addresses;
 import io.binnacle.etcd.net.CertificateWatch;
@@ -133,14 +135,15 @@ final class ProxyProcess implements AutoCloseable {
         endings.add(proxy::close);
         Upstream self = self(secure);
         endings.add(self::close);
-        ProxySeries series = new ProxySeries(
-                proxy, unexpected, certificates, new LimitSeries(shares, loops.buffers(), new SystemClock()));
+        RpcSeries rpc = new RpcSeries(false);
+        Series series = ProxyHttp.series(
+                proxy, rpc, unexpected, certificates, new LimitSeries(shares, loops.buffers(), new SystemClock()));
         MemberMetrics metrics = new MemberMetrics(
                 new NettyHttpClient(
                         loops, new TlsDialling(files.dialSettings(certificates)), null, shares.forwardsPerLoop()),
                 endpoints.stream().map(Endpoint::of).toList(),
                 said);
-        HttpRoutes routes = new ProxyHttp(upstream, self, series, metrics).routes(offload);
+        HttpRoutes routes = ProxyHttp.routes(upstream, self, series, metrics, offload);
         ClientHttp http = ClientHttp.proxyPort(
                 routes, flags.bool("enable-pprof") ? List.of(new Profiles(commandLine, offload).mount()) : List.of());
         List<RpcMethod> methods =
@@ -152,7 +155,7 @@ final class ProxyProcess implements AutoCloseable {
                         .limits(shares.clients())
                         .methods(methods)
                         .http(http)
-                        .observer(series.rpc())
+                        .observer(rpc)
                         .config(limits()),
                 tls,
                 this::bind,

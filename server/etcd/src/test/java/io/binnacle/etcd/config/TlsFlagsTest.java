@@ -2,7 +2,6 @@ package io.binnacle.etcd.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlsFlagsTest {
 
     private static TlsFlags with(String suite) throws Exception {
-        return TlsFlags.client(Flags.parse(EtcdFlags.all(), List.of("--cipher-suites=" + suite)));
+        return TlsFlags.client(Flags.parse(List.of("--cipher-suites=" + suite)));
     }
 
     @ParameterizedTest

@@ -24,7 +24,7 @@ class ConfigFileTest {
     private static final String CONVERTING = "error converting YAML to JSON: yaml: ";
 
     private static Flags read(String yaml) throws ConfigError {
-        return ConfigFile.parse(EtcdFlags.all(), yaml);
+        return ConfigFile.parse(yaml);
     }
 
     private static void refused(String yaml, String message) {
@@ -123,7 +123,7 @@ class ConfigFileTest {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             Path file = Files.write(directory.resolve(charset.name()), text.getBytes(charset));
 
-            Flags flags = ConfigFile.read(EtcdFlags.all(), file.toString());
+            Flags flags = ConfigFile.read(file.toString());
 
             assertThat(flags.text("name", "")).as(charset.name()).isEqualTo("ma\u00eetre");
             assertThat(flags.number("heartbeat-interval", 0)).isEqualTo(200);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class FeatureGatesTest {
 
     private static ServerConfig config(String... flags) throws Exception {
-        return ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of(flags)));
+        return ServerConfig.of(Flags.parse(List.of(flags)));
     }
 
     @Test

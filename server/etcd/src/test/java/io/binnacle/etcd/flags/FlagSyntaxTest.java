@@ -104,7 +104,7 @@ class FlagSyntaxTest {
 
     @Test
     void aBooleanNeverTakesTheNextWord() throws Exception {
-        Flags flags = Flags.parse(EtcdFlags.all(), List.of("--pre-vote", "false"));
+        Flags flags = Flags.parse(List.of("--pre-vote", "false"));
 
         assertThat(flags.bool("pre-vote", false)).isTrue();
         assertThat(flags.strays()).containsExactly("false");
@@ -112,14 +112,14 @@ class FlagSyntaxTest {
 
     @Test
     void theLastOfRepeatedFlagsWins() throws Exception {
-        Flags flags = Flags.parse(EtcdFlags.all(), List.of("-max-wals=3", "--max-wals", "0x10"));
+        Flags flags = Flags.parse(List.of("-max-wals=3", "--max-wals", "0x10"));
 
         assertThat(flags.number("max-wals", 5)).isEqualTo(16);
     }
 
     static String errorOf(List<String> arguments) {
         try {
-            Flags.parse(EtcdFlags.all(), arguments);
+            Flags.parse(arguments);
             return "accepted";
         } catch (FlagError wrong) {
             return String.valueOf(wrong.getMessage());

@@ -3,7 +3,6 @@ package io.binnacle.etcd.http;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.etcd.config.ServerConfig;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.metrics.MeteredDisk;
 import io.binnacle.etcd.metrics.Metrics;
@@ -82,7 +81,7 @@ final class HttpListeners {
     }
 
     private static ServerConfig configOf(List<String> flags) throws Exception {
-        return ServerConfig.of(Flags.parse(EtcdFlags.all(), flags));
+        return ServerConfig.of(Flags.parse(flags));
     }
 
     void raise(AlarmType type, boolean raised) throws Exception {

@@ -74,11 +74,10 @@ class JsonLinesTest {
     private static String line(String name, Consumer<Logger> event) {
         Logger logger = (Logger) LoggerFactory.getLogger(name);
         StringBuilder lines = new StringBuilder();
-        JsonLines encoder = new JsonLines();
         AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent logged) { // encoded while the caller is still on the stack
-                lines.append(new String(encoder.encode(logged), StandardCharsets.UTF_8));
+                lines.append(new String(LineFormat.json(logged), StandardCharsets.UTF_8));
             }
         };
         appender.start();

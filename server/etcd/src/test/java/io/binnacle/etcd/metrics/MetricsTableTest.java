@@ -7,7 +7,6 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcd.config.ServerConfig;
-import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
@@ -119,7 +118,7 @@ class MetricsTableTest {
     static String scrape(String kind) throws Exception {
         SimDisk disk = SimMember.emptyDisk();
         SimMember life = new SimMember(new Random(2), new SimTime());
-        ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of("--metrics=" + kind)));
+        ServerConfig config = ServerConfig.of(Flags.parse(List.of("--metrics=" + kind)));
         WiredMember wired = life.startWired(disk, List.of());
         LocalMember member = wired.member();
         life.run(() -> member.membership().clusterVersion() != null);

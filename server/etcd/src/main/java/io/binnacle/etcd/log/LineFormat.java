@@ -4,13 +4,14 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import io.binnacle.base.json.JsonWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.slf4j.event.KeyValuePair;
 
-/** The fields common to both log formats, written as in etcd. Stateless. */
-final class LineFields {
+/** etcd's two log formats. Stateless. */
+public final class LineFormat {
 
     /** Loggers named after our own classes are omitted; only short logger names are shown. */
     private static final String OWN_PREFIX = "io.binnacle.";
@@ -20,14 +21,50 @@ final class LineFields {
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSXX").withZone(ZoneId.systemDefault());
 
-    private LineFields() {}
+    private LineFormat() {}
 
-    static String time(ILoggingEvent event) {
-        return TIMESTAMP.format(event.getInstant());
+    /**
+     * One JSON object: {@code level}, {@code ts}, {@code logger} (for the few named loggers), {@code caller},
+     * {@code msg}, the event's fields in order, and finally a stack trace at error level and above.
+     */
+    public static byte[] json(ILoggingEvent event) {
+        StringBuilder line = new StringBuilder(256);
+        JsonWriter json = new JsonWriter(line)
+                .open('{')
+                .field("level", level(event))
+                .field("ts", TIMESTAMP.format(event.getInstant()));
+        String logger = logger(event);
+        if (!logger.isEmpty()) json.field("logger", logger);
+        json.field("caller", caller(event)).field("msg", event.getFormattedMessage());
+        writeFields(json, event);
+        String trace = stackTrace(event);
+        if (!trace.isEmpty()) json.field("stacktrace", trace);
+        json.close('}');
+        return line.append('\n').toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /**
+     * The human-readable format: time, level, logger, caller, message and the fields as a JSON object, separated by
+     * tabs. Empty parts are omitted. A stack trace follows on separate lines.
+     */
+    static byte[] console(ILoggingEvent event) {
+        StringBuilder line = new StringBuilder(256).append(TIMESTAMP.format(event.getInstant()));
+        line.append('\t').append(level(event));
+        String logger = logger(event);
+        if (!logger.isEmpty()) line.append('\t').append(logger);
+        line.append('\t').append(caller(event)).append('\t').append(event.getFormattedMessage());
+        if (event.getKeyValuePairs() != null && !event.getKeyValuePairs().isEmpty()) {
+            JsonWriter json = new JsonWriter(line.append('\t')).spaced().open('{');
+            writeFields(json, event);
+            json.close('}');
+        }
+        String trace = stackTrace(event);
+        if (!trace.isEmpty()) line.append('\n').append(trace);
+        return line.append('\n').toString().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Markers carry etcd's levels {@code fatal} and {@code panic}, which SLF4J does not have. */
-    static String level(ILoggingEvent event) {
+    private static String level(ILoggingEvent event) {
         if (isMarked(event, Markers.FATAL)) return "fatal";
         if (isMarked(event, Markers.PANIC)) return "panic";
         return event.getLevel() == Level.TRACE
@@ -40,13 +77,13 @@ final class LineFields {
     }
 
     /** The logger's name; empty for one of our own classes. */
-    static String logger(ILoggingEvent event) {
+    private static String logger(ILoggingEvent event) {
         String logger = event.getLoggerName();
         return logger.startsWith(OWN_PREFIX) ? "" : logger;
     }
 
     /** The last package segment, file name and line number. */
-    static String caller(ILoggingEvent event) {
+    private static String caller(ILoggingEvent event) {
         StackTraceElement[] frames = event.getCallerData();
         if (frames == null || frames.length == 0) return "unknown:0";
         return place(frames[0]);
@@ -63,7 +100,7 @@ final class LineFields {
      * The exception's stack trace if there is one. Otherwise the log call's stack trace, which is empty below error
      * level.
      */
-    static String stackTrace(ILoggingEvent event) {
+    private static String stackTrace(ILoggingEvent event) {
         if (event.getThrowableProxy() != null) return ThrowableProxyUtil.asString(event.getThrowableProxy());
         if (!event.getLevel().isGreaterOrEqual(Level.ERROR) || event.getCallerData() == null) return "";
         StringBuilder trace = new StringBuilder();
@@ -80,7 +117,7 @@ final class LineFields {
     }
 
     /** Writes the event's fields in order, into an open object. */
-    static void writeFields(JsonWriter json, ILoggingEvent event) {
+    private static void writeFields(JsonWriter json, ILoggingEvent event) {
         if (event.getKeyValuePairs() == null) return;
         for (KeyValuePair pair : event.getKeyValuePairs()) json.field(pair.key, pair.value);
     }
