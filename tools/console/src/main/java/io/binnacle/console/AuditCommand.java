@@ -88,7 +88,8 @@ final class AuditCommand {
         for (KeyChange change : history.changes()) {
             lines.add(time(change.time()) + "  revision " + change.revision() + "  " + change.sentence());
         }
-        if (lines.isEmpty()) lines.add("No change of this key is recorded. Keys that only begin with it were not searched.");
+        if (lines.isEmpty())
+            lines.add("No change of this key is recorded. Keys that only begin with it were not searched.");
         for (AuditHistory.Span gap : history.gaps()) lines.add("Gap: " + span(gap));
         if (history.extent().after() < history.extent().last()) {
             lines.add((history.gaps().isEmpty() ? "No gaps in " : "No other gaps in ") + span(history.extent()));

@@ -110,7 +110,9 @@ public final class StandbyCommands {
                         each.label().equals(word) || Long.toHexString(each.id()).equals(word))
                 .toList();
         if (found.size() != 1) {
-            throw failure("no single standby is named " + forShell(word) + ". A learner that has never started has no name, so give its id. The standbys and unstarted learners are: "
+            throw failure("no single standby is named " + forShell(word)
+                    + ". A learner that has never started has no name, so give its id. The standbys and unstarted"
+                    + " learners are: "
                     + (removable.isEmpty()
                             ? "none"
                             : removable.stream().map(MemberStatus::label).collect(Collectors.joining(", "))));

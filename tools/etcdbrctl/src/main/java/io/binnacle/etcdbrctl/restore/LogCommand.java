@@ -143,7 +143,10 @@ public final class LogCommand {
                         .put("firstRevision", first)
                         .put("timeAtLatest", latest.toString())
                         .put("reason", reason);
-                note("undated", fields, "times with < are upper bounds, from revision " + first + " on: " + Log.printable(reason));
+                note(
+                        "undated",
+                        fields,
+                        "times with < are upper bounds, from revision " + first + " on: " + Log.printable(reason));
             }
         }
     }
@@ -200,7 +203,9 @@ public final class LogCommand {
         summary.list(
                         "bursts",
                         largest.stream().map(HistoryText::json).toList(),
-                        sentences.isEmpty() ? List.of("No bursts. Without --summary, each change is listed.") : sentences)
+                        sentences.isEmpty()
+                                ? List.of("No bursts. Without --summary, each change is listed.")
+                                : sentences)
                 .print(call.out());
     }
 

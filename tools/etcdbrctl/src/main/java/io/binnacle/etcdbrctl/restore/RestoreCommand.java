@@ -130,9 +130,10 @@ public final class RestoreCommand {
                 Restore.Result restored = restore.to(moment);
                 describe(restored);
                 if (settings.claim() == RestoreSettings.Claim.DESCENDS) {
-                    log.info("Unless this is a drill, or another member's restore had --accept, make later restores take"
- + " this cluster's backups. Run this with the store's flags: "
-                            + Consent.command(0, restored.clusterId()));
+                    log.info(
+                            "Unless this is a drill, or another member's restore had --accept, make later restores take"
+                                    + " this cluster's backups. Run this with the store's flags: "
+                                    + Consent.command(0, restored.clusterId()));
                 }
                 log.info("Successfully restored the etcd data directory.");
             }
