@@ -86,6 +86,7 @@ final class RunTable {
         commit = proved;
         failures.removeIf(failure -> !failure.isOpen());
         clear();
+        failures.forEach(this::refute);
     }
 
     /** Keeps the beginning of a part's report, without the members' logs. */
@@ -99,7 +100,10 @@ final class RunTable {
         String what = "`" + (text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text) + "`";
         Failure failure = new Failure(proof, Long.toString(seed), onCommit, what, OPEN);
         failures.add(failure);
-        // The run may be ended before it gives a verdict, and an earlier one must not stand then.
+        refute(failure); // the run may be ended before it gives a verdict, and an earlier one must not stand then
+    }
+
+    private void refute(Failure failure) {
         rows.replaceAll((row, cells) -> failure.refutes(row) ? "– | – | REFUTED: see the failure below" : cells);
     }
 

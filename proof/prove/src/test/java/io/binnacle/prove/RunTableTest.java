@@ -53,6 +53,7 @@ class RunTableTest {
         RunTable table = new RunTable(pageWithAFailure(), "bbb");
         table.moveTo("bbb");
 
+        assertThat(table.page()).contains("| `kill` | – | – | REFUTED");
         assertThat(table.put("kill", 1, 300, 300, "bbb"))
                 .isEqualTo("REFUTED: `round 3: 7 writes lost / 'k'` (seed 11); cause not shown. 300 of 300 have held");
         assertThat(table.put("swap", 1, 100, 100, "bbb")).isEqualTo("holds");
