@@ -10,6 +10,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Profile;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.objects.FolderStore;
@@ -37,6 +38,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -50,19 +52,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ReleasedDataIT {
 
     private static final Duration READY_MAX = Duration.ofMinutes(2);
+    private static final Path RECORDED = Repository.root().resolve("proof/releases/recorded");
 
-    /** This part of every release that has it: from the repository, or else from the folder of recorded data. */
+    /** This part of every release that has it. */
     private static List<Path> recorded(String part) throws IOException {
-        List<Path> homes = new ArrayList<>(List.of(Repository.root().resolve("proof/releases/recorded")));
-        Repository.findRecorded("golden/released").ifPresent(homes::add);
-        Map<Path, Path> byRelease = new TreeMap<>();
-        for (Path home : homes) {
-            try (Stream<Path> releases = Files.list(home)) {
-                releases.filter(release -> Files.isDirectory(release.resolve(part)))
-                        .forEach(release -> byRelease.putIfAbsent(release.getFileName(), release.resolve(part)));
-            }
+        try (Stream<Path> releases = Files.list(RECORDED)) {
+            return releases.map(release -> release.resolve(part))
+                    .filter(Files::isDirectory)
+                    .sorted()
+                    .toList();
         }
-        return List.copyOf(byRelease.values());
+    }
+
+    @Test
+    void theRepositoryHasAllThatTheReleasesStoredUnchanged() throws IOException {
+        Path originals = SharedFolder.file("golden/released");
+        try (Stream<Path> all = Files.walk(originals)) {
+            assertThat(all.filter(file -> Files.isRegularFile(file) && !originals.equals(file.getParent())))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(RECORDED.resolve(originals.relativize(file)))
+                            .hasSameBinaryContentAs(file));
+        }
     }
 
     static List<Path> members() throws IOException {
@@ -156,7 +166,7 @@ final class ReleasedDataIT {
     @CsvSource({"plain, , 0", "sealed, 1462bc2b53d267aa, 2"})
     void theSettingsOfAReleasesBackupsStayInForce(String store, String keyId, long confirmed, @TempDir Path temp)
             throws IOException {
-        unpack(Repository.root().resolve("proof/releases/recorded/dcf553f/backup/stores.tar.gz"), temp);
+        unpack(RECORDED.resolve("dcf553f/backup/stores.tar.gz"), temp);
         try (Archive archive = new Archive(new FolderStore(temp.resolve(store)), Archive.Settings.plain())) {
             Profile settings = archive.profile();
             assertThat(settings.retention())
