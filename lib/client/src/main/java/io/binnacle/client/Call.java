@@ -1,5 +1,6 @@
 package io.binnacle.client;
 
+import io.binnacle.base.Code;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;

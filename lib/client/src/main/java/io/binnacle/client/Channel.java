@@ -1,5 +1,6 @@
 package io.binnacle.client;
 
+import io.binnacle.base.Code;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.binnacle.client;
 
+import io.binnacle.base.Code;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -41,10 +42,19 @@ public record Status(Code code, String description, boolean untouched, String ex
         String number = trailers.get("grpc-status");
         if (number == null) return ofHttp(trailers.getOrDefault(":status", ""));
         return new Status(
-                Code.of(number),
+                code(number),
                 decoded(trailers.getOrDefault("grpc-message", "")),
                 false,
                 decoded(trailers.getOrDefault("binnacle-explanation", "")));
+    }
+
+    /** Parses a status number; anything unrecognized is {@link Code#UNKNOWN}. */
+    private static Code code(String number) {
+        if (number.isEmpty() || number.length() > 4) return Code.UNKNOWN;
+        for (int at = 0; at < number.length(); at++) {
+            if (number.charAt(at) < '0' || number.charAt(at) > '9') return Code.UNKNOWN;
+        }
+        return Code.of(Integer.parseInt(number));
     }
 
     /** The status for a non-gRPC response. */

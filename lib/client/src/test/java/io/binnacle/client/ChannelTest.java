@@ -2,6 +2,7 @@ package io.binnacle.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Code;
 import io.binnacle.base.Ports;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,6 +2,7 @@ package io.binnacle.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Code;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

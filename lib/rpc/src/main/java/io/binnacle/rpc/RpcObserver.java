@@ -1,5 +1,7 @@
 package io.binnacle.rpc;
 
+import io.binnacle.base.Code;
+
 /** Receives server events for metrics. Called on the loops, so implementations must be fast and thread-safe. */
 public interface RpcObserver {
 

@@ -1,5 +1,7 @@
 package io.binnacle.rpc;
 
+import io.binnacle.base.Code;
+
 /**
  * The final status of a call.
  *

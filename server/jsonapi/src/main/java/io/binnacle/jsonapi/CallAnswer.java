@@ -1,7 +1,7 @@
 package io.binnacle.jsonapi;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;

@@ -1,6 +1,6 @@
 package io.binnacle.jsonapi;
 
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;

@@ -2,11 +2,11 @@ package io.binnacle.jsonapi;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Code;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.JsonValues;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Loop;

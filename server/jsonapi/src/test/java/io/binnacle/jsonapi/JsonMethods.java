@@ -2,9 +2,9 @@ package io.binnacle.jsonapi;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.binnacle.api.wire.ApiDescriptors;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;

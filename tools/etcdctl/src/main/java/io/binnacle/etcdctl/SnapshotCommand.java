@@ -2,11 +2,11 @@ package io.binnacle.etcdctl;
 
 import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
+import io.binnacle.base.Code;
 import io.binnacle.base.FileFault;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.LongWork;
-import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;

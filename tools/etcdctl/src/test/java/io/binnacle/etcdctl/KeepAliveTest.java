@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.binnacle.client.etcd;
 
-import io.binnacle.client.Code;
+import io.binnacle.base.Code;
 import io.binnacle.client.Status;
 import io.binnacle.command.CommandFailure;
 
@@ -60,7 +60,7 @@ public final class RpcFailure extends Exception {
 
     /** The message in gRPC's format. */
     public String raw() {
-        return "rpc error: code = " + code.shown() + " desc = " + description;
+        return "rpc error: code = " + code.title() + " desc = " + description;
     }
 
     /** A suggestion for the user if the connection failed; otherwise empty. The error line itself matches etcd's. */

@@ -2,7 +2,7 @@ package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Status;
 import io.netty.buffer.ByteBuf;

@@ -1,7 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

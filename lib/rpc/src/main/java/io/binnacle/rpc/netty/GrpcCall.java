@@ -1,10 +1,10 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.MessageBody;

@@ -1,7 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Check;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;

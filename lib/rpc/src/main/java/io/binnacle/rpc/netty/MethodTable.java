@@ -1,7 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Check;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;

@@ -1,7 +1,7 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Base64Check;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.netty.handler.codec.http2.Http2Headers;

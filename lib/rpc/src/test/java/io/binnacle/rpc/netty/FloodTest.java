@@ -5,8 +5,8 @@ import static io.binnacle.rpc.netty.TestServer.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;

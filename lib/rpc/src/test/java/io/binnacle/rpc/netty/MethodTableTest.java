@@ -2,8 +2,8 @@ package io.binnacle.rpc.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Code;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;

@@ -2,7 +2,7 @@ package io.binnacle.sim.check;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Violation;

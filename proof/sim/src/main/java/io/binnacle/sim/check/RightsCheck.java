@@ -3,7 +3,7 @@ package io.binnacle.sim.check;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.mvccpb.Event;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.RightsPeriod;
 import io.binnacle.sim.world.Violation;

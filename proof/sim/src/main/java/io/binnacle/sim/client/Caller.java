@@ -2,8 +2,8 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Method;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.ClientCall;

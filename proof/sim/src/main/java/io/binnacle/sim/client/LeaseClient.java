@@ -2,8 +2,8 @@ package io.binnacle.sim.client;
 
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Rpc;
-import io.binnacle.rpc.Code;
 
 /** Acquires leases, keeps them alive for a while, lets them expire or revokes them, and polls until they are gone. */
 final class LeaseClient extends LeaseHolder {

@@ -2,7 +2,7 @@ package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.RangeStreamResponse;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.Code;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
@@ -15,7 +16,6 @@ import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.actions.Mode;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.config.MemberSetup;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.binnacle.wal.WalConfig;

@@ -2,6 +2,7 @@ package io.binnacle.sim.world;
 
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.base.Check;
+import io.binnacle.base.Code;
 import io.binnacle.io.Agent;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
@@ -24,7 +25,6 @@ import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.mvcc.watch.WatchLimits;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;

@@ -1,6 +1,6 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.sim.client.SpaceLog;
 import org.junit.jupiter.api.Test;
 

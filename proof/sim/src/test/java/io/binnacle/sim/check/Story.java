@@ -11,7 +11,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.WatchLog;

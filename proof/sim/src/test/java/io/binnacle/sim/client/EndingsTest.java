@@ -3,7 +3,7 @@ package io.binnacle.sim.client;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;

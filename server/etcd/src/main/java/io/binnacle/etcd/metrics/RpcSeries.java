@@ -1,8 +1,8 @@
 package io.binnacle.etcd.metrics;
 
+import io.binnacle.base.Code;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import java.util.Map;

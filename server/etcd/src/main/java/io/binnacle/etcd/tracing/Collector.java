@@ -1,11 +1,11 @@
 package io.binnacle.etcd.tracing;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.Code;
 import io.binnacle.base.Threads;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
 import io.binnacle.client.ChannelSettings;
-import io.binnacle.client.Code;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.Status;
 import io.opentelemetry.sdk.common.CompletableResultCode;

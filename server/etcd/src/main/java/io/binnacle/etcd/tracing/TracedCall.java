@@ -1,10 +1,10 @@
 package io.binnacle.etcd.tracing;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.CallTrace;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.ForwardingCall;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;

@@ -3,9 +3,9 @@ package io.binnacle.etcd.tracing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import io.binnacle.rpc.netty.TestServer;

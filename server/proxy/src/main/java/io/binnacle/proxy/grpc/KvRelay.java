@@ -14,7 +14,7 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import java.util.Set;
 import java.util.function.Function;
 

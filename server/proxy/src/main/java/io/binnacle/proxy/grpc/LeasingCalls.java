@@ -13,7 +13,7 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import java.util.List;
 
 /**

@@ -4,7 +4,7 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

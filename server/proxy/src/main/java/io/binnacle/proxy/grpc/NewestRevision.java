@@ -2,7 +2,7 @@ package io.binnacle.proxy.grpc;
 
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

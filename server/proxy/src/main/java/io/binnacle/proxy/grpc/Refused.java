@@ -1,7 +1,7 @@
 package io.binnacle.proxy.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.binnacle.rpc.Code;
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 
 /** A failed call, with the status to return to its caller. */

@@ -1,8 +1,8 @@
 package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Code;
 import io.binnacle.client.Call;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ final class UpstreamCall {
     Status end() {
         io.binnacle.client.Status status = call.status();
         if (status == null) return new Status(Code.INTERNAL, "the call has not finished");
-        return new Status(Code.valueOf(status.code().name()), status.description());
+        return new Status(status.code(), status.description());
     }
 
     /** Whether the call ended before any member started processing it. */

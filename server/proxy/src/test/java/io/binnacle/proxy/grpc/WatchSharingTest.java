@@ -8,10 +8,10 @@ import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.Code;
 import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -153,7 +153,7 @@ class WatchSharingTest {
         assertThat(strict.call.take()).isNull();
         io.binnacle.client.Status end = strict.call.status();
         assertThat(end)
-                .isEqualTo(new io.binnacle.client.Status(io.binnacle.client.Code.UNAVAILABLE, "etcdserver: no leader"));
+                .isEqualTo(new io.binnacle.client.Status(Code.UNAVAILABLE, "etcdserver: no leader"));
         long written = history.put("k", ByteString.EMPTY);
         assertThat(patient.upTo(written)).containsExactly(written);
     }
@@ -210,7 +210,7 @@ class WatchSharingTest {
             assertThat(client.call.take()).isNull();
             assertThat(client.call.status())
                     .extracting(io.binnacle.client.Status::code)
-                    .isEqualTo(io.binnacle.client.Code.UNAVAILABLE);
+                    .isEqualTo(Code.UNAVAILABLE);
             await(() -> member.streams() == 0);
         }
     }

@@ -20,7 +20,7 @@ import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.client.Code;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;

@@ -8,7 +8,7 @@ import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.mvccpb.Event;
-import io.binnacle.client.Code;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;

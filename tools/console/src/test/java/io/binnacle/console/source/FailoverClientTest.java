@@ -2,7 +2,7 @@ package io.binnacle.console.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.client.Code;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;

@@ -9,7 +9,7 @@ import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.archive.format.Change;
 import io.binnacle.base.Bytes;
-import io.binnacle.client.Code;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;

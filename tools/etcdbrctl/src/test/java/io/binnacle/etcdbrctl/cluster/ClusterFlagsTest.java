@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.client.Code;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;

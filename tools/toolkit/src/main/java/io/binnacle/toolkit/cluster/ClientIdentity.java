@@ -1,9 +1,9 @@
 package io.binnacle.toolkit.cluster;
 
+import io.binnacle.base.Code;
 import io.binnacle.base.Release;
 import io.binnacle.base.TextFile;
 import io.binnacle.client.ChannelSettings;
-import io.binnacle.client.Code;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.RpcFailure;

@@ -2,8 +2,8 @@ package io.binnacle.member.serving.admission;
 
 import io.binnacle.backend.DefragmentJob;
 import io.binnacle.base.Check;
+import io.binnacle.base.Code;
 import io.binnacle.member.state.commands.Refusal;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.EnumMap;
 import java.util.Map;

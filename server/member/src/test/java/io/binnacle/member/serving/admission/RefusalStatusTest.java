@@ -2,9 +2,9 @@ package io.binnacle.member.serving.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Code;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.member.state.commands.Refusal;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.io.IOException;
 import java.util.ArrayList;

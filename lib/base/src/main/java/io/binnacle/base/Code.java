@@ -1,4 +1,4 @@
-package io.binnacle.rpc;
+package io.binnacle.base;
 
 /** The gRPC status codes; {@link #number()} is the value of {@code grpc-status}. */
 public enum Code {
@@ -45,7 +45,7 @@ public enum Code {
         return number;
     }
 
-    /** The name used in the metrics and logs of gRPC servers, such as {@code InvalidArgument}. */
+    /** The name that Go prints in errors, metrics and logs, such as {@code InvalidArgument}. */
     public String title() {
         return title;
     }
