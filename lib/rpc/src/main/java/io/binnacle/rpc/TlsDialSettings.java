@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param key PEM file with its private key; null for none
  * @param authorities the CAs trusted to sign server certificates; their owner reloads them
  * @param insecureSkipVerify whether to accept any certificate
- * @param serverName the name the server's certificate must be valid for; empty for the dialled host
  * @param allowedHostnames the server's certificate must also be valid for one of these names; empty to allow any
  * @param allowedCommonNames the server's certificate must have one of these common names; empty to allow any
  * @param suites cipher suite names for TLS 1.2; empty for the defaults
@@ -23,7 +22,6 @@ public record TlsDialSettings(
         @Nullable Path key,
         Authorities authorities,
         boolean insecureSkipVerify,
-        String serverName,
         List<String> allowedHostnames,
         List<String> allowedCommonNames,
         List<String> suites,

@@ -47,8 +47,7 @@ public final class TlsDialling {
 
     /** Creates a handler that verifies the identity of the target server. Throws as the constructor does. */
     SslHandler handler(ByteBufAllocator allocator, HttpTarget target) throws GeneralSecurityException, IOException {
-        String name = target.socketFile() ? "localhost" : target.host();
-        String host = settings.serverName().isEmpty() ? name : settings.serverName();
+        String host = target.socketFile() ? "localhost" : target.host();
         return libraries.observed(
                 target.toString(), context.now(library(target.toString())).newHandler(allocator, host, target.port()));
     }

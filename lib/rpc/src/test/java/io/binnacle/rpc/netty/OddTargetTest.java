@@ -57,7 +57,7 @@ class OddTargetTest {
     @Test
     void anyHostGetsItsEncryption() throws Exception {
         TlsDialling tls = new TlsDialling(new TlsDialSettings(
-                null, null, Authorities.system(), true, "", List.of(), List.of(), List.of(), List.of("TLSv1.3")));
+                null, null, Authorities.system(), true, List.of(), List.of(), List.of(), List.of("TLSv1.3")));
         for (String host : HOSTS) {
             SslHandler made = tls.handler(ByteBufAllocator.DEFAULT, new HttpTarget(true, host, 1));
             assertThat(made.engine().getUseClientMode()).isTrue();

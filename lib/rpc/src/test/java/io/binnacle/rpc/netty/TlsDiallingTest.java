@@ -96,7 +96,6 @@ class TlsDiallingTest {
                 name == null ? null : directory.resolve(name + ".key"),
                 trusted,
                 unchecked,
-                "",
                 List.of(),
                 names,
                 List.of(),

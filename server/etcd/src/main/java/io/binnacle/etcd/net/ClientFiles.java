@@ -58,7 +58,6 @@ public record ClientFiles(String certificate, String key, String authorities, bo
                 certificate.isEmpty() ? null : Path.of(key),
                 watch.authorities(authorities),
                 unchecked,
-                "",
                 List.of(),
                 List.of(),
                 List.of(),

@@ -231,7 +231,6 @@ public final class TlsSide {
                     path(own ? flags.clientKey() : flags.key()),
                     watch.authorities(flags.authorities()),
                     selfSigned,
-                    "",
                     hasCertificate() ? flags.clientHosts() : List.of(),
                     hasCertificate() ? flags.allowedNames() : List.of(),
                     flags.fullSuites(),
