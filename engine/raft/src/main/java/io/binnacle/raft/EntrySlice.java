@@ -2,6 +2,7 @@ package io.binnacle.raft;
 
 import java.util.AbstractList;
 import java.util.List;
+import java.util.Objects;
 import java.util.RandomAccess;
 
 /**
@@ -29,9 +30,7 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
 
     /** Takes ownership of the array's slots [from, to), which must not be modified afterwards. */
     public static EntrySlice of(Entry[] array, int from, int to) {
-        if (from < 0 || to < from || to > array.length) {
-            throw new IndexOutOfBoundsException(from + ".." + to + " of " + array.length);
-        }
+        Objects.checkFromToIndex(from, to, array.length);
         return from == to ? EMPTY : new EntrySlice(array, from, to - from);
     }
 
@@ -41,8 +40,7 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
 
     @Override
     public Entry get(int index) {
-        if (index < 0 || index >= size) throw new IndexOutOfBoundsException(index + " of " + size);
-        return array[from + index];
+        return array[from + Objects.checkIndex(index, size)];
     }
 
     @Override
@@ -57,9 +55,7 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
 
     /** The entries [low, high) by position. */
     public EntrySlice slice(int low, int high) {
-        if (low < 0 || high < low || high > size) {
-            throw new IndexOutOfBoundsException(low + ".." + high + " of " + size);
-        }
+        Objects.checkFromToIndex(low, high, size);
         if (low == 0 && high == size) return this;
         return of(array, from + low, from + high);
     }

@@ -67,7 +67,7 @@ public record Message(
         return new Message(type, to, from, term, 0, index, EntrySlice.EMPTY, 0, null, false, 0, null, 0, List.of());
     }
 
-    /** A rejected vote or pre-vote. It reports that the entry (logTerm, commit) is committed, unless both are 0. */
+    /** A rejected vote or a failed snapshot. The entry (logTerm, commit) is committed, unless both are 0. */
     public static Message refusal(MessageType type, long to, long from, long term, long logTerm, long commit) {
         return new Message(
                 type, to, from, term, logTerm, 0, EntrySlice.EMPTY, commit, null, true, 0, null, 0, List.of());

@@ -12,7 +12,6 @@ package io.binnacle.raft;
  *     leader. Since collisions are then harmless, members wait at most 1.5 election timeouts for a leader instead of
  *     two. A candidate's timeout begins once its own vote is durable. etcd's library does none of this
  * @param readOnly how read indexes are confirmed
- * @param disableProposalForwarding followers drop proposals
  * @param disableConfChangeValidation leaders accept every membership change into the log
  * @param stepDownOnRemoval a leader that applies its own removal or demotion becomes a follower
  */
@@ -22,7 +21,6 @@ public record RaftOptions(
         boolean preVote,
         boolean swiftElections,
         ReadOnlyOption readOnly,
-        boolean disableProposalForwarding,
         boolean disableConfChangeValidation,
         boolean stepDownOnRemoval) {
 
@@ -34,6 +32,6 @@ public record RaftOptions(
 
     /** etcd's settings, plus this project's asynchronous storage writes and faster elections. */
     public static RaftOptions production(boolean preVote) {
-        return new RaftOptions(true, true, preVote, true, ReadOnlyOption.SAFE, false, false, false);
+        return new RaftOptions(true, true, preVote, true, ReadOnlyOption.SAFE, false, false);
     }
 }

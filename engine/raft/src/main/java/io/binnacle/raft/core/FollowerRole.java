@@ -146,13 +146,6 @@ final class FollowerRole {
             }
             return StepResult.PROPOSAL_DROPPED;
         }
-        if (core.options.disableProposalForwarding()) {
-            if (core.logs(Level.INFO)) {
-                core.info(Core.hex(core.id) + " not forwarding to leader " + Core.hex(core.leader()) + " at term "
-                        + core.term() + "; dropping proposal");
-            }
-            return StepResult.PROPOSAL_DROPPED;
-        }
         core.outbox.send(Message.carrying(MessageType.PROP, core.leader(), senderOf(m), m.entries()));
         return StepResult.OK;
     }

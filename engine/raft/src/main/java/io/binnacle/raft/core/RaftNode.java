@@ -30,6 +30,7 @@ import io.binnacle.raft.tracker.Tracker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * One member of a Raft group, as a pure state machine. After any number of inputs, {@link #ready()} returns all the
@@ -96,12 +97,9 @@ public final class RaftNode {
     }
 
     private String describeStart() {
-        StringBuilder peers = new StringBuilder();
-        var voters = core.tracker.configuration().voters().all();
-        for (int at = 0; at < voters.size(); at++) {
-            if (at > 0) peers.append(',');
-            peers.append(NodeId.hex(voters.at(at)));
-        }
+        String peers = core.tracker.configuration().voters().all().toList().stream()
+                .map(NodeId::hex)
+                .collect(Collectors.joining(","));
         return "newRaft " + NodeId.hex(core.id) + " [peers: [" + peers + "], term: " + core.term() + ", commit: "
                 + core.log.committed() + ", applied: " + core.log.applied() + ", lastindex: " + core.log.lastIndex()
                 + ", lastterm: " + core.log.lastTerm() + "]";
@@ -212,21 +210,10 @@ public final class RaftNode {
 
     /** Reports the outcome of sending a snapshot to a member. */
     public void reportSnapshot(long member, boolean delivered) {
-        stepper.step(new Message(
-                MessageType.SNAP_STATUS,
-                NodeId.NONE,
-                member,
-                0,
-                0,
-                0,
-                EntrySlice.EMPTY,
-                0,
-                null,
-                !delivered,
-                0,
-                null,
-                0,
-                List.of()));
+        stepper.step(
+                delivered
+                        ? Message.bare(MessageType.SNAP_STATUS, NodeId.NONE, member, 0)
+                        : Message.refusal(MessageType.SNAP_STATUS, NodeId.NONE, member, 0, 0, 0));
     }
 
     /** Reports that entries the storage returned as pending have been loaded into memory. */

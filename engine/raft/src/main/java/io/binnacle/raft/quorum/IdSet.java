@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** An immutable set of member ids in ascending unsigned order. */
 public final class IdSet {
@@ -103,11 +104,6 @@ public final class IdSet {
     /** Formatted as in etcd's logs: {@code (1 2 3)}. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("(");
-        for (int place = 0; place < ids.length; place++) {
-            if (place > 0) text.append(' ');
-            text.append(Long.toUnsignedString(ids[place]));
-        }
-        return text.append(')').toString();
+        return Arrays.stream(ids).mapToObj(Long::toUnsignedString).collect(Collectors.joining(" ", "(", ")"));
     }
 }

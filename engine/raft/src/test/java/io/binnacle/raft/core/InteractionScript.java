@@ -108,7 +108,6 @@ final class InteractionScript {
                 step.flag("prevote"),
                 false,
                 lease ? ReadOnlyOption.LEASE_BASED : ReadOnlyOption.SAFE,
-                false,
                 step.flag("disable-conf-change-validation"),
                 step.flag("step-down-on-removal"));
         for (int made = 0; made < step.number(0); made++) {

@@ -16,8 +16,7 @@ final class SwiftElectionTest {
 
     @Test
     void theLongestLogWinsAlthoughItsFirstRequestWasIgnored() {
-        TestNet net =
-                new TestNet(3, new RaftOptions(false, true, true, true, ReadOnlyOption.SAFE, false, false, false));
+        TestNet net = new TestNet(3, new RaftOptions(false, true, true, true, ReadOnlyOption.SAFE, false, false));
         net.elect(1).isolate(3).propose(1, "reaches member 2 only");
         net.settle().isolate(1).elect(2);
         assertThat(net.node(2).role()).as("member 3 still trusts the leader").isEqualTo(Role.PRE_CANDIDATE);

@@ -28,7 +28,7 @@ final class TestNet {
     private long isolated;
 
     TestNet(int size, boolean checkQuorum, boolean preVote) {
-        this(size, new RaftOptions(false, checkQuorum, preVote, false, ReadOnlyOption.SAFE, false, false, false));
+        this(size, new RaftOptions(false, checkQuorum, preVote, false, ReadOnlyOption.SAFE, false, false));
     }
 
     TestNet(int size, RaftOptions options) {

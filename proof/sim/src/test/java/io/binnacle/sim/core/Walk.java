@@ -49,7 +49,6 @@ final class Walk {
                 random.nextBoolean(),
                 ReadOnlyOption.SAFE,
                 false,
-                false,
                 random.nextBoolean());
         Shape shape = new Shape(size - spares, spares, options, SMALL, 10, 2, ENTRIES_IN_MEMORY, random.nextInt(8));
         group = new Group(shape, random.nextLong());

@@ -46,7 +46,7 @@ class LatecomerTest {
                         10,
                         1,
                         RaftLimits.etcd(),
-                        new RaftOptions(false, false, false, false, ReadOnlyOption.SAFE, false, false, false)),
+                        new RaftOptions(false, false, false, false, ReadOnlyOption.SAFE, false, false)),
                 log,
                 new Random(1),
                 RaftLogger.SILENT);
