@@ -108,11 +108,13 @@ public final class SnapFiles {
 
     /** Names of all {@code .snap} files, newest term and index first. */
     public List<String> names() throws IOException {
-        List<String> names = new ArrayList<>();
-        for (String name : disk.list(directory)) {
-            if (name.endsWith(SUFFIX)) names.add(name);
-        }
-        return names.reversed();
+        return endingIn(SUFFIX).reversed();
+    }
+
+    private List<String> endingIn(String suffix) throws IOException {
+        return disk.list(directory).stream()
+                .filter(name -> name.endsWith(suffix))
+                .toList();
     }
 
     /**
@@ -122,10 +124,7 @@ public final class SnapFiles {
     public List<String> purge(int max, long appliedIndex) throws IOException {
         List<String> deleted = new ArrayList<>();
         for (String suffix : List.of(SUFFIX, DataLayout.RECEIVED_SUFFIX)) {
-            List<String> names = new ArrayList<>();
-            for (String name : disk.list(directory)) {
-                if (name.endsWith(suffix)) names.add(name);
-            }
+            List<String> names = endingIn(suffix);
             for (String name : names.subList(0, Math.max(0, names.size() - max))) {
                 boolean awaited = !suffix.equals(SUFFIX) && name.compareTo(databaseName(appliedIndex)) > 0;
                 if (!awaited && delete(name)) deleted.add(name);

@@ -419,10 +419,7 @@ public final class Wal implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try {
-            if (failed == null) {
-                write();
-                if (syncedOffset != writtenOffset) sync();
-            }
+            if (failed == null) persist();
         } finally {
             try {
                 pipeline.close();
