@@ -258,12 +258,6 @@ public final class BoltFile implements AutoCloseable {
         }
     }
 
-    /** Counts the pages and keys of a bucket in a snapshot, null if it is absent; visits every page. */
-    public @Nullable BucketStats stats(BoltSnapshot snapshot, Bytes bucket) {
-        BoltBucket found = snapshot.bucket(bucket);
-        return found == null ? null : BucketStats.of(found);
-    }
-
     /**
      * Truncates the part of the file that no meta page or pinned snapshot references. Call only between write
      * transactions.
@@ -330,7 +324,7 @@ public final class BoltFile implements AutoCloseable {
         }
     }
 
-    void ended(BoltWriter writer) {
+    void ended() {
         Check.that(writing.compareAndSet(true, false), "no write transaction");
     }
 
@@ -345,7 +339,7 @@ public final class BoltFile implements AutoCloseable {
         } catch (IOException | RuntimeException e) { // continuing after any partial commit could lose data
             throw fail(e);
         }
-        ended(writer);
+        ended();
     }
 
     /** Lists any inconsistencies among free, pending and reachable pages. For tests, between transactions. */

@@ -209,7 +209,7 @@ public final class BoltWriter {
         if (!open) return;
         open = false;
         undo();
-        file.ended(this);
+        file.ended();
     }
 
     // Methods for the classes that perform the commit.

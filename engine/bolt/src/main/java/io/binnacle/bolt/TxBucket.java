@@ -172,7 +172,7 @@ final class TxBucket {
         }
         while (start < last && pages.span(branch.child(start)) > 1) start++; // large values are left in place
         int end = start;
-        PageFill fill = new PageFill((int) (tx.pageSize() * fillPercent), SPLIT_KEYS_MIN);
+        PageFill fill = new PageFill((int) (tx.pageSize() * fillPercent));
         while (end < last && pages.span(branch.child(end)) == 1) fill.add(tx.load(branch.child(end++)));
         int leaves = end - start;
         int saved = leaves - fill.pages();
@@ -194,20 +194,18 @@ final class TxBucket {
     /** Counts the pages that a sequence of elements would fill when split on spill. */
     private static final class PageFill {
         private final int threshold;
-        private final int keysMin;
         private long size = Page.HEADER_BYTES;
         private int keys;
         private int pages = 1;
 
-        PageFill(int threshold, int keysMin) {
+        PageFill(int threshold) {
             this.threshold = threshold;
-            this.keysMin = keysMin;
         }
 
         void add(Page leaf) {
             for (int index = 0; index < leaf.count; index++) {
                 long element = Page.ELEMENT_BYTES + (long) leaf.keyLength(index) + leaf.valueLength(index);
-                if (keys >= keysMin && size + element > threshold) {
+                if (keys >= SPLIT_KEYS_MIN && size + element > threshold) {
                     pages++;
                     size = Page.HEADER_BYTES;
                     keys = 0;

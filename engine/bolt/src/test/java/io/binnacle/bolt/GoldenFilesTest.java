@@ -101,7 +101,7 @@ final class GoldenFilesTest {
                         .as(where)
                         .hasSize(expected.get("buckets").size());
                 for (JsonNode bucket : expected.get("buckets")) {
-                    compare(where, file, snapshot, bucket);
+                    compare(where, snapshot, bucket);
                     buckets++;
                 }
             }
@@ -109,8 +109,7 @@ final class GoldenFilesTest {
         return buckets / 2;
     }
 
-    private static void compare(String where, BoltFile file, BoltSnapshot snapshot, JsonNode expected)
-            throws Exception {
+    private static void compare(String where, BoltSnapshot snapshot, JsonNode expected) throws Exception {
         Bytes name = Bytes.utf8(expected.get("name").asText());
         BoltBucket bucket = Objects.requireNonNull(snapshot.bucket(name));
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -131,7 +130,7 @@ final class GoldenFilesTest {
         assertThat(HexFormat.of().formatHex(digest.digest()))
                 .as(as)
                 .isEqualTo(expected.get("sha256OfPairs").asText());
-        BucketStats stats = Objects.requireNonNull(file.stats(snapshot, name));
+        BucketStats stats = BucketStats.of(bucket);
         assertThat(stats.keys())
                 .as(as)
                 .isEqualTo(expected.get("keys").asLong())

@@ -8,7 +8,7 @@ package io.binnacle.bolt;
  * @param branchPages branch pages, excluding overflow
  * @param leafPages leaf pages, excluding overflow
  */
-public record BucketStats(
+record BucketStats(
         boolean inline,
         int depth,
         long keys,
