@@ -13,7 +13,6 @@ import java.util.function.Consumer;
  * @param sealNanos the maximum time from a buffer's first write until it is handed over, between entries
  * @param commitBytesMax the size up to which buffers are merged into one transaction, to keep commits short
  * @param initialMapBytes the initial mapping size etcd would use, which determines how the file grows
- * @param freelistSync whether commits persist the freelist; by default etcd does not
  * @param defragmentPages the maximum number of pages moved per defragmentation step
  * @param committerWaker wakes the thread of {@link Backend#committer()}
  * @param committed called on the committer's thread after each commit makes new file pages available to readers. The
@@ -27,7 +26,6 @@ public record BackendConfig(
         long sealNanos,
         long commitBytesMax,
         long initialMapBytes,
-        boolean freelistSync,
         int defragmentPages,
         Waker committerWaker,
         Waker committed,
@@ -58,7 +56,6 @@ public record BackendConfig(
                 100_000_000L,
                 8L << 20,
                 10L << 30,
-                false,
                 256,
                 committerWaker,
                 committed,
@@ -73,7 +70,6 @@ public record BackendConfig(
                 sealNanos,
                 commitMax,
                 initialMapBytes,
-                freelistSync,
                 defragmentPages,
                 committerWaker,
                 committed,
@@ -89,15 +85,14 @@ public record BackendConfig(
                 nanos,
                 commitBytesMax,
                 initialMapBytes,
-                freelistSync,
                 defragmentPages,
                 committerWaker,
                 committed,
                 fatal);
     }
 
-    /** Returns a copy with this initial mapping size and freelist persistence setting. */
-    public BackendConfig withFile(long initialMap, boolean syncFreelist) {
+    /** Returns a copy with this initial mapping size. */
+    public BackendConfig withInitialMapBytes(long initialMap) {
         return new BackendConfig(
                 uncommittedBytesMax,
                 sealBytes,
@@ -105,7 +100,6 @@ public record BackendConfig(
                 sealNanos,
                 commitBytesMax,
                 initialMap,
-                syncFreelist,
                 defragmentPages,
                 committerWaker,
                 committed,
@@ -121,7 +115,6 @@ public record BackendConfig(
                 sealNanos,
                 commitBytesMax,
                 initialMapBytes,
-                freelistSync,
                 pages,
                 committerWaker,
                 committed,

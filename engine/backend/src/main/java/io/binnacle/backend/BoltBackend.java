@@ -131,9 +131,7 @@ public final class BoltBackend implements Backend {
     }
 
     private static BoltFile openWithBuckets(Disk disk, Path path, BackendConfig config) {
-        BoltOptions options = BoltOptions.defaults()
-                .withInitialMapBytes(config.initialMapBytes())
-                .withFreelistSync(config.freelistSync());
+        BoltOptions options = BoltOptions.defaults().withInitialMapBytes(config.initialMapBytes());
         BoltFile file = BoltFile.openToLoad(disk, path, options);
         boolean ready = false;
         try {

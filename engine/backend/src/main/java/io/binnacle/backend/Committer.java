@@ -120,7 +120,6 @@ final class Committer implements Agent {
     private void write(List<WriteBuffer> batch) {
         long began = clock.nanoTime();
         BoltWriter writer = generation.file().beginBesideReaders();
-        boolean written = false;
         try {
             writer.fillPercent(Bucket.KEY.bucketName(), KEY_FILL_PERCENT);
             writer.shortenLastLeaf(Bucket.KEY.bucketName());
@@ -130,14 +129,13 @@ final class Committer implements Agent {
             if (last.lastIndex() != 0) saveCounter(writer, MetaKeys.TERM, last.lastTerm());
             long filled = clock.nanoTime();
             writer.commit();
-            written = true;
             long done = clock.nanoTime();
             busyUntilNanos = done + BUSY_NANOS;
             counts.fills().observeNanos(filled - began);
             counts.writes().observeNanos(done - filled);
             counts.commits().observeNanos(done - began);
         } finally {
-            if (!written) writer.rollback();
+            writer.rollback();
         }
     }
 

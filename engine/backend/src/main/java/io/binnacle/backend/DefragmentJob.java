@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.bolt.PackResult;
-import io.binnacle.bolt.RelocateResult;
 import io.binnacle.io.Clock;
 import io.binnacle.io.GradualShrink;
 
@@ -173,7 +172,7 @@ public final class DefragmentJob {
                 }
             }
         } finally {
-            if (!committed) writer.rollback();
+            writer.rollback();
         }
         return committed;
     }
@@ -203,17 +202,15 @@ public final class DefragmentJob {
         heldBack |= file.readerLag() > HARMLESS_LAG;
         nextStepNanos = Long.MIN_VALUE;
         BoltWriter writer = file.begin();
-        boolean committed = false;
         try {
-            RelocateResult result = writer.relocate(config.defragmentPages());
-            if (!result.finished()) {
+            if (!writer.relocate(config.defragmentPages()).finished()) {
                 writer.commit();
-                committed = true;
+                return true;
             }
         } finally {
-            if (!committed) writer.rollback();
+            writer.rollback();
         }
-        return committed || touch(file);
+        return touch(file);
     }
 
     /** Commits once more so that both meta pages record the new end of the file. */
@@ -229,18 +226,15 @@ public final class DefragmentJob {
     private static boolean touch(BoltFile file) {
         Bytes meta = Bucket.META.bucketName();
         BoltWriter writer = file.begin();
-        boolean committed = false;
         try {
             Bytes index = writer.get(meta, MetaKeys.CONSISTENT_INDEX);
-            if (index != null) {
-                writer.put(meta, MetaKeys.CONSISTENT_INDEX, index);
-                writer.commit();
-                committed = true;
-            }
+            if (index == null) return false;
+            writer.put(meta, MetaKeys.CONSISTENT_INDEX, index);
+            writer.commit();
+            return true;
         } finally {
-            if (!committed) writer.rollback();
+            writer.rollback();
         }
-        return committed;
     }
 
     /** Returns the space past the logical end to the file system, except for any that an older view still uses. */

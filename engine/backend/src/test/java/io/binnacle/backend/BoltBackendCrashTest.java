@@ -100,7 +100,7 @@ class BoltBackendCrashTest {
     private BackendConfig config() {
         return BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
                 .withBytes(1 << 20, 2 << 10, 4 << 10)
-                .withFile(0, false)
+                .withInitialMapBytes(0)
                 .withDefragmentPages(4);
     }
 

@@ -45,7 +45,7 @@ class BoltBackendModelTest {
         History history = new History(seed);
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, cause -> {})
                 .withBytes(1 << 20, 4 << 10, 16 << 10)
-                .withFile(0, random.nextBoolean())
+                .withInitialMapBytes(0)
                 .withDefragmentPages(1 + random.nextInt(20));
         ModelBackend model = new ModelBackend();
         BoltBackend real = BoltBackend.open(disk, database, config, clock, () -> {});

@@ -31,7 +31,7 @@ class BoltBackendTest {
     private final List<Throwable> fatal = new ArrayList<>();
     private int wakes;
     private final BackendConfig config =
-            BackendConfig.defaults(() -> wakes++, () -> {}, fatal::add).withFile(0, false);
+            BackendConfig.defaults(() -> wakes++, () -> {}, fatal::add).withInitialMapBytes(0);
 
     private final Path directory;
     private BoltBackend backend;

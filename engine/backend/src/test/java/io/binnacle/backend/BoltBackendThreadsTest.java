@@ -39,7 +39,7 @@ class BoltBackendThreadsTest {
     private BoltBackend open(long uncommittedMax) throws IOException, InterruptedException {
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, cause -> {})
                 .withBytes(uncommittedMax, 16 << 10, 64 << 10)
-                .withFile(0, false);
+                .withInitialMapBytes(0);
         return BoltBackend.open(disk, directory.resolve("db"), config, new SystemClock(), () -> {});
     }
 

@@ -38,7 +38,7 @@ class BufferQueueRaceTest {
 
         Store() throws IOException, InterruptedException {
             BackendConfig config = BackendConfig.defaults(() -> woken.set(true), () -> {}, cause -> {})
-                    .withFile(0, false);
+                    .withInitialMapBytes(0);
             backend = BoltBackend.open(new SimDisk(new Random(1)), Path.of("/db"), config, clock, () -> {});
             apply(1);
         }

@@ -164,7 +164,7 @@ final class DefragmentationTest {
 
     private BoltBackend open(String name) throws IOException, InterruptedException {
         BackendConfig config =
-                BackendConfig.defaults(() -> {}, () -> {}, fatal::add).withFile(0, false);
+                BackendConfig.defaults(() -> {}, () -> {}, fatal::add).withInitialMapBytes(0);
         return BoltBackend.open(new SystemDisk(), directory.resolve(name), config, clock, () -> {});
     }
 

@@ -31,7 +31,7 @@ class ReceivedDatabaseTest {
     private final SimClock clock = new SimClock(time, 0);
     private final List<Throwable> fatal = new ArrayList<>();
     private final BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
-            .withFile(0, false)
+            .withInitialMapBytes(0)
             .withDefragmentPages(4);
 
     ReceivedDatabaseTest() throws IOException {

@@ -52,7 +52,7 @@ class GoldenDirectoriesTest {
         SharedFolder.restore(directory, "member/snap/db", folder);
         Path database = folder.resolve("member/snap/db");
         BackendConfig config =
-                BackendConfig.defaults(() -> {}, () -> {}, Assertions::fail).withFile(1 << 24, false);
+                BackendConfig.defaults(() -> {}, () -> {}, Assertions::fail).withInitialMapBytes(1 << 24);
         try (Backend backend = BoltBackend.open(new SystemDisk(), database, config, CLOCK, () -> {})) {
             check(backend, manifest, directory.getFileName().toString());
         }

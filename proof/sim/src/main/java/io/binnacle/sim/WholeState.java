@@ -167,7 +167,7 @@ final class WholeState {
     /** Opens a member on a copy of a host's disk, as a program without peers or an autopilot would. */
     static LocalMember open(Host host, SimDisk disk, MemberSetup setup) throws StartError, IOException {
         BackendConfig database =
-                BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
+                BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withInitialMapBytes(0);
         MemberWorld alone = new MemberWorld(
                 disk,
                 host.clock(),

@@ -136,7 +136,7 @@ public record Backup(Bytes database, HashKVResponse hash) {
     public static HashKVResponse hash(SimDisk disk) {
         // nothing is written
         BackendConfig config =
-                BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
+                BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withInitialMapBytes(0);
         try (BoltBackend backend =
                 BoltBackend.open(disk, Host.DATABASE, config, new SimClock(new SimTime(), 0), () -> {})) {
             MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});

@@ -112,7 +112,7 @@ public final class Life implements PeerPort {
         BackendConfig backend = BackendConfig.defaults(
                         waker(MemberThread.COMMITTER), waker(MemberThread.CORE), this::failed)
                 .withBytes(bounds.uncommittedBytes(), 64 << 10, 128 << 10)
-                .withFile(0, false);
+                .withInitialMapBytes(0);
         MemberWorld around = new MemberWorld(
                 host.disk(),
                 host.clock(),

@@ -161,7 +161,7 @@ class RecordedGroupTest {
                 new MemberSetup.Storage(data, -1, 1000, 0));
         Waker none = () -> {};
         BackendConfig backend = BackendConfig.defaults(none, none, why -> failures.add(new IllegalStateException(why)))
-                .withFile(0, false);
+                .withInitialMapBytes(0);
         MemberWorld world = SimMember.alone(
                 new SystemDisk(),
                 clock,
