@@ -152,8 +152,7 @@ class WatchSharingTest {
 
         assertThat(strict.call.take()).isNull();
         io.binnacle.client.Status end = strict.call.status();
-        assertThat(end)
-                .isEqualTo(new io.binnacle.client.Status(Code.UNAVAILABLE, "etcdserver: no leader"));
+        assertThat(end).isEqualTo(new io.binnacle.client.Status(Code.UNAVAILABLE, "etcdserver: no leader"));
         long written = history.put("k", ByteString.EMPTY);
         assertThat(patient.upTo(written)).containsExactly(written);
     }
