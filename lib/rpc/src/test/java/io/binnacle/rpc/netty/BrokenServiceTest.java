@@ -8,13 +8,10 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.MessageBody;
-import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RequestFailure;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -117,8 +114,7 @@ class BrokenServiceTest {
         assertThat(broken.trailers().isEmpty() ? broken.headers() : broken.trailers())
                 .containsEntry("grpc-status", "13");
 
-        client.call(3, "/test.Test/Echo", 3);
-        assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+        client.expectEcho(3, 3);
         assertThat(reported())
                 .isNotEmpty()
                 .allSatisfy(failure -> assertThat(failure.path()).isEqualTo("/test.Test/Broken"));
@@ -140,8 +136,7 @@ class BrokenServiceTest {
         RawClient client = server.serve(ECHO, waits).client();
         client.call(1, "/test.Test/Waits", 3);
         client.cancel(1);
-        client.call(3, "/test.Test/Echo", 3);
-        assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+        client.expectEcho(3, 3);
         assertThat(heard.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
         assertThat(reported())
                 .isNotEmpty()
@@ -170,40 +165,10 @@ class BrokenServiceTest {
         client.widen(1, 4 << 20);
         assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "13");
 
-        client.call(3, "/test.Test/Echo", 3);
-        assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+        client.expectEcho(3, 3);
         assertThat(reported())
                 .isNotEmpty()
                 .allSatisfy(failure -> assertThat(failure).hasRootCauseMessage("broken"));
-    }
-
-    @Test
-    void anHttpRequestWhoseHandlerThrowsIsAnsweredWith500AndOthersAsEver() throws IOException {
-        HttpRoutes routes = HttpRoutes.builder(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY))
-                .exact("/handler", unused -> broken())
-                .exact("/body", exchange -> exchange.readAll(10, unused -> broken(), () -> {}))
-                .exact("/task", exchange -> exchange.loop().execute(BrokenServiceTest::broken))
-                .exact("/started", exchange -> {
-                    exchange.start(200, Metadata.EMPTY);
-                    throw new IllegalStateException("broken");
-                })
-                .build();
-        server.serve(routes);
-
-        for (String path : new String[] {"/handler", "/body", "/task"}) {
-            assertThat(get(path)).as(path).startsWith("HTTP/1.1 500 Internal Server Error\r\n");
-        }
-        assertThat(get("/started")).doesNotContain("\r\n0\r\n\r\n"); // truncated response
-        assertThat(get("/other")).startsWith("HTTP/1.1 200 OK\r\n");
-        assertThat(reported())
-                .extracting(RequestFailure::path)
-                .containsExactly("/handler", "/body", "/task", "/started");
-    }
-
-    private String get(String path) throws IOException {
-        return server.talk()
-                .send("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
-                .rest();
     }
 
     @Test

@@ -26,7 +26,7 @@ class CallLimiterTest {
     @AutoClose
     private final TestServer server = new TestServer();
 
-    private HttpClientCall open(NettyHttpClient client, TestServer server, int port, String path) {
+    private HttpClientCall open(NettyHttpClient client, int port, String path) {
         Collected answer = new Collected();
         var unused = answer.done.thenRun(() -> outcomes.add(answer.failure.isEmpty() ? path : path + " failed"));
         HttpTarget target = new HttpTarget(false, "127.0.0.1", port);
@@ -40,9 +40,9 @@ class CallLimiterTest {
         NettyLoop loop = server.loops.at(0);
         NettyHttpClient client = new NettyHttpClient(server.loops, null, null, 1);
         List<HttpClientCall> calls = new ArrayList<>();
-        for (int at = 0; at < 5; at++) calls.add(open(client, server, server.port(), "/" + at));
+        for (int at = 0; at < 5; at++) calls.add(open(client, server.port(), "/" + at));
         loop.execute(calls.get(2)::abort);
-        open(client, server, 66_000, "/other");
+        open(client, 66_000, "/other");
         assertThat(outcomes.take()).as("another server has its own turns").isEqualTo("/other failed");
 
         HttpExchange first = arrived.take();

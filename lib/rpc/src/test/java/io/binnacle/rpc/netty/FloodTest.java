@@ -37,8 +37,7 @@ class FloodTest {
         }
         assertSentAway(client);
 
-        client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
-        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
+        client.complete(1, 3);
         assertThat(client.next()).isNull();
     }
 
@@ -92,8 +91,7 @@ class FloodTest {
             client.headers(client.next(RawClient.HEADERS));
             client.cancel(1 + 2 * at);
         }
-        client.call(1001, "/test.Test/Echo", 3);
-        assertThat(client.answer(1001).trailers()).containsEntry("grpc-status", "0");
+        client.expectEcho(1001, 3);
     }
 
     @Test
@@ -190,9 +188,9 @@ class FloodTest {
             return NEVER.handler().start(call);
         });
         RawClient client = server.serve(counted).client();
-        byte[] head = RawClient.grpcHeaders("/test.Test/Counted");
+
         for (int stream = 1; stream < 4000; stream += 2) { // fits in a single read
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
+            client.begin(stream, "/test.Test/Counted");
             client.cancel(stream);
         }
         client.next(RawClient.GOAWAY);

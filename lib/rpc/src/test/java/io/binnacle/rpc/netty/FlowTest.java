@@ -91,8 +91,7 @@ class FlowTest {
         };
         RpcMethod big = TestServer.unary("Big", (call, unused) -> call.send(1 << 29, endless));
         RawClient client = server.serve(big).client();
-        byte[] headers = RawClient.grpcHeaders("/test.Test/Big", "grpc-timeout", "1S");
-        client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, headers);
+        client.begin(1, "/test.Test/Big", "grpc-timeout", "1S");
         client.widen(0, 1 << 29);
         client.widen(1, 1 << 29);
         client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));

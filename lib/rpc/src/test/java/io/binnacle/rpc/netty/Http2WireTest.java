@@ -95,8 +95,7 @@ class Http2WireTest {
         RawClient.Frame second = client.next(RawClient.GOAWAY);
         assertThat(HexFormat.of().formatHex(second.payload())).isEqualTo("0000000300000000");
 
-        client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
-        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
+        client.complete(1, 3);
         assertThat(client.answer(3).headers()).containsEntry("grpc-status", "14");
         gone.join();
     }
@@ -176,27 +175,25 @@ class Http2WireTest {
         assertThat(cancelled.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
     }
 
+    private static void sendWithTrailers(RawClient client, int stream, String path, String... more) throws IOException {
+        client.begin(stream, path, more);
+        client.send(RawClient.DATA, 0, stream, RawClient.message(new byte[3]));
+        client.ask(stream, RawClient.block("x", "y"));
+    }
+
     /** The client sends everything at once, before it can learn that the request was rejected. */
     @Test
     void trailersOfARefusedRequestHarmNobody() throws IOException {
         RawClient client = server.serve(ECHO).client();
-        int[] streams = {1, 3, 5};
-        String[][] heads = {
-            {"/test.Test/Nope"}, {"/test.Test/Echo", "grpc-encoding", "x"}, {"/test.Test/Echo", "grpc-timeout", "0m"}
-        };
-        for (int at = 0; at < streams.length; at++) {
-            String[] more = java.util.Arrays.copyOfRange(heads[at], 1, heads[at].length);
-            client.begin(streams[at], heads[at][0], more);
-            client.send(RawClient.DATA, 0, streams[at], RawClient.message(new byte[3]));
-            client.ask(streams[at], RawClient.block("x", "y"));
-        }
+        sendWithTrailers(client, 1, "/test.Test/Nope");
+        sendWithTrailers(client, 3, "/test.Test/Echo", "grpc-encoding", "x");
+        sendWithTrailers(client, 5, "/test.Test/Echo", "grpc-timeout", "0m");
 
         assertThat(client.answer(1).headers()).containsEntry("grpc-status", "12");
         assertThat(client.answer(3).headers()).containsEntry("grpc-status", "12");
         assertThat(client.answer(5).headers()).containsEntry("grpc-status", "4");
 
-        client.call(7, "/test.Test/Echo", 10);
-        assertThat(client.answer(7).trailers()).containsEntry("grpc-status", "0");
+        client.expectEcho(7, 10);
         assertThat(server.failures).isEmpty();
     }
 
@@ -204,8 +201,7 @@ class Http2WireTest {
     void blanksAroundAValueAreTaken() throws IOException {
         RawClient client = server.serve(ECHO).client();
         client.begin(1, "/test.Test/Echo", "token", " a\t", "hasleader", " ");
-        client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[10]));
-        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
+        client.complete(1, 10);
     }
 
     @Test

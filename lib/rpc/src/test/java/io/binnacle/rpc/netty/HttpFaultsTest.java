@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failure in one HTTP/1 request affects only that request; the server keeps serving all others. */
 class HttpFaultsTest {
@@ -40,6 +42,10 @@ class HttpFaultsTest {
                     }))
             .exact("/held", exchange -> {
                 exchange.onClosed(() -> told.complete(exchange.ended()));
+                broken();
+            })
+            .exact("/started", exchange -> {
+                exchange.start(200, Metadata.EMPTY);
                 broken();
             })
             .exact("/begun", exchange -> {
@@ -71,41 +77,45 @@ class HttpFaultsTest {
                 + (method.equals("POST") ? "Content-Length: 3\r\n\r\nabc" : "\r\n");
     }
 
-    private void answers(String path) throws IOException {
+    private void assertReported(String path) {
+        assertThat(server.failures)
+                .map(failure -> ((RequestFailure) failure).path())
+                .containsExactly(path);
+        server.failures.clear();
+    }
+
+    private void answers(String method, String path) throws IOException {
         HttpConversation talk = server.talk();
-        assertThat(talk.send(request(path.equals("/body") || path.equals("/chunk") ? "POST" : "GET", path))
-                        .rest())
+        assertThat(talk.send(request(method, path)).rest())
                 .as(path)
                 .startsWith("HTTP/1.1 500 Internal Server Error\r\n")
                 .contains("connection: close")
                 .endsWith("\r\n\r\nInternal Server Error\n");
-        assertThat(server.failures.poll())
-                .as(path)
-                .isInstanceOfSatisfying(
-                        RequestFailure.class,
-                        failure -> assertThat(failure.path()).isEqualTo(path));
-        assertThat(server.failures).isEmpty();
+        assertReported(path);
     }
 
     @Test
     void whatIsThrownForARequestIsAnsweredAndHarmsNoOther() throws Exception {
         HttpConversation other = server.serve(routes).talk();
         assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
-        for (String path : new String[] {"/throws", "/overflows", "/later", "/timer", "/body", "/chunk", "/held"}) {
-            answers(path);
+        for (String path : new String[] {"/throws", "/overflows", "/later", "/timer", "/body", "/held"}) {
+            answers("GET", path);
         }
+        for (String path : new String[] {"/body", "/chunk"}) answers("POST", path);
         assertThat(told.get(5, TimeUnit.SECONDS))
                 .as("whoever holds something for the request hears of its end")
                 .isTrue();
         assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
+        assertThat(server.talk().send(request("GET", "/fine")).answer()).startsWith("HTTP/1.1 200 OK\r\n");
     }
 
-    @Test
-    void anAnswerThatHasBegunIsBrokenOff() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"/started", "/begun"})
+    void anAnswerThatHasBegunIsBrokenOff(String path) throws IOException {
         HttpConversation talk = server.serve(routes).talk();
-        assertThat(talk.send(request("GET", "/begun") + request("GET", "/fine")).rest())
+        assertThat(talk.send(request("GET", path) + request("GET", "/fine")).rest())
                 .doesNotContain("0\r\n\r\n", "fine");
-        assertThat(server.failures.poll()).isInstanceOf(RequestFailure.class);
+        assertReported(path);
     }
 
     @Test

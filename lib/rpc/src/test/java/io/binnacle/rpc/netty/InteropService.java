@@ -60,7 +60,11 @@ final class InteropService {
         return Bytes.of(message.toByteArray());
     }
 
-    private static Payload payload(int size) {
+    static SimpleRequest request(int bytes) {
+        return SimpleRequest.newBuilder().setPayload(payload(bytes)).build();
+    }
+
+    static Payload payload(int size) {
         return Payload.newBuilder().setBody(ByteString.copyFrom(new byte[size])).build();
     }
 

@@ -3,7 +3,6 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.google.protobuf.ByteString;
 import io.binnacle.rpc.RpcMethod;
 import io.grpc.CallOptions;
 import io.grpc.ClientInterceptor;
@@ -16,7 +15,6 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.grpc.testing.integration.EmptyProtos.Empty;
 import io.grpc.testing.integration.Messages.EchoStatus;
-import io.grpc.testing.integration.Messages.Payload;
 import io.grpc.testing.integration.Messages.ResponseParameters;
 import io.grpc.testing.integration.Messages.SimpleRequest;
 import io.grpc.testing.integration.Messages.SimpleResponse;
@@ -79,9 +77,8 @@ class InteropTest {
     }
 
     private static SimpleRequest large() {
-        return SimpleRequest.newBuilder()
+        return InteropService.request(271828).toBuilder()
                 .setResponseSize(314159)
-                .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[271828])))
                 .build();
     }
 
@@ -114,7 +111,7 @@ class InteropTest {
         StreamObserver<StreamingInputCallRequest> requests = async.streamingInputCall(events);
         for (int size : new int[] {27182, 8, 1828, 45904}) {
             requests.onNext(StreamingInputCallRequest.newBuilder()
-                    .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[size])))
+                    .setPayload(InteropService.payload(size))
                     .build());
         }
         requests.onCompleted();

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
-import com.google.protobuf.ByteString;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.RpcMethod;
-import io.grpc.testing.integration.Messages.Payload;
 import io.grpc.testing.integration.Messages.SimpleRequest;
 import io.grpc.testing.integration.Messages.SimpleResponse;
 import io.grpc.testing.integration.TestServiceGrpc;
@@ -195,9 +193,7 @@ class PacedRequestsTest {
     @ValueSource(ints = {30_000, 100_000, 1_000_000})
     void aBurstOfAHundredMegabytesIsAnsweredAndMostlyStaysInTheClient(int bytes) throws Exception {
 
-        SimpleRequest request = SimpleRequest.newBuilder()
-                .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[bytes])))
-                .build();
+        SimpleRequest request = InteropService.request(bytes);
         var stub = TestServiceGrpc.newFutureStub(server.channel(server.port()));
         List<ListenableFuture<SimpleResponse>> calls = new ArrayList<>();
         while (calls.size() < 100_000_000 / bytes) calls.add(stub.unaryCall(request));

@@ -1,5 +1,7 @@
 package io.binnacle.rpc.netty;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
@@ -109,6 +111,18 @@ final class RawClient implements AutoCloseable {
     void call(int stream, String path, int messageBytes) throws IOException {
         begin(stream, path);
         send(DATA, END_STREAM, stream, message(new byte[messageBytes]));
+    }
+
+    /** Ends an open call with one message of zeros, and asserts that it succeeds. */
+    void complete(int stream, int messageBytes) throws IOException {
+        send(DATA, END_STREAM, stream, message(new byte[messageBytes]));
+        assertThat(answer(stream).trailers()).containsEntry("grpc-status", "0");
+    }
+
+    /** Asserts that a new call of {@link TestServer#ECHO} succeeds. */
+    void expectEcho(int stream, int messageBytes) throws IOException {
+        begin(stream, "/test.Test/Echo");
+        complete(stream, messageBytes);
     }
 
     /** Sends a request that has no body. */

@@ -36,7 +36,6 @@ class ServerLimitsTest {
     @AutoClose
     private final TestServer server = new TestServer();
 
-    private final RpcLoops loops = server.loops;
     private final Allowance connections = new Allowance(4);
     private final Allowance callBytes = new Allowance(200_000);
 
@@ -75,11 +74,6 @@ class ServerLimitsTest {
 
     private static void await(BooleanSupplier condition) {
         while (!condition.getAsBoolean() && !Thread.currentThread().isInterrupted()) LockSupport.parkNanos(1_000_000);
-    }
-
-    private long heldBytes() {
-        return CompletableFuture.supplyAsync(loops.buffers().heap()::used, loops.at(0)::execute)
-                .join();
     }
 
     @Test
@@ -142,8 +136,7 @@ class ServerLimitsTest {
         expectAnswer(probe);
         assertThat(client.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 503");
         try (RawClient caller = RawClient.open(port)) {
-            caller.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Echo"));
-            caller.flush();
+            caller.begin(1, "/test.Test/Echo");
             assertThat(caller.next(RawClient.RST_STREAM).payload()[3]).isEqualTo((byte) REFUSED_STREAM);
         }
         for (Socket each : established) {
@@ -183,12 +176,9 @@ class ServerLimitsTest {
     @Test
     void streamsBeyondTheirMemoryAreRefusedWhileOtherClientsAndOpenCallsGoOn() throws IOException {
         int port = serve(false);
-        byte[] head = RawClient.grpcHeaders("/test.Test/Echo");
         try (RawClient greedy = RawClient.open(port);
                 RawClient other = RawClient.open(port)) {
-            for (int stream = 1; stream < 400; stream += 2) {
-                greedy.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
-            }
+            for (int stream = 1; stream < 400; stream += 2) greedy.begin(stream, "/test.Test/Echo");
             RawClient.Frame refusal = greedy.next(RawClient.RST_STREAM);
             assertThat(refusal.payload()[3]).isEqualTo((byte) REFUSED_STREAM);
             assertThat(refusal.stream() / 2).isBetween(20, (int) callBytes.max() / CallMemory.STREAM_BYTES);
@@ -196,11 +186,8 @@ class ServerLimitsTest {
             long rest = callBytes.max() - callBytes.used();
             assertThat(rest).as("left for others").isGreaterThan(callBytes.max() / 4);
             callBytes.take(rest);
-            other.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, head);
-            for (RawClient client : List.of(other, greedy)) {
-                client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
-                assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
-            }
+            other.begin(1, "/test.Test/Echo");
+            for (RawClient client : List.of(other, greedy)) client.complete(1, 3);
             callBytes.give(rest);
         }
         await(() -> callBytes.used() == 0);
@@ -209,9 +196,8 @@ class ServerLimitsTest {
     @Test
     void longHeadersCountTowardsTheMemoryOfAStream() throws IOException {
         try (RawClient client = RawClient.open(serve(false))) {
-            byte[] head = RawClient.grpcHeaders("/test.Test/Echo", "token", "t".repeat(16_000));
             for (int stream = 1; stream < 20; stream += 2) {
-                client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
+                client.begin(stream, "/test.Test/Echo", "token", "t".repeat(16_000));
             }
             assertThat(client.next(RawClient.RST_STREAM).payload()[3]).isEqualTo((byte) REFUSED_STREAM);
         }
@@ -245,13 +231,13 @@ class ServerLimitsTest {
     void unfinishedInputCountsAgainstItsConnectionUntilThatCloses(String sent, int bytesMin, String rest)
             throws IOException {
         Socket socket = connect(serve(false), sent);
-        await(() -> heldBytes() >= bytesMin);
+        await(() -> server.heldBytes() >= bytesMin);
         if (!rest.isEmpty()) {
             send(socket, rest);
             expectAnswer(socket);
         }
         socket.setSoLinger(true, 0);
         socket.close();
-        await(() -> heldBytes() == 0);
+        await(() -> server.heldBytes() == 0);
     }
 }

@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -89,6 +90,12 @@ public final class TestServer implements AutoCloseable {
 
     HttpConversation talk() throws IOException {
         return own(new HttpConversation(this));
+    }
+
+    /** The heap that the connections hold, as their loop sees it. */
+    long heldBytes() {
+        return CompletableFuture.supplyAsync(loops.buffers().heap()::used, loops.at(0)::execute)
+                .join();
     }
 
     /** A channel of grpc-java to this port, which may be that of a relay. */

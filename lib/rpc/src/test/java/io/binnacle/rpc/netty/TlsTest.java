@@ -36,6 +36,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -76,8 +77,7 @@ class TlsTest {
 
     private void certify(String host) throws Exception {
         Made own = make(new Subject("", "server", List.of(host), false, List.of(Subject.SERVER)), authority);
-        file("server.crt", own.certificatePem());
-        file("server.key", own.keyPem());
+        TlsFixtures.write(own, directory, "server");
     }
 
     private TlsSettings settings(boolean requireClientCertificate, @Nullable Path revocations, List<String> hosts)
@@ -166,6 +166,12 @@ class TlsTest {
                 context(client).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.port());
     }
 
+    private Socket plainSocket() throws IOException {
+        Socket socket = server.own(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+        socket.setSoTimeout(10_000);
+        return socket;
+    }
+
     private SSLContext context(@Nullable Made client) throws Exception {
         return TlsFixtures.client(client, Trust.only(List.of(authority.certificate())));
     }
@@ -180,10 +186,7 @@ class TlsTest {
 
         assertThat(ask(null, "TLSv1.3")).isEqualTo("secure 0");
         assertThat(ask(null, "TLSv1.2")).isEqualTo("secure 0");
-        try (SSLSocket socket = connect(null)) {
-            SSLParameters offers = socket.getSSLParameters();
-            offers.setApplicationProtocols(new String[] {"http/1.1", "h2"});
-            socket.setSSLParameters(offers);
+        try (SSLSocket socket = offering("http/1.1", "h2")) {
             socket.startHandshake();
             assertThat(socket.getApplicationProtocol()).isEqualTo("h2");
         }
@@ -268,20 +271,15 @@ class TlsTest {
         serve(settings(false, null, List.of()));
         URI address = URI.create("https://localhost:" + server.port() + "/some/path?query");
         String body = "x".repeat(BODY_BYTES);
+        Function<String, HttpRequest> post = text -> HttpRequest.newBuilder(address)
+                .POST(BodyPublishers.ofString(text))
+                .build();
 
         try (HttpClient client =
                 HttpClient.newBuilder().sslContext(context(null)).build()) {
             var got = client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
-            var echoed = client.send(
-                    HttpRequest.newBuilder(address)
-                            .POST(BodyPublishers.ofString(body))
-                            .build(),
-                    BodyHandlers.ofString());
-            var tooLong = client.send(
-                    HttpRequest.newBuilder(address)
-                            .POST(BodyPublishers.ofString(body + "x"))
-                            .build(),
-                    BodyHandlers.ofString());
+            var echoed = client.send(post.apply(body), BodyHandlers.ofString());
+            var tooLong = client.send(post.apply(body + "x"), BodyHandlers.ofString());
 
             assertThat(got.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(got.body()).isEqualTo("secure 0");
@@ -292,12 +290,12 @@ class TlsTest {
         }
     }
 
-    private RawClient http2() throws Exception {
+    private SSLSocket offering(String... protocols) throws Exception {
         SSLSocket socket = connect(null);
         SSLParameters offers = socket.getSSLParameters();
-        offers.setApplicationProtocols(new String[] {"h2"});
+        offers.setApplicationProtocols(protocols);
         socket.setSSLParameters(offers);
-        return RawClient.open(socket);
+        return socket;
     }
 
     private static void beginPost(RawClient client, int stream) throws IOException {
@@ -312,7 +310,7 @@ class TlsTest {
             exchange.onClosed(() -> told.add(exchange.method()));
             exchange.abort();
         });
-        try (RawClient client = http2()) {
+        try (RawClient client = RawClient.open(offering("h2"))) {
             beginPost(client, 1);
             client.next(RawClient.RST_STREAM);
             assertThat(told.poll(10, TimeUnit.SECONDS)).as("over HTTP/2").isEqualTo("POST");
@@ -324,7 +322,7 @@ class TlsTest {
     @Test
     void manyLargeBodiesNarrowTheWindowsOfTheirConnectionUntilTheyHaveEnded() throws Exception {
         serve(settings(false, null, List.of()));
-        try (RawClient client = http2()) {
+        try (RawClient client = RawClient.open(offering("h2"))) {
             for (int stream = 1; stream < 40; stream += 2) beginPost(client, stream);
             assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, 8, 5);
 
@@ -337,9 +335,7 @@ class TlsTest {
     void plainTextIsClosedWithoutAByte() throws Exception {
         serve(settings(false, null, List.of()));
 
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            assertThat(ask(socket)).isEmpty();
-        }
+        assertThat(ask(plainSocket())).isEmpty();
         assertThat(refusal()).isEqualTo("tls: first record does not look like a TLS handshake");
     }
 
@@ -348,9 +344,7 @@ class TlsTest {
         serve(settings(false, null, List.of(), List.of(), BOTH, true));
 
         assertThat(ask((Made) null)).isEqualTo("secure 0");
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            assertThat(ask(socket)).isEqualTo("plain 0");
-        }
+        assertThat(ask(plainSocket())).isEqualTo("plain 0");
     }
 
     @Test
@@ -438,8 +432,7 @@ class TlsTest {
     void aHelloInFragmentsIsReadAndNoPromisedLengthIsBelieved() throws Exception {
         serve(settings(false, null, List.of()));
         byte[] hello = hello();
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.setSoTimeout(10_000);
+        try (Socket socket = plainSocket()) {
             for (int at = 5; at < hello.length; at += 100) { // each piece in a record of its own
                 int length = Math.min(100, hello.length - at);
                 socket.getOutputStream().write(new byte[] {22, 3, 1, 0, (byte) length});
@@ -447,8 +440,7 @@ class TlsTest {
             }
             assertThat(socket.getInputStream().read()).isEqualTo(22); // the server's hello
         }
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.setSoTimeout(10_000);
+        try (Socket socket = plainSocket()) {
             // a hello of 16 MiB
             socket.getOutputStream().write(new byte[] {22, 3, 1, 0, 4, 1, (byte) 0xff, (byte) 0xff, (byte) 0xff});
             socket.shutdownOutput();

@@ -1,15 +1,13 @@
 package io.binnacle.rpc.netty;
 
+import static io.binnacle.rpc.netty.InteropService.request;
 import static io.binnacle.rpc.netty.TestServer.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.TcpRelay;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
-import io.grpc.testing.integration.Messages.Payload;
-import io.grpc.testing.integration.Messages.SimpleRequest;
 import io.grpc.testing.integration.TestServiceGrpc;
 import io.grpc.testing.integration.TestServiceGrpc.TestServiceBlockingStub;
 import java.nio.ByteBuffer;
@@ -31,12 +29,6 @@ class UploadTest {
 
     @AutoClose
     private final TestServer server = new TestServer();
-
-    private static SimpleRequest request(int bytes) {
-        return SimpleRequest.newBuilder()
-                .setPayload(Payload.newBuilder().setBody(ByteString.copyFrom(new byte[bytes])))
-                .build();
-    }
 
     /** The best-case duration of the action, in round trips. */
     private static double roundTrips(Action action) throws Exception {
@@ -74,14 +66,6 @@ class UploadTest {
         assertThat(ByteBuffer.wrap(more.payload()).getInt()).isGreaterThan(10 << 20);
     }
 
-    private long heldBytes() throws Exception {
-        return server.loops
-                .at(0)
-                .eventLoop()
-                .submit(server.loops.buffers().heap()::used)
-                .get();
-    }
-
     @Test
     void whatNobodyReadsAndWhatIsNotWholeYetCountsAsHeld() throws Exception {
         RawClient client = server.serve(NEVER_READ, NEVER).client();
@@ -91,18 +75,18 @@ class UploadTest {
             for (int sent = 0; sent < 6; sent++) client.send(RawClient.DATA, 0, stream, piece);
         }
         client.ping();
-        assertThat(heldBytes()).isEqualTo(40 * 6 * 10_005L);
+        assertThat(server.heldBytes()).isEqualTo(40 * 6 * 10_005L);
 
         byte[] begun = {0, 0, 0x10, 0, 0, 1, 2, 3}; // start of a one-megabyte message
         client.begin(81, "/test.Test/Never");
         client.send(RawClient.DATA, 0, 81, begun);
         client.ping();
-        assertThat(heldBytes()).isEqualTo(40 * 6 * 10_005L + 64 * 1024);
+        assertThat(server.heldBytes()).isEqualTo(40 * 6 * 10_005L + 64 * 1024);
 
         for (int stream = 1; stream <= 81; stream += 2) {
             client.cancel(stream);
         }
         client.ping();
-        assertThat(heldBytes()).isZero();
+        assertThat(server.heldBytes()).isZero();
     }
 }
