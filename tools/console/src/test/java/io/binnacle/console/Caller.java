@@ -106,9 +106,20 @@ public class Caller implements AutoCloseable {
                 folder -> folder.get("keys").isNumber());
     }
 
+    /** The timeline, once all of it is read. */
+    public final JsonNode timeline() {
+        return Await.until(
+                () -> get("/api/timeline").ok(), one -> one.get("reading").isNull());
+    }
+
     /** The plan of an undo, which must be possible. */
     public final JsonNode plan(Map<String, ?> subject) {
         return post("/api/undo/plan", subject).ok();
+    }
+
+    /** What the plan of an undo warns of, or an empty text. */
+    final String danger(Map<String, ?> subject) {
+        return plan(subject).path("danger").asText("");
     }
 
     /** Confirms a plan. */

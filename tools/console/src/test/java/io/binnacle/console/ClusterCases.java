@@ -201,9 +201,7 @@ abstract class ClusterCases {
             assertThat(forgetful.get("/api/tree", "at", whole).text()).contains("gone", "store of backups");
         }
         try (RunningConsole console = console("--store-folder", backups(), "--allow-writes")) {
-            JsonNode timeline = Await.until(
-                    () -> console.get("/api/timeline").ok(),
-                    one -> one.get("reading").isNull());
+            JsonNode timeline = console.timeline();
             assertThat(timeline.get("spans").findValuesAsText("from")).containsExactly("backup", "cluster");
             assertThat(timeline.get("bursts").findValuesAsText("group")).contains("wholeNamespace");
             JsonNode then = console.tree("at", whole);
@@ -373,7 +371,7 @@ abstract class ClusterCases {
             for (String prefix : List.of("/", "/registry/")) {
                 var all = Map.of("prefix", prefix, "at", at, "deleteNewer", true);
                 assertThat(console.post("/api/undo/plan", all).text()).contains("invalid", "all over Kubernetes");
-                assertThat(danger(console, Map.of("prefix", prefix, "at", withObject)))
+                assertThat(console.danger(Map.of("prefix", prefix, "at", withObject)))
                         .contains("all over Kubernetes");
             }
         }
@@ -387,25 +385,21 @@ abstract class ClusterCases {
         writer.delete("/c/gone");
         writer.put("/c/edited", "new");
         try (RunningConsole console = console("--allow-writes")) {
-            assertThat(danger(console, Map.of("prefix", "/c/", "at", at, "withoutKeys", "/c/same\n/c/gone")))
+            assertThat(console.danger(Map.of("prefix", "/c/", "at", at, "withoutKeys", "/c/same\n/c/gone")))
                     .isEmpty();
-            assertThat(danger(console, Map.of("prefix", "/c/", "at", at, "withoutKinds", "Secret")))
+            assertThat(console.danger(Map.of("prefix", "/c/", "at", at, "withoutKinds", "Secret")))
                     .contains("nothing is left out for Secret");
             String id = undo(console, Map.of("prefix", "/c/", "at", at, "onlyMissing", true));
             assertThat(writer.read("/c/", 0)).containsEntry("/c/gone", "old").containsEntry("/c/edited", "new");
             writer.put("/c/gone", "theirs");
-            assertThat(danger(console, Map.of("undo", id))).contains("later writes", "/c/gone");
+            assertThat(console.danger(Map.of("undo", id))).contains("later writes", "/c/gone");
             writer.delete("/c/gone");
             undo(console, Map.of("key", "/c/gone", "until", at + 1));
             assertThat(writer.read("/c/", 0)).containsEntry("/c/gone", "old");
             String overwrote = undo(console, Map.of("key", "/c/edited", "at", at));
             writer.delete("/c/edited");
-            assertThat(danger(console, Map.of("undo", overwrote))).contains("later writes", "/c/edited");
+            assertThat(console.danger(Map.of("undo", overwrote))).contains("later writes", "/c/edited");
         }
-    }
-
-    private static String danger(Caller console, Map<String, ?> subject) {
-        return console.plan(subject).path("danger").asText("");
     }
 
     private static String undo(Caller console, Map<String, ?> subject) {

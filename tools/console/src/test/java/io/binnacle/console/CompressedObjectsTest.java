@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.client.etcd.Rpc;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Map;
@@ -31,13 +30,7 @@ final class CompressedObjectsTest extends WithMember {
         crc.update(body);
         ByteBuffer frame = ByteBuffer.allocate(9 + body.length).order(ByteOrder.LITTLE_ENDIAN);
         frame.put(head).putInt((int) crc.getValue()).put(body).flip();
-        return writer.call(
-                        Rpc.put(),
-                        Writer.request(key, "")
-                                .setValue(ByteString.copyFrom(frame))
-                                .build())
-                .getHeader()
-                .getRevision();
+        return writer.put(Writer.request(key, "").setValue(ByteString.copyFrom(frame)));
     }
 
     @ParameterizedTest

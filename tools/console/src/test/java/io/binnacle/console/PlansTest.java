@@ -29,6 +29,12 @@ import org.tukaani.xz.XZOutputStream;
 
 /** Many keys are written at once: from snapshots, from a file, or from another prefix. */
 final class PlansTest extends WithMember {
+    /** Runs {@code put-back} with the snapshots in the folder. */
+    private Run putBack(Object... flags) {
+        return run(Stream.concat(Stream.of("put-back", "--snapshot", folder), Stream.of(flags))
+                .toArray());
+    }
+
     private void saveAnotherCluster() {
         try (EtcdCluster other = EtcdCluster.builder().start();
                 Writer theirs = new Writer(other)) {
@@ -75,14 +81,9 @@ final class PlansTest extends WithMember {
             assertThat(writer.read("/c/", 0)).isEqualTo(Map.of("/c/a", "monday"));
         }
         assertThat(Run.of("get", "--snapshot", folder, "/c/", "--prefix").ok()).isEqualTo("/c/a\ntuesday\n");
-        assertThat(run("put-back", "--snapshot", folder, "--prefix=/c/", "--dry-run", "--show-diff")
-                        .ok())
-                .contains("-monday", "+tuesday");
-        assertThat(run("put-back", "--snapshot", folder, "--prefix=/c/").refusal())
-                .contains("nothing was written");
-        assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/c/early", "--yes")
-                        .ok())
-                .contains("monday.gz");
+        assertThat(putBack("--prefix=/c/", "--dry-run", "--show-diff").ok()).contains("-monday", "+tuesday");
+        assertThat(putBack("--prefix=/c/").refusal()).contains("nothing was written");
+        assertThat(putBack("--etcd-key=/c/early", "--yes").ok()).contains("monday.gz");
         assertThat(writer.read("/c/", 0)).isEqualTo(Map.of("/c/a", "monday", "/c/early", "1"));
     }
 
@@ -97,7 +98,7 @@ final class PlansTest extends WithMember {
         xz("ca.crt.xz", "a certificate".getBytes(StandardCharsets.UTF_8));
         writer.delete("/a");
 
-        run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y").ok();
+        putBack("--etcd-key=/a", "-y").ok();
 
         assertThat(writer.read("/", 0)).isEqualTo(Map.of("/a", "newer"));
     }
@@ -128,21 +129,18 @@ final class PlansTest extends WithMember {
     void aSnapshotOfAnotherClusterIsNeverTakenForThisOnesPast() {
         saveAnotherCluster();
         for (int step = 0; step < 2; step++) { // its revision lies ahead, and then means another change
-            assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y")
-                            .refusal())
-                    .contains("open it alone");
+            assertThat(putBack("--etcd-key=/a", "-y").refusal()).contains("open it alone");
             writer.put("/a", "ours");
         }
         writer.compact();
-        assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y").refusal())
-                .contains("none of this cluster's members");
+        assertThat(putBack("--etcd-key=/a", "-y").refusal()).contains("none of this cluster's members");
         assertThat(run("export", "--snapshot", folder, "--prefix=/", "--at=2").err())
                 .contains("none of this cluster's members");
         assertThat(run("get", "--snapshot", folder, "/a", "--at=2").err()).contains("none of this cluster's members");
         try (RunningConsole console = console("--snapshot", folder)) {
             Await.until(() -> console.get("/api/timeline").text(), text -> text.contains("other.db has none of"));
         }
-        run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y", "--force").ok();
+        putBack("--etcd-key=/a", "-y", "--force").ok();
         assertThat(writer.read("/", 0)).isEqualTo(Map.of("/a", "theirs"));
     }
 
@@ -158,8 +156,7 @@ final class PlansTest extends WithMember {
         Run got = run("get", "--snapshot", folder, "--store-folder", backups, "/a", "--at=" + at);
         assertThat(got.ok()).contains("ours");
         assertThat(got.err()).contains("other.db is left out", "also in the backups");
-        assertThat(run("put-back", "--snapshot", folder, "--store-folder", backups, "--etcd-key=/a", "-y")
-                        .refusal())
+        assertThat(putBack("--store-folder", backups, "--etcd-key=/a", "-y").refusal())
                 .contains("other.db is left out");
 
         Files.move(ours, folder.resolve("ours.db"));
@@ -188,8 +185,7 @@ final class PlansTest extends WithMember {
         writer.delete("/a");
         writer.compact();
 
-        assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y").refusal())
-                .contains("monday.db may be from before a restore");
+        assertThat(putBack("--etcd-key=/a", "-y").refusal()).contains("monday.db may be from before a restore");
         assertThat(Run.of("get", "--snapshot", folder, "/a").err()).containsOnlyOnce("from before a restore");
         Files.setLastModifiedTime(wednesday, FileTime.from(Instant.now().minus(Duration.ofDays(1))));
         assertThat(run("get", "--snapshot", folder, "/a", "--at=1h ago").ok()).contains("wednesday");
@@ -309,9 +305,7 @@ final class PlansTest extends WithMember {
     @Test
     void anExportIsImportedByteForByteAndABadFileWritesNothing() throws IOException {
         ByteString binary = ByteString.copyFrom(new byte[] {'/', 0, -1});
-        writer.call(
-                Rpc.put(),
-                PutRequest.newBuilder().setKey(binary).setValue(binary).build());
+        writer.put(PutRequest.newBuilder().setKey(binary).setValue(binary));
         writer.put("/text", "<ü>\r\n\"");
         writer.put("/empty", "");
         writer.put("/password", "hunter2");

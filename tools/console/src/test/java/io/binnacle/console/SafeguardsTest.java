@@ -195,16 +195,11 @@ final class SafeguardsTest extends WithMember {
         long deletion = writer.delete("/");
         try (RunningConsole console = console("--allow-writes", "--snapshot", folder)) {
 
-            assertThat(console.plan(Map.of("key", "/a", "undo", update))
-                            .get("danger")
-                            .asText())
+            assertThat(console.danger(Map.of("key", "/a", "undo", update)))
                     .contains("later writes")
                     .doesNotContain("older state");
             writer.compact();
-            assertThat(console.plan(Map.of("key", "/a", "undo", update))
-                            .get("danger")
-                            .asText())
-                    .contains("older state");
+            assertThat(console.danger(Map.of("key", "/a", "undo", update))).contains("older state");
             assertThat(console.plan(Map.of("key", "/b", "until", deletion)).hasNonNull("danger"))
                     .isFalse();
             assertThat(console.plan(Map.of("prefix", "/", "deletion", deletion)).toString())

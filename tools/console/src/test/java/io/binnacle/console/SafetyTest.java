@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +34,8 @@ class SafetyTest {
     static Path directory;
 
     private static Path snapshot;
+
+    @AutoClose
     private static RunningConsole console;
 
     @BeforeAll
@@ -41,11 +43,6 @@ class SafetyTest {
         snapshot = ShopCluster.snapshot(directory);
         console = RunningConsole.start(
                 "--snapshot", snapshot, "--encryption-config", ShopCluster.encryptionConfig(directory));
-    }
-
-    @AfterAll
-    static void stop() {
-        if (console != null) console.close();
     }
 
     /** Sends what a browser would, with headers that the JDK's client does not let us choose. */

@@ -95,9 +95,7 @@ class SnapshotTest {
 
     @Test
     void theDeletedNamespaceIsABurstAndIsWholeJustBeforeIt() {
-        JsonNode timeline = Await.until(
-                () -> console.get("/api/timeline").ok(),
-                one -> one.get("reading").isNull());
+        JsonNode timeline = console.timeline();
         assertThat(timeline.get("last").asLong()).isEqualTo(1056);
         assertThat(timeline.get("bursts"))
                 .filteredOn(burst -> burst.get("group").asText().equals("wholeNamespace"))
@@ -331,22 +329,16 @@ class SnapshotTest {
             """);
 
         try (RunningConsole audited = RunningConsole.start("--snapshot", file, "--audit-log", logs)) {
-            assertThat(audited.get("/api/authors", "key", "/a", "revision", 7)
-                            .json()
-                            .at("/records/0")
-                            .asText())
+            assertThat(authors(audited, 7).at("/records/0").asText())
                     .isEqualTo("deleted by u, at 2030-01-01T00:00:00Z");
-            assertThat(audited.get("/api/authors", "key", "/a", "revision", 8)
-                            .json()
-                            .get("records"))
-                    .isEmpty();
+            assertThat(authors(audited, 8).get("records")).isEmpty();
 
             Files.writeString(logs.resolve("m2.log.age"), "age-encryption.org/v1");
-            assertThat(audited.get("/api/authors", "key", "/a", "revision", 8)
-                            .json()
-                            .at("/unreadable/0")
-                            .asText())
-                    .contains("m2.log.age: it is encrypted");
+            assertThat(authors(audited, 8).at("/unreadable/0").asText()).contains("m2.log.age: it is encrypted");
         }
+    }
+
+    private static JsonNode authors(Caller audited, long revision) {
+        return audited.get("/api/authors", "key", "/a", "revision", revision).json();
     }
 }

@@ -85,13 +85,15 @@ public final class Writer implements AutoCloseable {
 
     /** Returns the revision. */
     public long put(String key, String value) {
-        return call(Rpc.put(), request(key, value).build()).getHeader().getRevision();
+        return put(request(key, value));
     }
 
     long put(String key, String value, long lease) {
-        return call(Rpc.put(), request(key, value).setLease(lease).build())
-                .getHeader()
-                .getRevision();
+        return put(request(key, value).setLease(lease));
+    }
+
+    long put(PutRequest.Builder request) {
+        return call(Rpc.put(), request.build()).getHeader().getRevision();
     }
 
     /** Grants a lease of ten minutes, and returns its id. With 0, the member chooses that. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +21,7 @@ final class StoryTest {
     private static final String REPLACED = "/registry/pods/shop/web-55b9554bd8-k9m4f";
     private static final String FLAGS = "/registry/configmaps/shop/flags";
 
+    @AutoClose
     private static RunningConsole console;
 
     @BeforeAll
@@ -30,11 +31,6 @@ final class StoryTest {
                 ShopCluster.snapshot(directory),
                 "--encryption-config",
                 ShopCluster.encryptionConfig(directory));
-    }
-
-    @AfterAll
-    static void stop() {
-        if (console != null) console.close();
     }
 
     @Test
