@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,14 +23,10 @@ import org.junit.jupiter.api.Timeout;
 final class TunnelTest {
     private static final int PATIENCE_MILLIS = 30_000;
 
+    @AutoClose
     private final ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
     TunnelTest() throws IOException {}
-
-    @AfterEach
-    void stop() throws IOException {
-        proxy.close();
-    }
 
     /** Responds to one request, and returns its lines once the client has hung up. */
     private Future<List<String>> responding(String response) {

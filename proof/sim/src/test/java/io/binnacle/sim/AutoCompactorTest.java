@@ -13,7 +13,7 @@ import io.binnacle.member.state.slowrequests.CapturedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Members auto-compact on etcd's schedule. Runs on virtual time. */
@@ -22,12 +22,9 @@ class AutoCompactorTest {
     private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(6);
 
     private final Script script = Script.strict(Seed.value());
-    private final CapturedLog lines = new CapturedLog(AutoCompactor.class.getName(), Level.INFO);
 
-    @AfterEach
-    void leave() {
-        lines.close();
-    }
+    @AutoClose
+    private final CapturedLog lines = new CapturedLog(AutoCompactor.class.getName(), Level.INFO);
 
     private void found(CompactionPolicy policy, int members) throws Exception {
         script.found(members, host -> {

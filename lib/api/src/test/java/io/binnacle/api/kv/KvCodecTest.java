@@ -22,6 +22,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.api.wire.StrictWalkTest;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.base.text.RawText;
@@ -197,15 +198,10 @@ class KvCodecTest {
         TxnResponse.Builder builder = txn.toBuilder().setHeader(txn.getHeader());
         for (ResponseOp.Builder response : builder.getResponsesBuilderList()) {
             switch (response.getResponseCase()) {
-                case RESPONSE_RANGE ->
-                    response.getResponseRangeBuilder()
-                            .setHeader(response.getResponseRange().getHeader());
-                case RESPONSE_PUT ->
-                    response.getResponsePutBuilder()
-                            .setHeader(response.getResponsePut().getHeader());
+                case RESPONSE_RANGE -> response.getResponseRangeBuilder().getHeaderBuilder();
+                case RESPONSE_PUT -> response.getResponsePutBuilder().getHeaderBuilder();
                 case RESPONSE_DELETE_RANGE ->
-                    response.getResponseDeleteRangeBuilder()
-                            .setHeader(response.getResponseDeleteRange().getHeader());
+                    response.getResponseDeleteRangeBuilder().getHeaderBuilder();
                 case RESPONSE_TXN -> response.setResponseTxn(withHeaders(response.getResponseTxn()));
                 case RESPONSE_NOT_SET -> {}
             }
@@ -322,15 +318,8 @@ class KvCodecTest {
 
     @Test
     void transactionsNestedFiveThousandDeepAreReadOnASmallStack() throws InterruptedException {
-        ProtoWriter writer = new ProtoWriter(100_000);
         int depth = 4_999;
-        int[] begun = new int[2 * depth];
-        for (int level = 0; level < depth; level++) {
-            begun[2 * level] = writer.begin(2);
-            begun[2 * level + 1] = writer.begin(4);
-        }
-        for (int level = 2 * depth - 1; level >= 0; level--) writer.end(begun[level]);
-        Bytes request = writer.take();
+        Bytes request = StrictWalkTest.nested(depth + 1);
         int[] found = new int[1];
         Thread reader = new Thread(
                 null,

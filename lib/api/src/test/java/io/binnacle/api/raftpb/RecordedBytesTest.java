@@ -11,6 +11,7 @@ import io.binnacle.base.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -37,21 +38,13 @@ class RecordedBytesTest {
                     String type = record.get("type").text();
                     if (type.equals("metadata")) continue;
                     Bytes data = bytes(record.get("data").text());
-                    switch (type) {
-                        case "entry" -> {
-                            Entry entry = Entry.decode(data);
-                            assertThat(entry.encoded()).as("%s", name).isEqualTo(data);
-                            changes += payload(entry);
-                        }
-                        case "state" ->
-                            assertThat(HardState.decode(data).encoded())
-                                    .as("%s", name)
-                                    .isEqualTo(data);
-                        default ->
-                            assertThat(WalSnapshot.decode(data).encoded())
-                                    .as("%s", name)
-                                    .isEqualTo(data);
-                    }
+                    Bytes written = switch (type) {
+                        case "entry" -> Entry.decode(data).encoded();
+                        case "state" -> HardState.decode(data).encoded();
+                        default -> WalSnapshot.decode(data).encoded();
+                    };
+                    assertThat(written).as("%s", name).isEqualTo(data);
+                    if (type.equals("entry")) changes += payload(Entry.decode(data));
                     records++;
                 }
             }
@@ -86,39 +79,17 @@ class RecordedBytesTest {
                 String hex = frame.get("hex").text();
                 Bytes bytes = bytes(hex);
                 int lengthAt = bytes.at(0) == 2 ? 1 : 0; // on the append stream, a type byte precedes a full message
-                if (bytes.length() < lengthAt + 8 || length(bytes, lengthAt) != bytes.length() - lengthAt - 8) continue;
+                if (bytes.length() < lengthAt + 8) continue;
                 Bytes data = bytes.slice(lengthAt + 8, bytes.length());
+                if (bytes.asByteBuffer().getLong(lengthAt) != data.length()) continue;
                 Message message = Message.decode(data);
                 assertThat(message.encoded()).as("%s", hex).isEqualTo(data);
                 byType[message.type()]++;
             }
         }
-        System.out.println("recorded messages written byte for byte, by type: "
-                + List.of(
-                        "App",
-                        byType[3],
-                        "AppResp",
-                        byType[4],
-                        "Heartbeat",
-                        byType[8],
-                        "HeartbeatResp",
-                        byType[9],
-                        "Vote",
-                        byType[5],
-                        "PreVote",
-                        byType[17],
-                        "Prop",
-                        byType[2],
-                        "ReadIndex",
-                        byType[15]));
+        System.out.println("recorded messages written byte for byte, by type: " + Arrays.toString(byType));
         assertThat(byType[4]).isGreaterThan(10);
         assertThat(byType[8]).isGreaterThan(10);
-    }
-
-    private static long length(Bytes bytes, int at) {
-        long length = 0;
-        for (int index = at; index < at + 8; index++) length = (length << 8) | (bytes.at(index) & 0xFF);
-        return length;
     }
 
     /** The items of each element's {@code list} whose {@code field} holds their bytes, not just a summary. */

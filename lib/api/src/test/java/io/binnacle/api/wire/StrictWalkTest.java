@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /** One case per rule. {@link StrictWalkAgainstGoTest} runs many more against the real decoders. */
-class StrictWalkTest {
+public class StrictWalkTest {
 
     private static final StrictWalk PUT = StrictWalk.of(PutRequest.getDescriptor());
     private static final StrictWalk TXN = StrictWalk.of(TxnRequest.getDescriptor());
@@ -79,7 +79,7 @@ class StrictWalkTest {
         assertThat(TXN.judge(nested(5_001))).isInstanceOf(StrictWalk.Malformed.class);
     }
 
-    static Bytes nested(int transactions) {
+    public static Bytes nested(int transactions) {
         ProtoWriter writer = new ProtoWriter(64_000);
         int[] begun = new int[2 * (transactions - 1)];
         for (int level = 0; level < begun.length; level += 2) {
