@@ -95,9 +95,6 @@ class Server(Process):
         timeout = self.timeout if seconds else max(30, self.timeout)
         return self.require(until(lambda: self.call(method, timeout, **body), seconds), f"refuses {method}")
 
-    def try_put(self, key: str, value: str | bytes) -> Answer:
-        return self.request("/v3/kv/put", {"key": b64(key), "value": b64(value)})
-
     def put(self, key: str = "k", value: str | bytes = "v", timeout: float | None = None) -> Json:
         return self.call("kv/put", timeout, key=b64(key), value=b64(value))
 
