@@ -54,20 +54,18 @@ public final class ClosedLoop implements Load {
         Run run = new Run(requests);
         long lanes = Math.min(requests, (long) connections.count() * streams);
         for (long lane = 0; lane < lanes; lane++) run.next(connections.of(lane));
-        boolean all = run.pending.await(SECONDS_MAX, TimeUnit.SECONDS);
+        var _ = run.pending.await(SECONDS_MAX, TimeUnit.SECONDS);
         run.unsent.set(0); // active lanes stop after their next response
-        return run.tally.result(all ? 0 : requests - run.ended.get());
+        return run.tally.result(run.pending.getCount());
     }
 
     private final class Run {
         private final AtomicLong unsent;
-        private final AtomicLong ended = new AtomicLong();
-        private final CountDownLatch pending = new CountDownLatch(1);
+        private final CountDownLatch pending;
         private final LoadRecorder tally = new LoadRecorder();
-        private final long requests;
 
         Run(long requests) {
-            this.requests = requests;
+            pending = new CountDownLatch(Math.toIntExact(requests));
             unsent = new AtomicLong(requests);
         }
 
@@ -76,7 +74,7 @@ public final class ClosedLoop implements Load {
             long sinceNanos = System.nanoTime();
             connection.call(request.method(), request.message(draw()), (status, _) -> {
                 tally.ended(status, sinceNanos);
-                if (ended.incrementAndGet() == requests) pending.countDown();
+                pending.countDown();
                 next(connection);
             });
         }

@@ -1,8 +1,11 @@
 package io.binnacle.bench.load;
 
 import io.grpc.Status;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.HdrHistogram.ConcurrentHistogram;
+import org.jspecify.annotations.Nullable;
 
 /** Counts responses. Thread-safe. */
 final class LoadRecorder {
@@ -12,7 +15,7 @@ final class LoadRecorder {
     private final ConcurrentHistogram latencies = new ConcurrentHistogram(1_000, LATENCY_NANOS_MAX, 3);
     private final AtomicLong answered = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
-    private String firstFailure = "";
+    private final AtomicReference<@Nullable String> firstFailure = new AtomicReference<>();
     private final long startNanos = System.nanoTime();
 
     void ended(Status status, long sinceNanos) {
@@ -21,26 +24,18 @@ final class LoadRecorder {
             answered.incrementAndGet();
         } else {
             failed.incrementAndGet();
-            note(status.getCode() + ": " + status.getDescription());
+            firstFailure.compareAndSet(null, status.getCode() + ": " + status.getDescription());
         }
     }
 
     /** The result so far; {@code unanswered} requests count as failed. */
     LoadResult result(long unanswered) {
-        if (unanswered > 0) note(unanswered + " without an answer");
+        if (unanswered > 0) firstFailure.compareAndSet(null, unanswered + " without an answer");
         return new LoadResult(
                 answered.get(),
                 failed.get() + unanswered,
                 System.nanoTime() - startNanos,
                 LoadResult.latencies(latencies.copy()),
-                firstFailure());
-    }
-
-    private synchronized void note(String failure) {
-        if (firstFailure.isEmpty()) firstFailure = failure;
-    }
-
-    private synchronized String firstFailure() {
-        return firstFailure;
+                Objects.requireNonNullElse(firstFailure.get(), ""));
     }
 }

@@ -97,16 +97,11 @@ public final class Request {
                 prefix);
     }
 
-    /** A request whose first fields are numbers, such as a revision. */
+    /** A request whose first fields, if it has any, are numbers such as a revision. */
     public static Request ofNumbers(Method method, long... numbers) {
         ProtoWriter writer = new ProtoWriter(32);
         for (int at = 0; at < numbers.length; at++) writer.varintField(at + 1, numbers[at]);
         return new Request(method, writer.take());
-    }
-
-    /** A request without fields. */
-    public static Request empty(Method method) {
-        return new Request(method, Bytes.EMPTY);
     }
 
     /** Creates a watcher on all keys under the prefix, which may ask for previous values as Kubernetes does. */

@@ -100,10 +100,8 @@ public final class MeasuredServer implements AutoCloseable {
         List<MeasuredServer> members = new ArrayList<>();
         try {
             for (MeasuredServer old : stopped) {
-                List<String> flags = new ArrayList<>(old.process.setup().flags());
-                flags.addAll(List.of(more));
-                members.add(new MeasuredServer(
-                        old.process.command(), old.process.setup().withFlags(flags)));
+                ServerSetup setup = old.process.setup().plus(List.of(more));
+                members.add(new MeasuredServer(old.process.command(), setup));
             }
             for (MeasuredServer member : members) member.awaitServing();
             return members;

@@ -1,30 +1,26 @@
 package io.binnacle.bench.process;
 
-import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.process.Loop;
 import java.io.IOException;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
 
 /** Samples a process's anonymous memory from a dedicated thread, since the kernel does not track its peak. */
 public final class MemoryWatch implements AutoCloseable {
 
-    private static final long PERIOD_NANOS = 20_000_000;
+    private static final Duration PERIOD = Duration.ofMillis(20);
 
-    private final Thread thread;
+    private final Loop loop;
     private volatile long peakBytes;
-    private volatile boolean closed;
 
     MemoryWatch(long pid) {
-        thread = Thread.ofPlatform().name("memory-watch").daemon().start(() -> follow(pid));
+        loop = new Loop("memory-watch", PERIOD, () -> sample(pid));
     }
 
-    private void follow(long pid) {
-        while (!closed) {
-            try {
-                peakBytes = Math.max(peakBytes, ProcReading.anonymousBytes(pid));
-            } catch (IOException ended) {
-                return; // keep the peak so far
-            }
-            LockSupport.parkNanos(PERIOD_NANOS);
+    private void sample(long pid) {
+        try {
+            peakBytes = Math.max(peakBytes, ProcReading.anonymousBytes(pid));
+        } catch (IOException ended) {
+            // keep the peak so far
         }
     }
 
@@ -35,8 +31,6 @@ public final class MemoryWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        LockSupport.unpark(thread);
-        Waiting.join(thread);
+        loop.close();
     }
 }

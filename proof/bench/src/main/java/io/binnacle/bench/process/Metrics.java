@@ -4,6 +4,7 @@ import io.binnacle.prove.wire.Http1;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One reading of a server's {@code /metrics}, in the Prometheus text format. Immutable. */
 public final class Metrics {
@@ -37,17 +38,10 @@ public final class Metrics {
 
     /** The sum of all series with this name and all the given labels; 0 if none match. */
     public double sum(String name, String... labels) {
-        double sum = 0;
-        for (String line : lines) {
-            if (!isSeries(line, name)) continue;
-            boolean fits = true;
-            for (String label : labels) fits &= line.contains(label);
-            if (fits) {
-                sum += Double.parseDouble(
-                        line.substring(line.lastIndexOf(' ') + 1).strip());
-            }
-        }
-        return sum;
+        return lines.stream()
+                .filter(line -> isSeries(line, name) && Stream.of(labels).allMatch(line::contains))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
     }
 
     private static boolean isSeries(String line, String name) {

@@ -19,8 +19,13 @@ public final class Tool {
     public static String run(List<String> command, long secondsMax) throws IOException, InterruptedException {
         Path output = Files.createTempFile("bench-tool", ".txt");
         try {
-            await(command, start(command, output), output, secondsMax);
-            return Files.readString(output);
+            Process process = start(command, output);
+            boolean ended = process.waitFor(secondsMax, TimeUnit.SECONDS);
+            if (!ended) process.destroyForcibly().waitFor();
+            String text = Files.readString(output);
+            if (ended && process.exitValue() == 0) return text;
+            String what = ended ? "exit " + process.exitValue() : "timed out after " + secondsMax + " s";
+            throw new IOException(what + " of " + String.join(" ", command) + "\n" + tail(text));
         } finally {
             Files.delete(output);
         }
@@ -31,16 +36,6 @@ public final class Tool {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-    }
-
-    private static void await(List<String> command, Process process, Path output, long secondsMax)
-            throws IOException, InterruptedException {
-        boolean ended = process.waitFor(secondsMax, TimeUnit.SECONDS);
-        if (!ended) process.destroyForcibly().waitFor();
-        if (ended && process.exitValue() == 0) return;
-        String text = Files.readString(output);
-        throw new IOException((ended ? "exit " + process.exitValue() : "timed out after " + secondsMax + " s") + " of "
-                + String.join(" ", command) + "\n" + tail(text));
     }
 
     static String tail(String output) {

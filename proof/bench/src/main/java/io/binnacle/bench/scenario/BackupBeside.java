@@ -82,7 +82,6 @@ final class BackupBeside implements Scenario {
     private static void note(Figures figures, String phase, LoadResult result) {
         figures.check(result.failed() == 0, phase + ": " + result.firstFailure());
         figures.more(phase + ", puts/s", result.perSecond());
-        figures.less(phase + ", p50 ms", result.millis(50));
-        figures.less(phase + ", p99 ms", result.millis(99));
+        figures.latency(phase + ", ", result);
     }
 }

@@ -5,7 +5,6 @@ import io.binnacle.bench.load.Connections;
 import io.binnacle.bench.load.H2Load;
 import io.binnacle.bench.load.Load;
 import io.binnacle.bench.load.LoadResult;
-import io.binnacle.bench.load.OpenWatch;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.MeasuredServer;
@@ -51,7 +50,10 @@ final class Disks implements Scenario {
         try (SlowDisks disks = new SlowDisks(bed)) {
             disks.delayAll(USUAL_MILLIS);
             saturate(bed, disks, figures);
-            watched(bed, disks, figures);
+            for (int port : disks.ports()) disks.watch(port, PREFIX);
+            warmUp(bed, disks);
+            paced(bed, disks, figures);
+            disks.closeWatches();
             disks.delayAll(USUAL_MILLIS);
             disks.delay(true, TimeUnit.HOURS.toMillis(1));
             figures.less("leader stalls: until no client waits s", secondsOfWaiting(bed, disks));
@@ -65,17 +67,6 @@ final class Disks implements Scenario {
         long count = bed.scale().count(WRITES);
         writers.run(leader, count);
         figures.add("200 writers: ", Throughput.measure(disks.members(), leader, writers, count, true));
-    }
-
-    private static void watched(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
-        List<OpenWatch> watches = new ArrayList<>();
-        try {
-            for (int port : disks.ports()) watches.add(new OpenWatch(port, Request.watch(PREFIX, true)));
-            warmUp(bed, disks);
-            paced(bed, disks, figures);
-        } finally {
-            watches.forEach(OpenWatch::close);
-        }
     }
 
     /** At the paced rate, the JVMs of the members and of the client would need minutes to compile these paths. */
@@ -116,10 +107,8 @@ final class Disks implements Scenario {
             TimeUnit.MILLISECONDS.sleep(scale.millis(PHASE_MILLIS));
             LoadResult written = writes.phase();
             LoadResult read = reads.phase();
-            figures.less(disks + ": write p50 ms", written.millis(50));
-            figures.less(disks + ": write p99 ms", written.millis(99));
-            figures.less(disks + ": read p50 ms", read.millis(50));
-            figures.less(disks + ": read p99 ms", read.millis(99));
+            figures.latency(disks + ": write ", written);
+            figures.latency(disks + ": read ", read);
             figures.less(disks + ": requests failed", (double) (written.failed() + read.failed()));
         }
     }

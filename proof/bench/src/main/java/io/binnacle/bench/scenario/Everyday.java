@@ -64,8 +64,7 @@ final class Everyday implements Scenario {
 
         private static void addLatency(Figures figures, String kind, LoadResult result) {
             figures.check(result.failed() == 0, result.failed() + " failed, " + result.firstFailure());
-            figures.less(kind + " p50 ms", result.millis(50));
-            figures.less(kind + " p99 ms", result.millis(99));
+            figures.latency(kind + " ", result);
         }
 
         Figures costs(int seconds) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.binnacle.bench.scenario;
 
+import io.binnacle.bench.load.LoadResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +22,12 @@ public final class Figures {
     /** Adds a measurement for which higher is better. */
     void more(String name, double value) {
         figures.add(new Figure(name, true, value));
+    }
+
+    /** Adds a load's median and 99th percentile, with a prefix before each name. */
+    void latency(String prefix, LoadResult result) {
+        less(prefix + "p50 ms", result.millis(50));
+        less(prefix + "p99 ms", result.millis(99));
     }
 
     /** Adds the measurements and failures of one part of a run, with a prefix before each name. */

@@ -141,7 +141,11 @@ final class LargeCluster implements Scenario {
                 long began = System.nanoTime();
                 work.run();
                 double seconds = (System.nanoTime() - began) / 1e9;
-                long failed = latency(name + ": write", writes.phase()) + latency(name + ": read", reads.phase());
+                LoadResult written = writes.phase();
+                LoadResult read = reads.phase();
+                figures.latency(name + ": write ", written);
+                figures.latency(name + ": read ", read);
+                long failed = written.failed() + read.failed();
                 long elections = ServerState.status(loaded.getFirst()).getRaftTerm() - term;
                 figures.less(name + ": requests failed", (double) failed);
                 figures.less(name + ": elections", (double) elections);
@@ -154,13 +158,6 @@ final class LargeCluster implements Scenario {
             } finally {
                 watches.forEach(OpenWatch::close);
             }
-        }
-
-        /** Returns the number of failures. */
-        private long latency(String name, LoadResult result) {
-            figures.less(name + " p50 ms", result.millis(50));
-            figures.less(name + " p99 ms", result.millis(99));
-            return result.failed();
         }
 
         private PacedLoop paced(List<MeasuredServer> loaded, Function<String, Request> kind, int perSecond, long seed) {

@@ -78,6 +78,6 @@ record LargeStore(long keys) {
     }
 
     static void defragment(MeasuredServer member) throws IOException, InterruptedException {
-        ServerState.call(member, Request.empty(Method.DEFRAGMENT));
+        ServerState.call(member, Request.ofNumbers(Method.DEFRAGMENT));
     }
 }

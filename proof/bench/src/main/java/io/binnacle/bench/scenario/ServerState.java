@@ -24,7 +24,7 @@ final class ServerState {
     }
 
     static StatusResponse status(MeasuredServer server) throws IOException, InterruptedException {
-        return StatusResponse.parseFrom(call(server, Request.empty(Method.STATUS)));
+        return StatusResponse.parseFrom(call(server, Request.ofNumbers(Method.STATUS)));
     }
 
     /** The HashKV of the whole history. */

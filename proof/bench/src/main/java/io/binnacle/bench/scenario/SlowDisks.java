@@ -51,6 +51,11 @@ final class SlowDisks implements AutoCloseable {
         if (earlier != null) earlier.close();
     }
 
+    void closeWatches() {
+        watches.values().forEach(OpenWatch::close);
+        watches.clear();
+    }
+
     /** Stops a member and starts it again. Returns how long the stop took, in nanoseconds. */
     long restart(int member) throws IOException {
         long began = System.nanoTime();
@@ -71,7 +76,7 @@ final class SlowDisks implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        watches.values().forEach(OpenWatch::close);
+        closeWatches();
         try {
             delayAll(0);
         } finally {

@@ -69,8 +69,7 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
         Figures figures = new Figures();
         figures.more("requests/s", result.perSecond());
         figures.less("server CPU µs/request", (after.cpuNanos() - before.cpuNanos()) / 1e3 / requests);
-        figures.less("latency p50 ms", result.millis(50));
-        figures.less("latency p99 ms", result.millis(99));
+        figures.latency("latency ", result);
         figures.less("latency worst ms", result.millis(100));
         if (writes) figures.less("syncs/request", (metrics.syncs() - metricsBefore.syncs()) / requests);
         figures.less(
