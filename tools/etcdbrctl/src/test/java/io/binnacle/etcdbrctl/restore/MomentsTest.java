@@ -69,7 +69,7 @@ final class MomentsTest {
                 .doesNotContain("/registry/leases");
         assertThat(site.run("log --deletions --namespace staging --output table")
                         .out())
-                .containsPattern("KEY\n-- no times.*\n\\S+ +954  terminating  /registry/namespaces/staging\n");
+                .containsPattern("KEY\n-- times with <.*\n\\S+ +954  terminating  /registry/namespaces/staging\n");
         assertThat(site.run("log --since 1052 --until 1055 --output table").out())
                 .contains("\\xff")
                 .doesNotContain("\uFFFD");
