@@ -205,7 +205,7 @@ public enum Proof {
         ServerCommand other =
                 (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow().server();
         List<ServerCommand> members = List.of(server, seed / 2 % 2 == 0 ? server : other, other);
-        return MixedProof.run(members, directory, seed, true, List.of());
+        return MixedProof.run(members, directory, seed, List.of());
     }
 
     private static Optional<String> rolling(ServerCommand server, long seed, Path directory)

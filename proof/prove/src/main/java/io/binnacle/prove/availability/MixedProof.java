@@ -31,29 +31,25 @@ public final class MixedProof {
     private final Cluster cluster;
     private final Drill drill;
     private final RandomWrites workload;
-    private final boolean authRecords;
 
-    private MixedProof(List<ServerCommand> commands, Drill drill, long seed, boolean authRecords) {
+    private MixedProof(List<ServerCommand> commands, Drill drill, long seed) {
         this.commands = commands;
         this.cluster = drill.cluster;
         this.drill = drill;
         this.workload = new RandomWrites(seed);
-        this.authRecords = authRecords;
     }
 
     /**
      * Runs the proof in an empty directory. Returns a description of the failure, or empty on success.
      *
-     * @param authRecords whether all servers implement the auth service
      * @param more additional flags for every member
      */
-    public static Optional<String> run(
-            List<ServerCommand> commands, Path directory, long seed, boolean authRecords, List<String> more)
+    public static Optional<String> run(List<ServerCommand> commands, Path directory, long seed, List<String> more)
             throws StartFailure, IOException {
         List<String> flags = Stream.concat(FLAGS.stream(), more.stream()).toList();
         Cluster cluster = Cluster.found(directory, commands, flags);
         HistoryClients recorders = HistoryClients.light(cluster, RECORDER_PACE, seed);
-        return Drill.run(cluster, recorders, drill -> new MixedProof(commands, drill, seed, authRecords).play());
+        return Drill.run(cluster, recorders, drill -> new MixedProof(commands, drill, seed).play());
     }
 
     private void play() throws StartFailure {
@@ -94,7 +90,7 @@ public final class MixedProof {
         int leader = cluster.awaitLeader();
         try (EtcdClient client = new EtcdClient(cluster.address(leader), "")) {
             drill.recorders.events().resume(client);
-            workload.run(client, requests, authRecords, drill.recorders.events()::at);
+            workload.run(client, requests, drill.recorders.events()::at);
         }
     }
 }

@@ -32,13 +32,13 @@ public final class RandomWrites {
         random = new Random(seed);
     }
 
-    /** Sends the given number of requests, including auth changes only if the server supports them. */
-    public void run(EtcdClient client, int requests, boolean auth) {
-        run(client, requests, auth, _ -> {});
+    /** Sends the given number of requests, among them changes of users and roles. */
+    public void run(EtcdClient client, int requests) {
+        run(client, requests, _ -> {});
     }
 
     /** Also announces the revision of each compaction before requesting it. */
-    public void run(EtcdClient client, int requests, boolean auth, LongConsumer beforeCompaction) {
+    public void run(EtcdClient client, int requests, LongConsumer beforeCompaction) {
         for (int i = 0; i < requests; i++) {
             int dice = random.nextInt(100);
             if (dice < 55) {
@@ -55,7 +55,7 @@ public final class RandomWrites {
                 client.compact(compacted, random.nextBoolean()).orThrow();
             } else if (dice < 94) {
                 client.defragment().orThrow();
-            } else if (dice < 97 && auth) {
+            } else if (dice < 97) {
                 authRecords(client);
             }
         }

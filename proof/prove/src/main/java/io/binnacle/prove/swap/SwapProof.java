@@ -61,19 +61,18 @@ public final class SwapProof {
     /** Runs the history. Returns the failure and the steps leading to it, or empty on success. */
     public Optional<String> run(boolean olderFirst, boolean olderLast) {
         try {
-
-            if (olderFirst) turn(older.server(), true, Level.V36);
+            if (olderFirst) turn(older.server(), Level.V36);
             int swaps = 2 + random.nextInt(3);
             boolean oursNext = random.nextBoolean();
             for (int i = 0; i < swaps; i++) {
-                turn(oursNext ? ours : newer.server(), !oursNext, Level.V37);
+                turn(oursNext ? ours : newer.server(), Level.V37);
                 oursNext = !oursNext;
             }
             refuseOlder();
             if (olderLast) {
                 downgrade();
-                turn(older.server(), true, Level.V36);
-                turn(ours, false, Level.V37);
+                turn(older.server(), Level.V36);
+                turn(ours, Level.V37);
             }
             return Optional.empty();
         } catch (StartFailure | IllegalStateException e) {
@@ -81,7 +80,7 @@ public final class SwapProof {
         }
     }
 
-    private void turn(ServerCommand owner, boolean auth, Level level) throws StartFailure {
+    private void turn(ServerCommand owner, Level level) throws StartFailure {
         story.add(owner.name());
         boolean killed;
         try (Node member = Node.serving(owner, setup)) {
@@ -96,7 +95,7 @@ public final class SwapProof {
             }
             int requests = 5 + random.nextInt(REQUESTS_MAX);
             story.add(requests + " requests");
-            workload.run(client, requests, auth);
+            workload.run(client, requests);
             last = Facts.of(client);
             killed = random.nextInt(3) == 0;
             if (killed) {

@@ -149,7 +149,7 @@ final class MixedClusterIT {
     /** The version of "etcd" alternates by seed; {@code bin/prove peers} runs both. */
     private static void mixed(Path temp, String kinds, List<String> flags) throws Exception {
         List<ServerCommand> commands = Needs.servers(kinds.replace("etcd", SEED % 2 == 0 ? "3.7" : "3.6"));
-        assertThat(MixedProof.run(commands, temp, SEED, false, flags))
+        assertThat(MixedProof.run(commands, temp, SEED, flags))
                 .as("-Dtest.seed=%d", SEED)
                 .isEmpty();
     }
