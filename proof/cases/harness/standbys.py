@@ -3,7 +3,7 @@
 import json
 import shlex
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Unpack
 
@@ -35,7 +35,10 @@ class Standby(Member):
         return voter.binnacle("member", "add-standby", self.name, f"--peer-urls={self.peer_url}", *flags)
 
     def add_to(self, voter: Server, *flags: str) -> None:
-        self.env |= printed_settings(lambda: self.ask_to_join(voter, *flags))
+        """Asks again while the voters have been connected too briefly, and takes the printed variables."""
+        added = until(lambda: None if "unhealthy cluster" in (run := self.ask_to_join(voter, *flags)).text else run, 30)
+        printed = expect(added, "the cluster stays too unhealthy for a standby").expect()
+        self.env |= dict(word.split("=", 1) for word in shlex.split(printed, comments=True))
 
     def join(self, voter: Server, *flags: str) -> None:
         self.add_to(voter, *flags)
@@ -65,13 +68,6 @@ class Standby(Member):
         voter.compact()
         voter.compact()
         expect(until(lambda: self.report()[finding], 30), f"no {finding} in {self.report()}")
-
-
-def printed_settings(add_standby: Callable[[], Result]) -> dict[str, str]:
-    """Runs the command, again while the voters have been connected too briefly, and returns its variables."""
-    added = until(lambda: None if "unhealthy cluster" in (done := add_standby()).text else done, 30)
-    printed = expect(added, "the cluster stays too unhealthy for a standby").expect()
-    return dict(word.split("=", 1) for word in shlex.split(printed, comments=True))
 
 
 def fill(voter: Server, keys: int, size: int = 150_000) -> None:

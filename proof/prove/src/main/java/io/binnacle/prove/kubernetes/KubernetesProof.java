@@ -33,7 +33,8 @@ public final class KubernetesProof {
         MOVE,
         EXTERNAL,
         FIGURES,
-        PROGRESS
+        PROGRESS,
+        STANDBY
     }
 
     private KubernetesProof() {}
@@ -99,6 +100,7 @@ public final class KubernetesProof {
                 case EXTERNAL -> new ExternalScenario(site, store).run();
                 case FIGURES -> FiguresScenario.run(site);
                 case PROGRESS -> ProgressScenario.run(site);
+                case STANDBY -> new StandbyScenario(site).run();
             }
             System.out.println(
                     "load average: " + Texts.read(Path.of("/proc/loadavg")).split(" ", -1)[1]);
