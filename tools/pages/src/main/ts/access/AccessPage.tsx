@@ -3,10 +3,9 @@ import { useApi } from "../api/useApi";
 import { moment } from "../app/router";
 import { Await } from "../ui/Await";
 import { Badge } from "../ui/Badge";
-import { Card } from "../ui/Card";
 import { Notice } from "../ui/Notice";
 import { Page } from "../ui/Page";
-import { Table } from "../ui/Table";
+import { TableCard } from "../ui/Table";
 
 const RIGHTS = { read: "read", write: "write", readwrite: "read and write" };
 
@@ -26,28 +25,24 @@ export function AccessPage() {
               </Notice>
             )}
             <div class="columns">
-              <Card title="Users">
-                <Table
-                  label="Users"
-                  rows={users}
-                  empty="There are none. Add one with etcdctl user add."
-                  columns={[
-                    { title: "User", cell: ({ name }) => <strong>{name}</strong> },
-                    { title: "Roles", look: "wide", cell: (user) => user.roles.join(", ") || "none" },
-                  ]}
-                />
-              </Card>
-              <Card title="Roles">
-                <Table
-                  label="Roles"
-                  rows={roles}
-                  empty="There are none. Add one with etcdctl role add."
-                  columns={[
-                    { title: "Role", cell: ({ name }) => <strong>{name}</strong> },
-                    { title: "Permissions", look: "wide", cell: (role) => <Permissions role={role} /> },
-                  ]}
-                />
-              </Card>
+              <TableCard
+                title="Users"
+                rows={users}
+                empty="There are none. Add one with etcdctl user add."
+                columns={[
+                  { title: "User", cell: ({ name }) => <strong>{name}</strong> },
+                  { title: "Roles", look: "wide", cell: (user) => user.roles.join(", ") || "none" },
+                ]}
+              />
+              <TableCard
+                title="Roles"
+                rows={roles}
+                empty="There are none. Add one with etcdctl role add."
+                columns={[
+                  { title: "Role", cell: ({ name }) => <strong>{name}</strong> },
+                  { title: "Permissions", look: "wide", cell: (role) => <Permissions role={role} /> },
+                ]}
+              />
             </div>
           </>
         )}

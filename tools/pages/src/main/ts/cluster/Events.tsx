@@ -1,9 +1,8 @@
 import type { Cluster } from "../api/contract";
 import { link } from "../app/router";
 import { describe, isLoss, useTimeline } from "../time/timeline";
-import { Card } from "../ui/Card";
 import { clock } from "../ui/format";
-import { Table } from "../ui/Table";
+import { TableCard } from "../ui/Table";
 
 const ROWS_MAX = 6;
 
@@ -25,16 +24,15 @@ export function Events({ events }: Pick<Cluster, "events">) {
     })),
   ];
   return (
-    <Card title="Latest events" hint="Large deletions, and the elections and alarms that this console has seen">
-      <Table
-        label="Latest events"
-        rows={rows.sort((one, other) => other.time.localeCompare(one.time)).slice(0, ROWS_MAX)}
-        empty="There are none."
-        columns={[
-          { title: "When", cell: ({ when }) => when },
-          { title: "Event", look: "wide", cell: ({ what }) => what },
-        ]}
-      />
-    </Card>
+    <TableCard
+      title="Latest events"
+      hint="Large deletions, and the elections and alarms that this console has seen"
+      rows={rows.sort((one, other) => other.time.localeCompare(one.time)).slice(0, ROWS_MAX)}
+      empty="There are none."
+      columns={[
+        { title: "When", cell: ({ when }) => when },
+        { title: "Event", look: "wide", cell: ({ what }) => what },
+      ]}
+    />
   );
 }

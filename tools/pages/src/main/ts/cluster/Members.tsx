@@ -1,9 +1,8 @@
 import type { Cluster, Member, Status } from "../api/contract";
 import { Badge, type Tone } from "../ui/Badge";
-import { Card } from "../ui/Card";
 import { bytes, count, millis, UNKNOWN } from "../ui/format";
 import { Meter } from "../ui/Meter";
-import { Table } from "../ui/Table";
+import { TableCard } from "../ui/Table";
 import { fullness } from "./Figures";
 
 const TONES: Record<Member["state"], Tone> = {
@@ -39,23 +38,21 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
     </span>
   );
   return (
-    <Card title="Members">
-      <Table
-        label="Members"
-        rows={status.members}
-        empty="No member answers. Check --endpoints and the certificates."
-        columns={[
-          { title: "Member", cell: ({ name, id }) => <strong title={id ?? ""}>{name || (id ?? UNKNOWN)}</strong> },
-          { title: "Role", cell: role },
-          { title: "State", look: status.members.some(({ error }) => error) ? "wide" : undefined, cell: state },
-          { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
-          { title: "Version", cell: (member) => <Program member={member} /> },
-          { title: "Lag", look: "figure", cell: behind },
-          { title: "Mean disk sync", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
-          { title: "Space", look: "figure", cell: (member) => <Used member={member} /> },
-        ]}
-      />
-    </Card>
+    <TableCard
+      title="Members"
+      rows={status.members}
+      empty="No member answers. Check --endpoints and the certificates."
+      columns={[
+        { title: "Member", cell: ({ name, id }) => <strong title={id ?? ""}>{name || (id ?? UNKNOWN)}</strong> },
+        { title: "Role", cell: role },
+        { title: "State", look: status.members.some(({ error }) => error) ? "wide" : undefined, cell: state },
+        { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
+        { title: "Version", cell: (member) => <Program member={member} /> },
+        { title: "Lag", look: "figure", cell: behind },
+        { title: "Mean disk sync", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
+        { title: "Space", look: "figure", cell: (member) => <Used member={member} /> },
+      ]}
+    />
   );
 }
 

@@ -2,7 +2,7 @@ import type { Certificate, Cluster, Member } from "../api/contract";
 import { Badge, type Tone } from "../ui/Badge";
 import { Card } from "../ui/Card";
 import { relative } from "../ui/format";
-import { Table } from "../ui/Table";
+import { Table, TableCard } from "../ui/Table";
 import { When } from "../ui/When";
 
 const TONES: Record<Certificate["state"], Tone> = { valid: "good", expiring: "warn", early: "bad", expired: "bad" };
@@ -28,22 +28,20 @@ export function Actions({ actions, members }: { actions: Cluster["actions"]; mem
 
 export function Certificates({ certificates }: { certificates: Certificate[] }) {
   return (
-    <Card title="Certificates">
-      <Table
-        label="Certificates"
-        rows={certificates}
-        empty="None were seen. They appear when the members use TLS."
-        columns={[
-          { title: "Subject", look: "wide", cell: ({ subject }) => subject },
-          {
-            title: "Held by",
-            look: "wide",
-            cell: ({ holders }) => <span title={holders.join("\n")}>{holders.join(", ").replace(/\S*\//g, "")}</span>,
-          },
-          { title: "State", cell: ({ state }) => <Badge tone={TONES[state]}>{state}</Badge> },
-          { title: "Ends", cell: ({ notAfter }) => <span title={notAfter}>{relative(notAfter)}</span> },
-        ]}
-      />
-    </Card>
+    <TableCard
+      title="Certificates"
+      rows={certificates}
+      empty="None were seen. They appear when the members use TLS."
+      columns={[
+        { title: "Subject", look: "wide", cell: ({ subject }) => subject },
+        {
+          title: "Held by",
+          look: "wide",
+          cell: ({ holders }) => <span title={holders.join("\n")}>{holders.join(", ").replace(/\S*\//g, "")}</span>,
+        },
+        { title: "State", cell: ({ state }) => <Badge tone={TONES[state]}>{state}</Badge> },
+        { title: "Ends", cell: ({ notAfter }) => <span title={notAfter}>{relative(notAfter)}</span> },
+      ]}
+    />
   );
 }

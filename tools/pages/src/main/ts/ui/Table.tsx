@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { Card } from "./Card";
 import { Icon } from "./Icon";
 import { Scroller } from "./Scroller";
 
@@ -66,5 +67,14 @@ export function Table<T>({ label, rows, columns, empty, selected, sorting, place
         </tbody>
       </table>
     </Scroller>
+  );
+}
+
+/** A card that holds nothing but a table. */
+export function TableCard<T>({ title, hint, ...table }: Omit<Props<T>, "label"> & { title: string; hint?: string }) {
+  return (
+    <Card title={title} hint={hint}>
+      <Table label={title} {...table} />
+    </Card>
   );
 }

@@ -1,12 +1,11 @@
 import type { Load, Traffic } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { Await } from "../ui/Await";
-import { Card } from "../ui/Card";
 import { bytes, count, duration, plural } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Meter } from "../ui/Meter";
 import { Notice } from "../ui/Notice";
-import { type Column, Table } from "../ui/Table";
+import { type Column, TableCard } from "../ui/Table";
 
 type Rows<List extends "clients" | "reads" | "watchers"> = (Traffic[List][number] & { member: string })[];
 
@@ -104,63 +103,56 @@ function Busiest({ all, seconds }: { all: Client[]; seconds: number }) {
     </span>
   );
   return (
-    <Card
+    <TableCard
       title="Busiest clients"
       hint={`Over the last ${duration(seconds)}, without ${plural(own, "request")} of consoles`}
-    >
-      <Table
-        label="Busiest clients"
-        rows={rows}
-        empty="No client has sent a request."
-        columns={[
-          { title: "Host", cell: (row) => <code>{hostOf(row)}</code> },
-          { title: "Program and user", look: "wide", cell: ({ agent, user }) => agent + (user && ` as ${user}`) },
-          MEMBER,
-          { title: "Requests", look: "figure", cell: requests },
-          { title: "Failed", look: "figure", cell: ({ failures }) => count(failures) },
-          { title: "Sent", look: "figure", cell: ({ receivedBytes }) => bytes(receivedBytes) },
-          { title: "Got", look: "figure", cell: ({ sentBytes }) => bytes(sentBytes) },
-        ]}
-      />
-    </Card>
+      rows={rows}
+      empty="No client has sent a request."
+      columns={[
+        { title: "Host", cell: (row) => <code>{hostOf(row)}</code> },
+        { title: "Program and user", look: "wide", cell: ({ agent, user }) => agent + (user && ` as ${user}`) },
+        MEMBER,
+        { title: "Requests", look: "figure", cell: requests },
+        { title: "Failed", look: "figure", cell: ({ failures }) => count(failures) },
+        { title: "Sent", look: "figure", cell: ({ receivedBytes }) => bytes(receivedBytes) },
+        { title: "Got", look: "figure", cell: ({ sentBytes }) => bytes(sentBytes) },
+      ]}
+    />
   );
 }
 
 function Reads({ rows }: { rows: Rows<"reads"> }) {
   return (
-    <Card title="Costliest reads" hint="With the client that asked last, unless that was a console">
-      <Table
-        label="Costliest reads"
-        rows={rows}
-        empty="No other client has read keys."
-        columns={[
-          RANGE,
-          CLIENT,
-          MEMBER,
-          { title: "Requests", look: "figure", cell: ({ requests }) => count(requests) },
-          { title: "Keys read", look: "figure", cell: ({ keys }) => count(keys) },
-          { title: "Data", look: "figure", cell: ({ sentBytes }) => bytes(sentBytes) },
-        ]}
-      />
-    </Card>
+    <TableCard
+      title="Costliest reads"
+      hint="With the client that asked last, unless that was a console"
+      rows={rows}
+      empty="No other client has read keys."
+      columns={[
+        RANGE,
+        CLIENT,
+        MEMBER,
+        { title: "Requests", look: "figure", cell: ({ requests }) => count(requests) },
+        { title: "Keys read", look: "figure", cell: ({ keys }) => count(keys) },
+        { title: "Data", look: "figure", cell: ({ sentBytes }) => bytes(sentBytes) },
+      ]}
+    />
   );
 }
 
 function Watchers({ rows }: { rows: Rows<"watchers"> }) {
   return (
-    <Card title="Slowest watchers">
-      <Table
-        label="Slowest watchers"
-        rows={rows}
-        empty="All watchers keep up."
-        columns={[
-          RANGE,
-          CLIENT,
-          MEMBER,
-          { title: "Cause", cell: ({ cause }) => CAUSES[cause] },
-          { title: "Revisions behind", look: "figure", cell: ({ behind }) => count(behind) },
-        ]}
-      />
-    </Card>
+    <TableCard
+      title="Slowest watchers"
+      rows={rows}
+      empty="All watchers keep up."
+      columns={[
+        RANGE,
+        CLIENT,
+        MEMBER,
+        { title: "Cause", cell: ({ cause }) => CAUSES[cause] },
+        { title: "Revisions behind", look: "figure", cell: ({ behind }) => count(behind) },
+      ]}
+    />
   );
 }

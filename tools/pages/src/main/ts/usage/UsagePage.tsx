@@ -3,12 +3,11 @@ import { useApi } from "../api/useApi";
 import { useAbout, useLive } from "../app/about";
 import { choice, link, moment, param } from "../app/router";
 import { Await } from "../ui/Await";
-import { Card } from "../ui/Card";
 import { bytes, count, percent } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Page } from "../ui/Page";
 import { Stat } from "../ui/Stat";
-import { Table } from "../ui/Table";
+import { TableCard } from "../ui/Table";
 import { FileBar } from "./FileBar";
 
 import { Shares, type Slice } from "./Shares";
@@ -61,29 +60,25 @@ function Division() {
 function Extremes({ usage: { largest, rewritten } }: { usage: Usage }) {
   return (
     <div class="columns">
-      <Card title="Largest keys">
-        <Table
-          label="Largest keys"
-          rows={largest}
-          empty="There are no keys here."
-          columns={[
-            { title: "Key", look: "wide", cell: ({ key }) => <KeyName name={key} href={link("/keys", { key })} /> },
-            { title: "Size", look: "figure", cell: (row) => bytes(row.bytes) },
-          ]}
-        />
-      </Card>
-      <Card title="Most rewritten keys">
-        <Table
-          label="Most rewritten keys"
-          rows={rewritten}
-          empty="The history that is kept has no write here."
-          columns={[
-            { title: "Key", look: "wide", cell: ({ key }) => <KeyName name={key} href={link("/history", { key })} /> },
-            { title: "Writes", look: "figure", cell: ({ writes }) => count(writes) },
-            { title: "Written", look: "figure", cell: (row) => bytes(row.bytes) },
-          ]}
-        />
-      </Card>
+      <TableCard
+        title="Largest keys"
+        rows={largest}
+        empty="There are no keys here."
+        columns={[
+          { title: "Key", look: "wide", cell: ({ key }) => <KeyName name={key} href={link("/keys", { key })} /> },
+          { title: "Size", look: "figure", cell: (row) => bytes(row.bytes) },
+        ]}
+      />
+      <TableCard
+        title="Most rewritten keys"
+        rows={rewritten}
+        empty="The history that is kept has no write here."
+        columns={[
+          { title: "Key", look: "wide", cell: ({ key }) => <KeyName name={key} href={link("/history", { key })} /> },
+          { title: "Writes", look: "figure", cell: ({ writes }) => count(writes) },
+          { title: "Written", look: "figure", cell: (row) => bytes(row.bytes) },
+        ]}
+      />
     </div>
   );
 }
