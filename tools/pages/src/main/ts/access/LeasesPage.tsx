@@ -53,14 +53,8 @@ export function LeasesPage() {
                 { title: "Granted for", look: "figure", cell: ({ grantedSeconds }) => duration(grantedSeconds) },
                 { title: "Ends in", look: "figure", cell: (lease) => <Remaining lease={lease} /> },
                 { title: "Keys", look: "wide", cell: (lease) => <Keys lease={lease} /> },
-                ...(writable && live
-                  ? [
-                      {
-                        title: "Actions",
-                        cell: (lease: Lease) => <Button onClick={() => revoke(lease)}>Revoke</Button>,
-                      },
-                    ]
-                  : []),
+                writable &&
+                  live && { title: "Actions", cell: (lease) => <Button onClick={() => revoke(lease)}>Revoke</Button> },
               ]}
             />
           </Card>

@@ -24,10 +24,9 @@ export function ChangeBadge({ kind }: { kind: ChangeKind | keyof Counts }) {
 }
 
 /** The column of times, unless no row has one. */
-export function timeColumn<T extends Dated>(rows: T[]): Column<T>[] {
-  return rows.some(isDated)
-    ? [{ title: "Time", cell: ({ time, between, about }) => <When time={time} between={between} about={about} /> }]
-    : [];
+export function timeColumn<T extends Dated>(rows: T[]): Column<T> | false {
+  const cell = ({ time, between, about }: T) => <When time={time} between={between} about={about} />;
+  return rows.some(isDated) && { title: "Time", cell };
 }
 
 /** Rows that move cannot be clicked, so the list stands still while the pointer is on it. */
@@ -56,7 +55,7 @@ export function ChangeTable({ changes: newest }: { changes: Revision[] }) {
         empty="No such change is known."
         columns={[
           { title: "Revision", look: "figure", cell: ({ revision }) => revision },
-          ...timeColumn(changes),
+          timeColumn(changes),
           { title: "Change", cell: ({ kind }) => <ChangeBadge kind={kind} /> },
           {
             title: "Key",
@@ -68,10 +67,8 @@ export function ChangeTable({ changes: newest }: { changes: Revision[] }) {
               </>
             ),
           },
-          ...(changes.some(({ manager }) => manager)
-            ? [{ title: "Program", cell: ({ manager }: Revision) => manager }]
-            : []),
-          ...(source === "snapshot" ? [] : [{ title: "Actions", cell: undo }]),
+          changes.some(({ manager }) => manager) && { title: "Program", cell: ({ manager }) => manager },
+          source !== "snapshot" && { title: "Actions", cell: undo },
         ]}
       />
     </div>

@@ -85,7 +85,7 @@ export function FolderPane({ prefix, version }: { prefix: Key; version: number }
 }
 
 /** The column with the start of each value, if there are values. The table does not wait for them. */
-function useValues({ prefix, children }: Folder): Column<Child>[] {
+function useValues({ prefix, children }: Folder): Column<Child> | false {
   const live = useLive();
   const keys = children.filter(({ folder }) => !folder);
   const small = keys.reduce((sum, key) => sum + (key.bytes ?? 0), 0) <= SMALL_BYTES_MAX;
@@ -102,7 +102,7 @@ function useValues({ prefix, children }: Folder): Column<Child>[] {
         {!loading && (texts.get(key) ?? UNKNOWN)}
       </span>
     );
-  return keys.length > 0 ? [{ title: "Value", look: "cut", cell }] : [];
+  return keys.length > 0 && { title: "Value", look: "cut", cell };
 }
 
 function Children({ folder }: { folder: Folder }) {
@@ -132,9 +132,10 @@ function Children({ folder }: { folder: Folder }) {
               </a>
             ),
           },
-          ...(children.some((child) => child.folder) ? [counts] : []),
+          children.some((child) => child.folder) && counts,
           { title: "Size", look: "figure", cell: (child) => bytes(child.bytes) },
-          ...(values.length > 0 ? [changes, ...values] : []),
+          values && changes,
+          values,
         ]}
       />
       <Pager next={next} />

@@ -41,7 +41,7 @@ export function Bursts({ bursts, timeline }: { bursts: Burst[]; timeline: Timeli
       empty="Nothing stands out in the history that is known."
       columns={[
         { title: "Revisions", cell: ({ first, last }) => (first === last ? first : `${first}–${last}`) },
-        ...timeColumn(rows),
+        timeColumn(rows),
         { title: "Change", cell: (burst) => <ChangeBadge kind={isLoss(burst) ? "deleted" : burst.kind} /> },
         {
           title: "What happened",

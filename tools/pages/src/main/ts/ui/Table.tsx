@@ -17,7 +17,8 @@ const TRACKS = { figure: "max-content", wide: "minmax(130px, max-content)", cut:
 interface Props<T> {
   label: string;
   rows: T[];
-  columns: Column<T>[];
+  /** Those that are false are left out. */
+  columns: (Column<T> | false)[];
   /** What to say without rows. */
   empty: ComponentChildren;
   selected?: (row: T) => boolean;
@@ -27,7 +28,8 @@ interface Props<T> {
   place?: string;
 }
 
-export function Table<T>({ label, rows, columns, empty, selected, sorting, place }: Props<T>) {
+export function Table<T>({ label, rows, columns: all, empty, selected, sorting, place }: Props<T>) {
+  const columns = all.filter((column) => column !== false);
   const table = useRef<HTMLTableElement>(null);
   useLayoutEffect(() => {
     if (place !== undefined) table.current?.parentElement?.scrollTo({ top: 0 });
