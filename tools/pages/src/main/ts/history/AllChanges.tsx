@@ -6,7 +6,7 @@ import { changed, choice, go, moment, param } from "../app/router";
 import { since } from "../time/timeline";
 import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
-import { Field, Form, Select } from "../ui/Form";
+import { Checkbox, Field, Form, Select } from "../ui/Form";
 import { count, plural, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { isDated } from "../ui/When";
@@ -54,10 +54,9 @@ export function AllChanges({ timeline }: { timeline: Timeline }) {
           />
         </Form>
         {kubernetes && (
-          <label class="row">
-            <input type="checkbox" checked={!fold} onChange={() => narrow({ routine: fold ? 1 : null })} />
+          <Checkbox checked={!fold} onChange={() => narrow({ routine: fold ? 1 : null })}>
             Leases, events and status {fold && data && <span class="muted">{count(data.folded)} folded</span>}
-          </label>
+          </Checkbox>
         )}
       </div>
       {data && <Gaps changes={data} />}

@@ -8,6 +8,7 @@ import { useAbout } from "../app/about";
 import { Await } from "../ui/Await";
 import { Button, IconButton } from "../ui/Button";
 import { Confirm } from "../ui/Dialog";
+import { Checkbox } from "../ui/Form";
 import { count, plural } from "../ui/format";
 import { Notice } from "../ui/Notice";
 
@@ -83,10 +84,9 @@ function ExportDialog({ subject, onClose }: { subject: Subject; onClose: () => v
         )}
       </Await>
       {reveals && (
-        <label class="row">
-          <input type="checkbox" checked={reveal} onChange={() => setReveal(!reveal)} />
+        <Checkbox checked={reveal} onChange={setReveal}>
           Include secrets, in the clear
-        </label>
+        </Checkbox>
       )}
     </Confirm>
   );

@@ -70,3 +70,21 @@ export function Select({ label, all, value = "", options, onChange }: SelectProp
     </select>
   );
 }
+
+interface CheckboxProps {
+  checked: boolean;
+  onChange: (checked: boolean) => void;
+  /** "toolbar" takes a whole line of a card. */
+  look?: "row" | "toolbar";
+  required?: boolean;
+  children: ComponentChildren;
+}
+
+export function Checkbox({ checked, onChange, look = "row", required, children }: CheckboxProps) {
+  return (
+    <label class={look}>
+      <input type="checkbox" required={required} checked={checked} onChange={() => onChange(!checked)} />
+      {children}
+    </label>
+  );
+}

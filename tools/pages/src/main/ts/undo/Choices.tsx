@@ -1,6 +1,6 @@
-import type { ComponentChildren } from "preact";
 import type { Key, UndoPlan } from "../api/contract";
 import type { UndoChoice } from "../api/routes";
+import { Checkbox } from "../ui/Form";
 import { count, plural } from "../ui/format";
 
 interface Props {
@@ -20,19 +20,20 @@ function toggled(text: string | undefined, line: string): string {
 export function Choices({ plan, choice, onChange }: Props) {
   const { existing, recreated, held, leased, kinds, overwrites } = plan.choices;
   const option = (name: "withHeld" | "withLeased" | "replaceRecreated", text: string) => (
-    <Option checked={choice[name] ?? false} onChange={(on) => onChange({ ...choice, [name]: on })}>
+    <Checkbox look="toolbar" checked={choice[name] ?? false} onChange={(on) => onChange({ ...choice, [name]: on })}>
       {text}
-    </Option>
+    </Checkbox>
   );
   return (
     <>
       {existing > 0 && (
-        <Option
+        <Checkbox
+          look="toolbar"
           checked={choice.overwrite ?? overwrites}
           onChange={(on) => onChange({ ...choice, overwrite: on, onlyMissing: !on })}
         >
           Also overwrite {plural(existing, "key")} whose value is different now
-        </Option>
+        </Checkbox>
       )}
       {recreated > 0 &&
         !choice.onlyMissing &&
@@ -52,36 +53,18 @@ export function Choices({ plan, choice, onChange }: Props) {
           <summary>Choose among {plural(Object.keys(kinds).length, "kind")}</summary>
           <div class="toolbar">
             {Object.entries(kinds).map(([kind, keys]) => (
-              <label key={kind} class="row">
-                <input
-                  type="checkbox"
-                  checked={!linesOf(choice.withoutKinds).includes(kind)}
-                  onChange={() => onChange({ ...choice, withoutKinds: toggled(choice.withoutKinds, kind) })}
-                />
+              <Checkbox
+                key={kind}
+                checked={!linesOf(choice.withoutKinds).includes(kind)}
+                onChange={() => onChange({ ...choice, withoutKinds: toggled(choice.withoutKinds, kind) })}
+              >
                 {kind} <span class="muted">{count(keys)}</span>
-              </label>
+              </Checkbox>
             ))}
           </div>
         </details>
       )}
     </>
-  );
-}
-
-export function Option({
-  checked,
-  onChange,
-  children,
-}: {
-  checked: boolean;
-  onChange: (on: boolean) => void;
-  children: ComponentChildren;
-}) {
-  return (
-    <label class="toolbar">
-      <input type="checkbox" checked={checked} onChange={() => onChange(!checked)} />
-      {children}
-    </label>
   );
 }
 

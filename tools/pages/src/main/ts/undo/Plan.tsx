@@ -13,9 +13,10 @@ import { Await } from "../ui/Await";
 import { Button, Command } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { Confirm } from "../ui/Dialog";
+import { Checkbox } from "../ui/Form";
 import { clock, count, plural, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
-import { Choices, KeyChoice, Option } from "./Choices";
+import { Choices, KeyChoice } from "./Choices";
 import { showOutcome } from "./Outcome";
 import { rowsOf } from "./rows";
 
@@ -133,9 +134,9 @@ function Summary({ plan, subject }: { plan: UndoPlan; subject: Subject }) {
         </Notice>
       )}
       {deleteNewer !== undefined && (plan.newerKept > 0 || deleteNewer) && (
-        <Option checked={deleteNewer} onChange={(on) => go(changed({ deleteNewer: on ? 1 : null }))}>
+        <Checkbox look="toolbar" checked={deleteNewer} onChange={(on) => go(changed({ deleteNewer: on ? 1 : null }))}>
           Also delete the keys that did not exist then
-        </Option>
+        </Checkbox>
       )}
     </>
   );
@@ -188,10 +189,9 @@ function Apply({ plan, id, word, verb, done, onClose }: ApplyProps) {
       {plan.danger && (
         <>
           <Notice tone="bad">{sentence(plan.danger)}</Notice>
-          <label class="row">
-            <input type="checkbox" required checked={force} onChange={() => setForce(!force)} />
+          <Checkbox required checked={force} onChange={setForce}>
             Put it back all the same
-          </label>
+          </Checkbox>
         </>
       )}
     </Confirm>
