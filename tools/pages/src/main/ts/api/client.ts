@@ -6,6 +6,7 @@ import type { Routes } from "./routes";
 export type Route = keyof Routes;
 export type Takes<R extends Route> = Routes[R][0];
 export type Answer<R extends Route> = Routes[R][1];
+type Listener = (progress: Progress) => void;
 
 const SESSION = "session";
 const PREPARING_PAUSE_MILLIS = 150;
@@ -53,29 +54,25 @@ async function send<R extends Route>(route: R, takes: Takes<R>, signal?: AbortSi
   throw new CallError(failure.code, sentence(failure.error));
 }
 
-/** Calls a route, and asks again for as long as the server prepares the answer or until the signal aborts. */
-export async function call<R extends Route>(
-  route: R,
-  takes: Takes<R>,
-  signal?: AbortSignal,
-  onProgress?: (progress: Progress) => void,
-): Promise<Answer<R>> {
+/** Sends a request, and again for as long as the server prepares the answer or until the signal aborts. */
+async function answered<R extends Route>(route: R, takes: Takes<R>, signal?: AbortSignal, onProgress?: Listener) {
   for (;;) {
     const response = await send(route, takes, signal);
-    if (response.status !== 202) return response.json();
+    if (response.status !== 202) return response;
     const { preparing }: Preparing = await response.json();
     onProgress?.(preparing);
     await pause(PREPARING_PAUSE_MILLIS);
   }
 }
 
+/** Calls a route that answers with one document. */
+export function call<R extends Route>(route: R, takes: Takes<R>, signal?: AbortSignal, onProgress?: Listener) {
+  return answered(route, takes, signal, onProgress).then((response): Promise<Answer<R>> => response.json());
+}
+
 /** Yields the lines of a search as they arrive, a batch at a time. */
 export async function* search(takes: Takes<"GET /api/search">, signal: AbortSignal): AsyncGenerator<SearchLine[]> {
-  let response = await send("GET /api/search", takes, signal);
-  while (response.status === 202) {
-    await pause(PREPARING_PAUSE_MILLIS);
-    response = await send("GET /api/search", takes, signal);
-  }
+  const response = await answered("GET /api/search", takes, signal);
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
   for (let read = await reader?.read(); read?.value !== undefined; read = await reader?.read()) {

@@ -30,26 +30,19 @@ export function Clients() {
   return <Await for={load}>{({ members }) => <Counters members={members} />}</Await>;
 }
 
+function worst<T>(rows: T[], cost: (row: T) => number): T[] {
+  return rows.toSorted((one, other) => cost(other) - cost(one)).slice(0, ROWS_MAX);
+}
+
 function Counters({ members }: Load) {
   const errors = [...new Set(members.flatMap(({ error }) => error ?? []))];
   const seconds = members.flatMap(({ traffic }) => traffic?.seconds ?? []);
-  const worst = <T,>(list: (traffic: Traffic) => T[], cost: (row: T) => number) =>
-    members
-      .flatMap(({ name, traffic }) => (traffic ? list(traffic).map((row) => ({ ...row, member: name })) : []))
-      .sort((one, other) => cost(other) - cost(one))
-      .slice(0, ROWS_MAX);
-  const clients = members.flatMap(
-    ({ name, traffic }) => traffic?.clients.map((row) => ({ ...row, member: name })) ?? [],
-  );
+  const ofAll = <T,>(list: (traffic: Traffic) => T[]) =>
+    members.flatMap(({ name, traffic }) => (traffic ? list(traffic).map((row) => ({ ...row, member: name })) : []));
+  const clients = ofAll((all) => all.clients);
   const own = new Set(clients.filter(isOwn).map(({ address }) => address));
-  const reads = worst(
-    (all) => all.reads.filter(({ address }) => !own.has(address)),
-    (row) => row.sentBytes,
-  );
-  const watchers = worst(
-    (all) => all.watchers,
-    (row) => row.behind,
-  );
+  const reads = ofAll((all) => all.reads).filter(({ address }) => !own.has(address));
+  const watchers = ofAll((all) => all.watchers);
   return (
     <>
       {errors.map((error) => {
@@ -63,8 +56,8 @@ function Counters({ members }: Load) {
       {seconds.length > 0 && (
         <>
           <Busiest all={clients} seconds={Math.max(...seconds)} />
-          <Reads rows={reads} />
-          <Watchers rows={watchers} />
+          <Reads rows={worst(reads, (row) => row.sentBytes)} />
+          <Watchers rows={worst(watchers, (row) => row.behind)} />
         </>
       )}
     </>
@@ -88,13 +81,15 @@ function sum(one: Client, other: Client): Client {
 
 /** One row for each host, program and user, over all their connections. */
 function grouped(all: Client[]): Client[] {
-  return [...Map.groupBy(all, (row) => `${hostOf(row)} ${row.agent} ${row.user}`).values()]
-    .map((rows) => ({ ...rows.reduce(sum), member: [...new Set(rows.map(({ member }) => member))].join(", ") }))
-    .sort((one, other) => other.requests - one.requests);
+  return [...Map.groupBy(all, (row) => `${hostOf(row)} ${row.agent} ${row.user}`).values()].map((rows) => ({
+    ...rows.reduce(sum),
+    member: [...new Set(rows.map(({ member }) => member))].join(", "),
+  }));
 }
 
 function Busiest({ all, seconds }: { all: Client[]; seconds: number }) {
-  const rows = grouped(all.filter((row) => !isOwn(row))).slice(0, ROWS_MAX);
+  const hosts = grouped(all.filter((row) => !isOwn(row)));
+  const rows = worst(hosts, (row) => row.requests);
   const own = all.filter(isOwn).reduce((total, row) => total + row.requests, 0);
   const requests = (row: { requests: number }) => (
     <span class="row end">
