@@ -64,7 +64,7 @@ function Overview({ cluster }: { cluster: Cluster }) {
   const tone = TONES[cluster.verdict];
   return (
     <>
-      <p class={`verdict ${tone}`} role="status">
+      <p class={`verdict row ${tone}`} role="status">
         <Icon name={TONE_ICONS[tone]} />
         {cluster.sentence}
       </p>

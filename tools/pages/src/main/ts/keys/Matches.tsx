@@ -34,7 +34,7 @@ export function Matches({ sought }: { sought: string }) {
           <Button onClick={found.cancel}>Cancel</Button>
         </Working>
       ) : (
-        <p class="working muted" role="status">
+        <p class="working row muted" role="status">
           {state === "cancelled" && "Cancelled. "}
           {count(matches.length)} found in {plural(done, "key")}
         </p>
@@ -51,7 +51,7 @@ export function Matches({ sought }: { sought: string }) {
               <a href={changed({ key: match.key, prefix: null })} aria-current={match.key === param("key")}>
                 <KeyName name={match.key} />
                 {match.in === "value" && (
-                  <code class="muted">
+                  <code class="muted clipped">
                     {match.before.length > BEFORE_MAX ? `…${match.before.slice(-BEFORE_MAX)}` : match.before}
                     <mark>{match.match}</mark>
                     {match.after}

@@ -22,14 +22,14 @@ export function MomentBar({ slider }: { slider: boolean }) {
   }, [shown, at]);
   if (at === undefined) {
     return (
-      <section class="moment plain" aria-label="The moment shown">
+      <section class="moment row plain" aria-label="The moment shown">
         <Icon name="clock" />
         <p>{source === "snapshot" ? "The end of the snapshot" : "The present"}</p>
       </section>
     );
   }
   return (
-    <section class="moment warn" aria-label="The moment shown">
+    <section class="moment row warn" aria-label="The moment shown">
       <Icon name="clock" />
       <p>
         <a href={link("/time")}>{revision === undefined ? at : `Revision ${revision}`}</a>{" "}

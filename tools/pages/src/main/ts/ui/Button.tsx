@@ -45,7 +45,7 @@ export function CopyButton({ what, text }: { what: string; text: string }) {
 /** A command line to copy. */
 export function Command({ text }: { text: string }) {
   return (
-    <div class="command">
+    <div class="command row">
       <code>{text}</code>
       <CopyButton what="the command" text={text} />
     </div>

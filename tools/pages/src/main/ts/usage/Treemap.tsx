@@ -34,8 +34,8 @@ export function Treemap({ tiles }: { tiles: Tile[] }) {
             style={{ ...box, "--live": `${(100 * tile.liveBytes) / size}%` }}
             title={`${tile.title}: ${bytes(size)}, of which ${history} is history`}
           >
-            {box.width > 56 && box.height > 26 && <strong>{tile.title}</strong>}
-            {box.width > 56 && box.height > 46 && <span>{bytes(size)}</span>}
+            {box.width > 56 && box.height > 26 && <strong class="clipped">{tile.title}</strong>}
+            {box.width > 56 && box.height > 46 && <span class="clipped">{bytes(size)}</span>}
           </a>
         );
       })}
