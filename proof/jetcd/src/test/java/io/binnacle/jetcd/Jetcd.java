@@ -6,6 +6,7 @@ import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.options.DeleteOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +47,19 @@ final class Jetcd implements AutoCloseable {
     /** The member's address in the form that maintenance calls take. */
     String endpoint() {
         return "http://" + server.setup().clientAddress();
+    }
+
+    /** Returns the revision of the put. */
+    long put(String key, String value) throws Exception {
+        return get(client.getKVClient().put(bytes(key), bytes(value)))
+                .getHeader()
+                .getRevision();
+    }
+
+    /** Returns the revision of the deletion. */
+    long deletePrefix(String prefix) throws Exception {
+        DeleteOption all = DeleteOption.builder().isPrefix(true).build();
+        return get(client.getKVClient().delete(bytes(prefix), all)).getHeader().getRevision();
     }
 
     static ByteSequence bytes(String text) {

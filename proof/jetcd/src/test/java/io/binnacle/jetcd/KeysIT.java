@@ -41,8 +41,8 @@ final class KeysIT {
 
     @Test
     void aPutIsReadBackWithItsRevisionsAndVersion() throws Exception {
-        long first = put("plain", "one");
-        long second = put("plain", "two");
+        long first = jetcd.put("plain", "one");
+        long second = jetcd.put("plain", "two");
 
         GetResponse answer = get(kv.get(bytes("plain")));
 
@@ -57,10 +57,9 @@ final class KeysIT {
 
     @Test
     void aPutAnswersWithThePreviousPairWhenAsked() throws Exception {
-        PutResponse fresh = get(kv.put(
-                bytes("prev"), bytes("a"), PutOption.builder().withPrevKV().build()));
-        PutResponse again = get(kv.put(
-                bytes("prev"), bytes("b"), PutOption.builder().withPrevKV().build()));
+        PutOption previous = PutOption.builder().withPrevKV().build();
+        PutResponse fresh = get(kv.put(bytes("prev"), bytes("a"), previous));
+        PutResponse again = get(kv.put(bytes("prev"), bytes("b"), previous));
 
         assertThat(fresh.hasPrevKv()).isFalse();
         assertThat(text(again.getPrevKv().getValue())).isEqualTo("a");
@@ -70,48 +69,36 @@ final class KeysIT {
     void aPrefixAndAHalfOpenRangeSelectTheirKeys() throws Exception {
         putAll("range/", 5);
 
-        GetResponse prefix =
-                get(kv.get(bytes("range/"), GetOption.builder().isPrefix(true).build()));
-        GetResponse range = get(kv.get(
-                bytes("range/1"),
-                GetOption.builder().withRange(bytes("range/3")).build()));
+        GetResponse all = read("range/", prefix());
+        GetResponse range = read("range/1", GetOption.builder().withRange(bytes("range/3")));
 
-        assertThat(keys(prefix)).containsExactly("range/0", "range/1", "range/2", "range/3", "range/4");
+        assertThat(keys(all)).containsExactly("range/0", "range/1", "range/2", "range/3", "range/4");
         assertThat(keys(range)).containsExactly("range/1", "range/2");
     }
 
     @Test
     void anOldRevisionIsReadAsItWas() throws Exception {
-        long before = put("history", "old");
-        put("history", "new");
+        long before = jetcd.put("history", "old");
+        jetcd.put("history", "new");
 
-        GetResponse then = get(kv.get(
-                bytes("history"), GetOption.builder().withRevision(before).build()));
+        GetResponse then = read("history", GetOption.builder().withRevision(before));
 
         assertThat(text(then.getKvs().getFirst().getValue())).isEqualTo("old");
     }
 
     @Test
     void sortOrderAndLimitShapeTheAnswerAndTheCountIgnoresTheLimit() throws Exception {
-        put("sort/a", "2");
-        put("sort/b", "3");
-        put("sort/c", "1");
+        jetcd.put("sort/a", "2");
+        jetcd.put("sort/b", "3");
+        jetcd.put("sort/c", "1");
 
-        GetResponse byValue = get(kv.get(
-                bytes("sort/"),
-                GetOption.builder()
-                        .isPrefix(true)
-                        .withSortField(SortTarget.VALUE)
-                        .withSortOrder(SortOrder.ASCEND)
-                        .build()));
-        GetResponse newestTwo = get(kv.get(
-                bytes("sort/"),
-                GetOption.builder()
-                        .isPrefix(true)
-                        .withSortField(SortTarget.MOD)
+        GetResponse byValue =
+                read("sort/", prefix().withSortField(SortTarget.VALUE).withSortOrder(SortOrder.ASCEND));
+        GetResponse newestTwo = read(
+                "sort/",
+                prefix().withSortField(SortTarget.MOD)
                         .withSortOrder(SortOrder.DESCEND)
-                        .withLimit(2)
-                        .build()));
+                        .withLimit(2));
 
         assertThat(keys(byValue)).containsExactly("sort/c", "sort/a", "sort/b");
         assertThat(keys(newestTwo)).containsExactly("sort/c", "sort/b");
@@ -123,12 +110,8 @@ final class KeysIT {
     void keysOnlyLeavesOutValuesAndCountOnlyLeavesOutPairs() throws Exception {
         putAll("shape/", 4);
 
-        GetResponse keysOnly = get(kv.get(
-                bytes("shape/"),
-                GetOption.builder().isPrefix(true).withKeysOnly(true).build()));
-        GetResponse countOnly = get(kv.get(
-                bytes("shape/"),
-                GetOption.builder().isPrefix(true).withCountOnly(true).build()));
+        GetResponse keysOnly = read("shape/", prefix().withKeysOnly(true));
+        GetResponse countOnly = read("shape/", prefix().withCountOnly(true));
 
         assertThat(keysOnly.getKvs())
                 .hasSize(4)
@@ -139,14 +122,11 @@ final class KeysIT {
 
     @Test
     void aSerializableReadAndOneBoundedByRevisionsAreAnswered() throws Exception {
-        long first = put("bound/a", "1");
-        put("bound/b", "2");
+        long first = jetcd.put("bound/a", "1");
+        jetcd.put("bound/b", "2");
 
-        GetResponse serializable = get(kv.get(
-                bytes("bound/a"), GetOption.builder().withSerializable(true).build()));
-        GetResponse younger = get(kv.get(
-                bytes("bound/"),
-                GetOption.builder().isPrefix(true).withMinModRevision(first + 1).build()));
+        GetResponse serializable = read("bound/a", GetOption.builder().withSerializable(true));
+        GetResponse younger = read("bound/", prefix().withMinModRevision(first + 1));
 
         assertThat(serializable.getKvs()).hasSize(1);
         assertThat(keys(younger)).containsExactly("bound/b");
@@ -163,15 +143,13 @@ final class KeysIT {
         assertThat(deleted.getDeleted()).isEqualTo(3);
         assertThat(deleted.getPrevKvs().stream().map(pair -> text(pair.getKey())))
                 .containsExactly("gone/0", "gone/1", "gone/2");
-        assertThat(get(kv.get(bytes("gone/"), GetOption.builder().isPrefix(true).build()))
-                        .getCount())
-                .isZero();
+        assertThat(read("gone/", prefix()).getCount()).isZero();
         assertThat(get(kv.delete(bytes("gone/0"))).getDeleted()).isZero();
     }
 
     @Test
     void aTransactionTakesItsBranchByVersionValueAndRevision() throws Exception {
-        long revision = put("txn", "x");
+        long revision = jetcd.put("txn", "x");
         Cmp[] holds = {
             new Cmp(bytes("txn"), Cmp.Op.EQUAL, CmpTarget.version(1)),
             new Cmp(bytes("txn"), Cmp.Op.EQUAL, CmpTarget.value(bytes("x"))),
@@ -217,27 +195,30 @@ final class KeysIT {
 
     @Test
     void compactionForgetsWhatIsOlderAndKeepsWhatIsNow() throws Exception {
-        long old = put("compact", "1");
-        long now = put("compact", "2");
+        long old = jetcd.put("compact", "1");
+        long now = jetcd.put("compact", "2");
 
         get(kv.compact(now, CompactOption.builder().withCompactPhysical(true).build()));
 
         assertThat(text(get(kv.get(bytes("compact"))).getKvs().getFirst().getValue()))
                 .isEqualTo("2");
-        assertThatThrownBy(() -> get(kv.get(
-                        bytes("compact"), GetOption.builder().withRevision(old).build())))
+        assertThatThrownBy(() -> read("compact", GetOption.builder().withRevision(old)))
                 .hasMessageContaining("required revision has been compacted");
         assertThatThrownBy(() -> get(kv.compact(old))).hasMessageContaining("required revision has been compacted");
         assertThatThrownBy(() -> get(kv.compact(now + 1_000_000)))
                 .hasMessageContaining("required revision is a future revision");
     }
 
-    private static long put(String key, String value) throws Exception {
-        return get(kv.put(bytes(key), bytes(value))).getHeader().getRevision();
+    private static void putAll(String prefix, int count) throws Exception {
+        for (int i = 0; i < count; i++) jetcd.put(prefix + i, "value " + i);
     }
 
-    private static void putAll(String prefix, int count) throws Exception {
-        for (int i = 0; i < count; i++) put(prefix + i, "value " + i);
+    private static GetResponse read(String key, GetOption.Builder option) throws Exception {
+        return get(kv.get(bytes(key), option.build()));
+    }
+
+    private static GetOption.Builder prefix() {
+        return GetOption.builder().isPrefix(true);
     }
 
     private static List<String> keys(GetResponse answer) {

@@ -10,13 +10,11 @@ import io.etcd.jetcd.KV;
 import io.etcd.jetcd.Maintenance;
 import io.etcd.jetcd.cluster.Member;
 import io.etcd.jetcd.cluster.MemberListResponse;
-import io.etcd.jetcd.kv.DeleteResponse;
 import io.etcd.jetcd.maintenance.AlarmMember;
 import io.etcd.jetcd.maintenance.AlarmType;
 import io.etcd.jetcd.maintenance.HashKVResponse;
 import io.etcd.jetcd.maintenance.StatusResponse;
 import io.etcd.jetcd.options.CompactOption;
-import io.etcd.jetcd.options.DeleteOption;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -50,7 +48,7 @@ final class MaintenanceIT {
 
     @Test
     void theStatusNamesVersionLeaderAndSizes() throws Exception {
-        get(kv.put(bytes("status"), bytes("1")));
+        jetcd.put("status", "1");
 
         StatusResponse status = get(maintenance.statusMember(jetcd.endpoint()));
 
@@ -66,9 +64,9 @@ final class MaintenanceIT {
 
     @Test
     void theHashOfARevisionStaysAndThatOfAnotherDiffers() throws Exception {
-        long first = get(kv.put(bytes("hash"), bytes("1"))).getHeader().getRevision();
+        long first = jetcd.put("hash", "1");
         HashKVResponse before = get(maintenance.hashKV(jetcd.endpoint(), first));
-        long second = get(kv.put(bytes("hash"), bytes("2"))).getHeader().getRevision();
+        long second = jetcd.put("hash", "2");
 
         HashKVResponse after = get(maintenance.hashKV(jetcd.endpoint(), first));
         HashKVResponse newest = get(maintenance.hashKV(jetcd.endpoint(), second));
@@ -92,7 +90,7 @@ final class MaintenanceIT {
 
     @Test
     void aSnapshotIsADatabaseFollowedByItsChecksum(@TempDir Path temp) throws Exception {
-        get(kv.put(bytes("snapshot"), bytes("1")));
+        jetcd.put("snapshot", "1");
         Path file = temp.resolve("snapshot.db");
 
         try (OutputStream out = Files.newOutputStream(file)) {
@@ -112,11 +110,9 @@ final class MaintenanceIT {
     void defragmentationGivesBackTheSpaceOfDeletedKeys() throws Exception {
         ByteSequence value = ByteSequence.from(new byte[32 * 1024]);
         for (int i = 0; i < 200; i++) get(kv.put(bytes("bulk/" + i), value));
-        DeleteResponse deleted = get(
-                kv.delete(bytes("bulk/"), DeleteOption.builder().isPrefix(true).build()));
+        long deleted = jetcd.deletePrefix("bulk/");
         get(kv.compact(
-                deleted.getHeader().getRevision(),
-                CompactOption.builder().withCompactPhysical(true).build()));
+                deleted, CompactOption.builder().withCompactPhysical(true).build()));
         long before = get(maintenance.statusMember(jetcd.endpoint())).getDbSize();
 
         get(maintenance.defragmentMember(jetcd.endpoint()));
@@ -138,17 +134,12 @@ final class MaintenanceIT {
             List<AlarmMember> alarms = get(care.listAlarms()).getAlarms();
             assertThat(alarms).extracting(AlarmMember::getAlarmType).containsExactly(AlarmType.NOSPACE);
 
-            long deleted = get(keys.delete(
-                            bytes("fill/"),
-                            DeleteOption.builder().isPrefix(true).build()))
-                    .getHeader()
-                    .getRevision();
+            long deleted = small.deletePrefix("fill/");
             get(keys.compact(deleted));
             get(care.defragmentMember(small.endpoint()));
             get(care.alarmDisarm(alarms.getFirst()));
             assertThat(get(care.listAlarms()).getAlarms()).isEmpty();
-            assertThat(get(keys.put(bytes("after"), bytes("1"))).getHeader().getRevision())
-                    .isEqualTo(deleted + 1);
+            assertThat(small.put("after", "1")).isEqualTo(deleted + 1);
         }
     }
 }

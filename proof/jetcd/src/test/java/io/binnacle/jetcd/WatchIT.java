@@ -9,7 +9,6 @@ import io.etcd.jetcd.KV;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.Watch.Watcher;
 import io.etcd.jetcd.common.exception.CompactedException;
-import io.etcd.jetcd.options.DeleteOption;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.etcd.jetcd.watch.WatchEvent.EventType;
@@ -48,13 +47,12 @@ final class WatchIT {
 
     @Test
     void aWatchFromARevisionHearsThePastThenThePresentInOrder() throws Exception {
-        long from = put("past", "0");
-        put("past", "1");
+        long from = jetcd.put("past", "0");
+        jetcd.put("past", "1");
 
-        try (Watcher _ = watches.watch(
-                bytes("past"), WatchOption.builder().withRevision(from).build(), heard::add)) {
+        try (Watcher _ = watch("past", since(from), heard)) {
             List<WatchEvent> past = events(heard, 2);
-            put("past", "2");
+            jetcd.put("past", "2");
             get(kv.delete(bytes("past")));
             List<WatchEvent> present = events(heard, 2);
 
@@ -68,19 +66,14 @@ final class WatchIT {
 
     @Test
     void aPrefixWatchHearsItsKeysOnlyWithThePairsBefore() throws Exception {
-        long from = put("prefix/a", "old") + 1;
-        WatchOption option = WatchOption.builder()
-                .isPrefix(true)
-                .withPrevKV(true)
-                .withRevision(from)
-                .build();
+        long from = jetcd.put("prefix/a", "old") + 1;
+        var option = since(from).isPrefix(true).withPrevKV(true);
 
-        try (Watcher _ = watches.watch(bytes("prefix/"), option, heard::add)) {
-            put("prefix/a", "new");
-            put("elsewhere", "x");
-            put("prefix/b", "first");
-            get(kv.delete(
-                    bytes("prefix/"), DeleteOption.builder().isPrefix(true).build()));
+        try (Watcher _ = watch("prefix/", option, heard)) {
+            jetcd.put("prefix/a", "new");
+            jetcd.put("elsewhere", "x");
+            jetcd.put("prefix/b", "first");
+            jetcd.deletePrefix("prefix/");
             List<WatchEvent> events = events(heard, 4);
 
             assertThat(events.stream().map(event -> text(event.getKeyValue().getKey())))
@@ -92,23 +85,14 @@ final class WatchIT {
 
     @Test
     void filtersLeaveOutPutsOrDeletes() throws Exception {
-        long from = put("filtered", "1");
+        long from = jetcd.put("filtered", "1");
         get(kv.delete(bytes("filtered")));
         BlockingQueue<WatchResponse> puts = new LinkedBlockingQueue<>(1000);
         BlockingQueue<WatchResponse> deletes = new LinkedBlockingQueue<>(1000);
 
-        try (Watcher _ = watches.watch(
-                        bytes("filtered"),
-                        WatchOption.builder()
-                                .withNoDelete(true)
-                                .withRevision(from)
-                                .build(),
-                        puts::add);
-                Watcher _ = watches.watch(
-                        bytes("filtered"),
-                        WatchOption.builder().withNoPut(true).withRevision(from).build(),
-                        deletes::add)) {
-            put("filtered", "2");
+        try (Watcher _ = watch("filtered", since(from).withNoDelete(true), puts);
+                Watcher _ = watch("filtered", since(from).withNoPut(true), deletes)) {
+            jetcd.put("filtered", "2");
 
             assertThat(events(puts, 2))
                     .extracting(WatchEvent::getEventType)
@@ -119,13 +103,10 @@ final class WatchIT {
 
     @Test
     void anIdleWatchHearsOfProgress() throws Exception {
-        long now = put("progress", "1");
-        WatchOption option = WatchOption.builder()
-                .withProgressNotify(true)
-                .withCreateNotify(true)
-                .build();
+        long now = jetcd.put("progress", "1");
+        var option = WatchOption.builder().withProgressNotify(true).withCreateNotify(true);
 
-        try (Watcher _ = watches.watch(bytes("quiet"), option, heard::add)) {
+        try (Watcher _ = watch("quiet", option, heard)) {
             WatchResponse created = next(heard);
             WatchResponse progress = next(heard);
 
@@ -138,12 +119,9 @@ final class WatchIT {
 
     @Test
     void progressThatIsAskedForIsAnswered() throws Exception {
-        long now = put("asked", "1");
+        long now = jetcd.put("asked", "1");
 
-        try (Watcher _ = watches.watch(
-                bytes("asked"),
-                WatchOption.builder().withRevision(now).withProgressNotify(true).build(),
-                heard::add)) {
+        try (Watcher _ = watch("asked", since(now).withProgressNotify(true), heard)) {
             events(heard, 1);
             watches.requestProgress();
 
@@ -153,13 +131,12 @@ final class WatchIT {
 
     @Test
     void aWatchFromACompactedRevisionIsEndedWithTheOldestOne() throws Exception {
-        long old = put("compacted", "1");
-        long now = put("compacted", "2");
+        long old = jetcd.put("compacted", "1");
+        long now = jetcd.put("compacted", "2");
         get(kv.compact(now));
         CompletableFuture<Throwable> failed = new CompletableFuture<>();
 
-        try (Watcher _ = watches.watch(
-                bytes("compacted"), WatchOption.builder().withRevision(old).build(), _ -> {}, failed::complete)) {
+        try (Watcher _ = watches.watch(bytes("compacted"), since(old).build(), _ -> {}, failed::complete)) {
             assertThat(get(failed))
                     .isInstanceOfSatisfying(
                             CompactedException.class,
@@ -169,10 +146,9 @@ final class WatchIT {
 
     @Test
     void aThousandPutsReachAWatcherOnceEachAndInOrder() throws Exception {
-        long from = put("many", "-1") + 1;
+        long from = jetcd.put("many", "-1") + 1;
 
-        try (Watcher _ = watches.watch(
-                bytes("many"), WatchOption.builder().withRevision(from).build(), heard::add)) {
+        try (Watcher _ = watch("many", since(from), heard)) {
             List<CompletableFuture<?>> puts = new ArrayList<>();
             for (int i = 0; i < 1000; i++) puts.add(kv.put(bytes("many"), bytes(Integer.toString(i))));
             for (CompletableFuture<?> one : puts) get(one);
@@ -182,8 +158,12 @@ final class WatchIT {
         }
     }
 
-    private static long put(String key, String value) throws Exception {
-        return get(kv.put(bytes(key), bytes(value))).getHeader().getRevision();
+    private static WatchOption.Builder since(long revision) {
+        return WatchOption.builder().withRevision(revision);
+    }
+
+    private static Watcher watch(String key, WatchOption.Builder option, BlockingQueue<WatchResponse> heard) {
+        return watches.watch(bytes(key), option.build(), heard::add);
     }
 
     private static WatchResponse next(BlockingQueue<WatchResponse> heard) throws InterruptedException {
