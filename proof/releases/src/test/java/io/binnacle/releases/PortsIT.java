@@ -6,10 +6,12 @@ import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.OurServer;
+import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -61,61 +63,33 @@ class PortsIT {
         int leader = cluster.awaitLeader();
         urls.put("client", "http://" + cluster.address(leader));
         urls.put("peer", cluster.peerUrl(leader));
-        startProxy(temp, cluster.address(leader));
+        ProxyProcess proxy = ProxyProcess.start(ours, cluster.address(leader), "--enable-pprof");
+        running.add(proxy.process());
+        urls.put("proxy", "http://" + proxy.address());
         startSidecar(temp, cluster.setup(leader));
 
         client = cluster.client(leader);
-        EtcdClient.await("a put", () -> client.put(Kv.put("/k/1", "v").build()));
+        client.awaitPut("/k/1", "v");
         client.awaitReads();
         Waiting.until("the proxy", WAIT_MAX, () -> status("proxy GET /health") == 200);
         Waiting.until("a backup", WAIT_MAX, () -> status("sidecar GET /healthz") == 200);
     }
 
-    private void startProxy(Path temp, String endpoint) throws IOException {
-        String address = "127.0.0.1:" + ServerSetup.freePort();
-        urls.put("proxy", "http://" + address);
-        launch(program(
-                temp,
-                "etcd",
-                "grpc-proxy",
-                "start",
-                "--endpoints=" + endpoint,
-                "--listen-addr=" + address,
-                "--advertise-client-url=" + address,
-                "--enable-pprof"));
-    }
-
     private void startSidecar(Path temp, ServerSetup member) throws IOException {
         int port = ServerSetup.freePort();
         urls.put("sidecar", "http://127.0.0.1:" + port);
-        ProcessBuilder sidecar = program(
-                temp,
-                "etcdbrctl",
+        ProcessBuilder sidecar = new ProcessBuilder(
+                Repository.launcher("etcdbrctl"),
                 "server",
                 "--server-port=" + port,
                 "--endpoints=http://" + member.clientAddress(),
                 "--data-dir=" + member.dataDir(),
                 "--store-folder=backups",
                 "--enable-profiling");
-        sidecar.environment()
-                .put(
-                        "ETCD_CONF",
-                        Files.writeString(temp.resolve("etcd.yaml"), "name: m\n")
-                                .toString());
-        launch(sidecar);
-    }
-
-    private static ProcessBuilder program(Path temp, String name, String... arguments) {
-        List<String> line = new ArrayList<>(List.of(Repository.launcher(name)));
-        line.addAll(List.of(arguments));
-        return new ProcessBuilder(line)
-                .directory(temp.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(Path.of("target", name + ".log").toFile());
-    }
-
-    private void launch(ProcessBuilder program) throws IOException {
-        Process process = program.start();
+        Path config = Files.writeString(temp.resolve("etcd.yaml"), "name: m\n");
+        sidecar.environment().put("ETCD_CONF", config.toString());
+        sidecar.redirectErrorStream(true).redirectOutput(new File("target/etcdbrctl.log"));
+        Process process = sidecar.directory(temp.toFile()).start();
         running.add(() -> process.destroyForcibly().waitFor());
     }
 
