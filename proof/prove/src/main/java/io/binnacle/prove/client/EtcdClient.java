@@ -1,7 +1,6 @@
 package io.binnacle.prove.client;
 
 import com.google.protobuf.Empty;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -33,6 +32,7 @@ import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
@@ -57,6 +57,8 @@ import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.base.Check;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
@@ -73,6 +75,7 @@ public final class EtcdClient implements AutoCloseable {
     private static final Duration CALL_MAX = Duration.ofSeconds(15);
     private static final Duration STREAM_MAX = Duration.ofMinutes(10);
     private static final Duration AWAIT_MAX = Duration.ofSeconds(30);
+    private static final Duration WATCH_RESPONSE_MAX = Duration.ofMinutes(1);
     private static final Duration BETWEEN = Duration.ofMillis(25);
     private static final int LOGINS_MAX = 5;
     private static final Pattern NEEDS_LOGIN =
@@ -107,7 +110,8 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Shows the header of every later response, those of streams too, to this witness. It must be thread-safe. */
     public EtcdClient showingHeadersTo(Consumer<ResponseHeader> witness) {
-        calls.showTo(bytes -> witness.accept(parsed(HEADER_ONLY, bytes).getHeader()));
+        calls.showTo(bytes ->
+                witness.accept(new Outcome.Message(bytes).as(HEADER_ONLY).getHeader()));
         return this;
     }
 
@@ -167,18 +171,10 @@ public final class EtcdClient implements AutoCloseable {
 
     private <T> CallResult<T> send(String path, MessageLite request, Parser<T> response, Map<String, String> metadata) {
         return switch (calls.unary(path, request.toByteArray(), metadata, callMax)) {
-            case Outcome.Message(byte[] bytes) -> new CallResult.Done<>(parsed(response, bytes));
+            case Outcome.Message message -> new CallResult.Done<>(message.as(response));
             case Outcome.End(int code, String message) -> new CallResult.Failed<>(code, message);
             case Outcome.Silence _ -> new CallResult.Failed<>(4, "no response and no status");
         };
-    }
-
-    private static <T> T parsed(Parser<T> parser, byte[] bytes) {
-        try {
-            return parser.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("response is not valid protobuf", e);
-        }
     }
 
     /** Opens a streaming call. */
@@ -193,9 +189,30 @@ public final class EtcdClient implements AutoCloseable {
         return call;
     }
 
+    /** The same, once that response has confirmed it. */
+    public OpenCall awaitWatch(WatchCreateRequest.Builder watcher) {
+        OpenCall call = watch(watcher);
+        Check.that(nextOf(call).getCreated(), "the watch was not confirmed first");
+        return call;
+    }
+
+    /** The next response to a watch, which must come. */
+    public static WatchResponse nextOf(OpenCall watch) {
+        return watch.message(WatchResponse.parser(), WATCH_RESPONSE_MAX);
+    }
+
     /** Opens a stream for renewals of leases. */
     public OpenCall renewals() {
         return open("/etcdserverpb.Lease/LeaseKeepAlive");
+    }
+
+    /** Renews a lease once, and returns its time to live. */
+    public long renew(long lease) {
+        OpenCall call = renewals();
+        call.send(Kv.renewal(lease));
+        long seconds = call.message(LeaseKeepAliveResponse.parser(), AWAIT_MAX).getTTL();
+        call.cancel();
+        return seconds;
     }
 
     public CallResult<PutResponse> put(PutRequest request) {

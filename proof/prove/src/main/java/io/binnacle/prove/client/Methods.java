@@ -2,7 +2,9 @@ package io.binnacle.prove.client;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.MessageOrBuilder;
+import com.google.protobuf.Parser;
 import io.binnacle.api.health.HealthProto;
 import io.binnacle.api.wire.ApiDescriptors;
 import java.util.List;
@@ -47,5 +49,10 @@ public final class Methods {
         MethodDescriptor method = BY_PATH.get(path);
         if (method == null) throw new IllegalArgumentException("no method " + path);
         return method;
+    }
+
+    /** Reads a method's responses, for a caller that does not know their class. */
+    public static Parser<DynamicMessage> responses(MethodDescriptor method) {
+        return DynamicMessage.getDefaultInstance(method.getOutputType()).getParserForType();
     }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.prove.extremes;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
@@ -93,9 +92,14 @@ final class Target implements AutoCloseable {
         if (!request.method().isClientStreaming()) call.halfClose();
         Outcome outcome = request.streams() ? streamed(call) : RawCalls.answer(call, ANSWER_MAX);
         Heard heard = switch (outcome) {
-            case Outcome.Message(byte[] bytes) ->
+            case Outcome.Message hash
+            when request.method().getName().equals("HashKV") ->
                 new Heard(
-                        true, "a message", null, request.method().getName().equals("HashKV") ? hashRevision(bytes) : 0);
+                        true,
+                        "a message",
+                        null,
+                        hash.as(HashKVResponse.parser()).getHashRevision());
+            case Outcome.Message _ -> new Heard(true, "a message", null);
             case Outcome.End(int code, String message) ->
                 new Heard(
                         code == 0,
@@ -106,14 +110,6 @@ final class Target implements AutoCloseable {
         };
         if (heard.taken()) undo(request.method().getName());
         return heard;
-    }
-
-    private static long hashRevision(byte[] response) {
-        try {
-            return HashKVResponse.parseFrom(response).getHashRevision();
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new IllegalStateException("a malformed response to HashKV", malformed);
-        }
     }
 
     /** Whether a read at this revision is refused as compacted. */

@@ -1,6 +1,5 @@
 package io.binnacle.prove.history;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.prove.client.EtcdClient;
@@ -82,15 +81,11 @@ public final class EventLog {
     }
 
     private WatchResponse parsed(Outcome next) {
-        if (!(next instanceof Outcome.Message(byte[] bytes))) {
+        if (!(next instanceof Outcome.Message message)) {
             throw new IllegalStateException("watching for revision " + revisions.size() + ": " + next);
         }
-        try {
-            WatchResponse response = WatchResponse.parseFrom(bytes);
-            if (response.getCanceled()) throw new IllegalStateException("the watch was cancelled: " + response);
-            return response;
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("malformed watch response", e);
-        }
+        WatchResponse response = message.as(WatchResponse.parser());
+        if (response.getCanceled()) throw new IllegalStateException("the watch was cancelled: " + response);
+        return response;
     }
 }

@@ -11,7 +11,6 @@ import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.OpenCall;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,7 +53,7 @@ final class ProgressScenario {
             EtcdClient client = member.client();
             long[] written = {client.awaitReads()};
             OpenCall watch = client.watch(Kv.watch("quiet"));
-            watch.message(REPORT_MAX);
+            watch.message(WatchResponse.parser(), REPORT_MAX);
             Timing.report(
                     command.name() + ": RequestProgress",
                     REQUESTS,
@@ -66,13 +65,7 @@ final class ProgressScenario {
     /** Returns the revision of the response. */
     private static long askProgress(OpenCall watch) {
         watch.send(Kv.progress());
-        try {
-            return WatchResponse.parseFrom(watch.message(REPORT_MAX))
-                    .getHeader()
-                    .getRevision();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return watch.message(WatchResponse.parser(), REPORT_MAX).getHeader().getRevision();
     }
 
     private static void timeLists(String setting, Api api) {

@@ -13,30 +13,20 @@ import com.google.protobuf.Parser;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.authpb.Role;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
-import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.AuthDisableRequest;
-import io.binnacle.api.etcdserverpb.AuthDisableResponse;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthEnableResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleGetResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionResponse;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
@@ -48,6 +38,7 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.client.Methods;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.Waiting;
 import java.nio.charset.StandardCharsets;
@@ -93,11 +84,9 @@ final class ControlPlane {
     /** Creates the users, the long leases and some objects. */
     void populate() {
         for (String name : List.of(Mirror.ROOT, KUBELET)) {
-            ask(
-                    AuthUserAddRequest.newBuilder().setName(name).setPassword(Mirror.PASSWORD),
-                    AuthUserAddResponse.parser());
-            ask(AuthRoleAddRequest.newBuilder().setName(name), AuthRoleAddResponse.parser());
-            ask(AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name), AuthUserGrantRoleResponse.parser());
+            ask(AuthUserAddRequest.newBuilder().setName(name).setPassword(Mirror.PASSWORD));
+            ask(AuthRoleAddRequest.newBuilder().setName(name));
+            ask(AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
         }
         permit();
         for (int id = 1; id <= LEASES; id++) mirror.ask(anyMember(), Mirror.ROOT, grant(id, LONG_LEASE_SECONDS));
@@ -127,19 +116,19 @@ final class ControlPlane {
 
     /** Enables or disables authentication, and changes the restricted user's permission. */
     void users(boolean on) {
-        if (on && !users) ask(AuthEnableRequest.newBuilder(), AuthEnableResponse.parser());
-        if (!on && users) ask(AuthDisableRequest.newBuilder(), AuthDisableResponse.parser());
+        if (on && !users) ask(AuthEnableRequest.newBuilder());
+        if (!on && users) ask(AuthDisableRequest.newBuilder());
         users = on;
         awaitApplied();
         permit();
         awaitApplied();
-        ask(AuthRoleGetRequest.newBuilder().setRole(KUBELET), AuthRoleGetResponse.parser());
+        ask(AuthRoleGetRequest.newBuilder().setRole(KUBELET));
     }
 
     /** Raises or disarms NOSPACE. */
     void alarm(boolean on) {
-        ask(Kv.alarm(on, AlarmType.NOSPACE, 1), AlarmResponse.parser());
-        ask(AlarmRequest.newBuilder(), AlarmResponse.parser());
+        ask(Kv.alarm(on, AlarmType.NOSPACE, 1));
+        ask(AlarmRequest.newBuilder());
         alarm = on;
     }
 
@@ -206,9 +195,7 @@ final class ControlPlane {
                 .setPermType(random.nextBoolean() ? Permission.Type.READ : Permission.Type.READWRITE)
                 .setKey(bytes(PODS))
                 .setRangeEnd(Kv.prefix(PODS).getRangeEnd());
-        ask(
-                AuthRoleGrantPermissionRequest.newBuilder().setName(KUBELET).setPerm(pods),
-                AuthRoleGrantPermissionResponse.parser());
+        ask(AuthRoleGrantPermissionRequest.newBuilder().setName(KUBELET).setPerm(pods));
     }
 
     private void update() {
@@ -247,15 +234,15 @@ final class ControlPlane {
     private void compact() {
         long watched = mirror.compareEvents();
         long revision = watched - 1 - below(watched / 2);
-        ask(CompactionRequest.newBuilder().setRevision(revision), CompactionResponse.parser());
+        ask(CompactionRequest.newBuilder().setRevision(revision));
     }
 
     private void lease() {
         long id = anyLease();
-        ask(LeaseKeepAliveRequest.newBuilder().setID(id), LeaseKeepAliveResponse.parser());
+        ask(LeaseKeepAliveRequest.newBuilder().setID(id));
         ask(LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true), LeaseTimeToLiveResponse.parser());
         if (random.nextInt(3) > 0) return;
-        ask(LeaseRevokeRequest.newBuilder().setID(id), LeaseRevokeResponse.parser());
+        ask(LeaseRevokeRequest.newBuilder().setID(id));
         mirror.ask(anyMember(), Mirror.ROOT, grant(id, LONG_LEASE_SECONDS));
     }
 
@@ -267,6 +254,11 @@ final class ControlPlane {
 
     private CallResult<RangeResponse> range(RangeRequest.Builder request) {
         return ask(request, RangeResponse.parser());
+    }
+
+    /** For a response that only the mirror reads. */
+    private void ask(Message.Builder request) {
+        ask(request, Methods.responses(Methods.taking(request).getFirst()));
     }
 
     private <T extends Message> CallResult<T> ask(Message.Builder request, Parser<T> parser) {

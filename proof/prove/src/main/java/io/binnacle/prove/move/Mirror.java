@@ -173,7 +173,8 @@ final class Mirror {
     }
 
     private static ResponseHeader header(Message response) {
-        return (ResponseHeader) response.getField(headerField(response));
+        Message header = (Message) response.getField(headerField(response)); // it may be a dynamic message
+        return ResponseHeader.newBuilder().mergeFrom(header).build();
     }
 
     private static FieldDescriptor headerField(Message response) {

@@ -1,8 +1,6 @@
 package io.binnacle.prove.permission;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AuthDisableRequest;
@@ -147,14 +145,7 @@ public final class PermissionMatrix {
         return switch (outcome) {
             case Outcome.End(int code, String message) -> code + " " + message;
             case Outcome.Silence _ -> "silence";
-            case Outcome.Message(byte[] bytes) -> {
-                try {
-                    yield "ok"
-                            + detail(DynamicMessage.parseFrom(request.method().getOutputType(), bytes));
-                } catch (InvalidProtocolBufferException e) {
-                    throw new IllegalStateException("response is not valid protobuf", e);
-                }
-            }
+            case Outcome.Message response -> "ok" + detail(response.as(Methods.responses(request.method())));
         };
     }
 

@@ -1,5 +1,6 @@
 package io.binnacle.prove.wire;
 
+import com.google.protobuf.Parser;
 import io.binnacle.prove.process.Waiting;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -76,9 +77,9 @@ public final class OpenCall {
     }
 
     /** Returns the next message, and fails if the call ends or stays silent instead. */
-    public byte[] message(Duration most) {
+    public <T> T message(Parser<T> parser, Duration most) {
         Outcome next = receive(most);
-        if (next instanceof Outcome.Message(byte[] bytes)) return bytes;
+        if (next instanceof Outcome.Message message) return message.as(parser);
         throw new IllegalStateException("no response: " + next);
     }
 

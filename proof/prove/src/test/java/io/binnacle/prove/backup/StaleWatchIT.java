@@ -11,7 +11,6 @@ import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.wire.OpenCall;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,20 +58,13 @@ final class StaleWatchIT {
     }
 
     /** Watches as a watch cache does, and returns the first response after the confirmation. */
-    private static WatchResponse watchAfter(EtcdClient client, long revision) throws IOException {
-        OpenCall watch = client.watch(Kv.watch(PODS, PODS_END)
+    private static WatchResponse watchAfter(EtcdClient client, long revision) {
+        OpenCall watch = client.awaitWatch(Kv.watch(PODS, PODS_END)
                 .setStartRevision(revision + 1)
                 .setPrevKv(true)
                 .setProgressNotify(true));
-        try {
-            assertThat(next(watch).getCreated()).isTrue();
-            return next(watch);
-        } finally {
-            watch.cancel();
-        }
-    }
-
-    private static WatchResponse next(OpenCall watch) throws IOException {
-        return WatchResponse.parseFrom(watch.message(EmbeddedWriter.PATIENCE));
+        WatchResponse first = EtcdClient.nextOf(watch);
+        watch.cancel();
+        return first;
     }
 }

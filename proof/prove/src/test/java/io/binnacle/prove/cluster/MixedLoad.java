@@ -2,9 +2,6 @@ package io.binnacle.prove.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Parser;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.KeyValue;
@@ -61,29 +58,23 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
     }
 
     /** The watcher may be the first of its event loop, and must get the very next event. */
-    private void putWatched(long lease) throws IOException {
+    private void putWatched(long lease) {
         EtcdClient watching = any();
         var create = Kv.watch(name).addFilters(WatchCreateRequest.FilterType.NODELETE);
         long from = any().get(name).orThrow().getHeader().getRevision() + 1;
         OpenCall watch = watching.watch(create.setStartRevision(from));
         long written = any().write(Kv.put(name, "").setLease(lease));
-        assertThat(next(watch, WatchResponse.parser()).getCreated()).isTrue();
-        assertThat(next(watch, WatchResponse.parser()).getEventsList())
+        assertThat(watch.message(WatchResponse.parser(), RESPONSE_MAX).getCreated())
+                .isTrue();
+        assertThat(watch.message(WatchResponse.parser(), RESPONSE_MAX).getEventsList())
                 .extracting(event -> event.getKv().getModRevision())
                 .containsExactly(written);
         watch.cancel();
     }
 
-    private void renew(long lease) throws IOException {
-        OpenCall renewals = any().renewals();
-        renewals.send(Kv.renewal(lease));
-        assertThat(next(renewals, LeaseKeepAliveResponse.parser()).getTTL()).isEqualTo(TTL_SECONDS);
-        renewals.cancel();
+    private void renew(long lease) {
+        assertThat(any().renew(lease)).isEqualTo(TTL_SECONDS);
         assertThat(any().timeToLive(lease).orThrow().getKeysList()).containsExactly(Kv.bytes(name));
-    }
-
-    private static <T> T next(OpenCall call, Parser<T> parser) throws InvalidProtocolBufferException {
-        return parser.parseFrom(call.message(RESPONSE_MAX));
     }
 
     /** Each failed attempt is another client's success, so they are bounded. */

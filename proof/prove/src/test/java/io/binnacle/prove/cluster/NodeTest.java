@@ -25,7 +25,7 @@ final class NodeTest {
                 EtcdClient::awaitHeader,
                 client -> client.members().orThrow(),
                 client -> client.call(Kv.delete("k")).orThrow(),
-                client -> client.watch(Kv.watch("k")).message(WAIT_MAX));
+                client -> client.awaitWatch(Kv.watch("k")));
         try (Node member = Node.embedded(setup)) {
             long id = member.client().awaitHeader().getClusterId();
             for (Consumer<EtcdClient> call : calls) {

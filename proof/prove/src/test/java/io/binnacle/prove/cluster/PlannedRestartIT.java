@@ -42,8 +42,7 @@ final class PlannedRestartIT {
             for (int round = 0; round < 4; round++) {
                 int leader = cluster.awaitLeader();
                 cluster.client(leader).awaitReads();
-                OpenCall watch = cluster.client(leader).watch(Kv.watch("k"));
-                assertThat(watch.receive(WAIT_MAX)).isInstanceOf(Outcome.Message.class);
+                cluster.client(leader).awaitWatch(Kv.watch("k"));
                 try (Writers writers = new Writers(cluster, leader, "round" + round)) {
                     writers.awaitMore();
                     cluster.process(leader).handle().destroy();

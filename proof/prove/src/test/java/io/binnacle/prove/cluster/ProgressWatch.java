@@ -2,7 +2,6 @@ package io.binnacle.prove.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.prove.client.EtcdClient;
@@ -39,11 +38,11 @@ final class ProgressWatch {
     }
 
     /** Reads until both watchers are known to have passed the put of the last key. */
-    ProgressWatch follow() throws InvalidProtocolBufferException {
+    ProgressWatch follow() {
         while (!lastSeen || told[ONE_KEY] < told[ALL_KEYS]) {
             Outcome next = call.receive(ASK_AGAIN);
             assertThat(next).isNotInstanceOf(Outcome.End.class);
-            if (next instanceof Outcome.Message(byte[] bytes) && !take(WatchResponse.parseFrom(bytes))) continue;
+            if (next instanceof Outcome.Message got && !take(got.as(WatchResponse.parser()))) continue;
             call.send(Kv.progress());
         }
         call.cancel();

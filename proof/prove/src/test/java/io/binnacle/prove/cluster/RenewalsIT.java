@@ -66,7 +66,7 @@ final class RenewalsIT {
         }
         call.halfClose();
         for (int at = 0; at < RENEWALS; at++) {
-            var response = LeaseKeepAliveResponse.parseFrom(call.message(WAIT_MAX));
+            var response = call.message(LeaseKeepAliveResponse.parser(), WAIT_MAX);
             assertThat(response.getID()).isEqualTo(idAt(at));
             assertThat(response.getTTL()).isEqualTo(ttlOf(idAt(at)));
         }

@@ -2,7 +2,6 @@ package io.binnacle.prove.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.cli.Binnacle;
@@ -18,9 +17,7 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.wire.Http1;
-import io.binnacle.prove.wire.OpenCall;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +39,6 @@ final class FullMemoryIT {
     private static final int LIMIT_MIB = 128;
     private static final int CLIENTS = 100;
     private static final long HOUR = 3_600;
-    private static final Duration WAIT_MAX = Duration.ofMinutes(1);
     private static final String NO_MEMORY = "etcdserver: not enough memory";
 
     private final ServerCommand server = Needs.ourServerWithin(LIMIT_MIB);
@@ -100,7 +96,7 @@ final class FullMemoryIT {
         member.serve(server);
         assertThat(client.leases().orThrow().getLeasesCount()).isEqualTo(leases);
         assertThat(client.grant(0, HOUR).toString()).contains(NO_MEMORY);
-        assertThat(keepAlive(1)).isEqualTo(HOUR);
+        assertThat(client.renew(1)).isEqualTo(HOUR);
         long brief = client.grant(0, 15).orThrow().getID();
         client.write(Kv.put("/registry/masterleases/10.0.0.1", "").setLease(brief));
         assertThat(member.process().anonymousMiB()).isLessThan(LIMIT_MIB);
@@ -145,14 +141,6 @@ final class FullMemoryIT {
         if (result instanceof CallResult.Failed<?> failed && failed.message().startsWith(NO_MEMORY)) return false;
         result.orThrow();
         return true;
-    }
-
-    private long keepAlive(long id) throws Exception {
-        OpenCall call = client.renewals();
-        call.send(Kv.renewal(id));
-        byte[] answer = call.message(WAIT_MAX);
-        call.cancel();
-        return LeaseKeepAliveResponse.parseFrom(answer).getTTL();
     }
 
     /** All that a tool prints, which must end with this code. */

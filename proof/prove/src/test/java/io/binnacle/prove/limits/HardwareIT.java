@@ -1,11 +1,11 @@
 package io.binnacle.prove.limits;
 
+import static io.binnacle.prove.client.EtcdClient.nextOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
-import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.LongTest;
@@ -129,7 +129,8 @@ final class HardwareIT {
             putToManyWatchers();
             List<Event> history = new ArrayList<>();
             OpenCall fromStart = watch(client, 0, CONNECTIONS, 1);
-            while (history.size() < 2 * CONNECTIONS) history.addAll(events(fromStart));
+            while (history.size() < 2 * CONNECTIONS)
+                history.addAll(nextOf(fromStart).getEventsList());
             fromStart.cancel();
             assertThat(history)
                     .filteredOn(event -> holds(event.getPrevKv(), 'a'))
@@ -148,19 +149,19 @@ final class HardwareIT {
     }
 
     /** Puts a key twice on its own connection, which also watches it. */
-    private void overwriteWatched(int number) throws IOException {
+    private void overwriteWatched(int number) {
         EtcdClient client = clients.get(number);
         client.write(put(number, 'a'));
         OpenCall watch = watch(client, number, number + 1, 0);
         PutRequest again = put(number, 'b').setPrevKv(true).build();
         assertThat(holds(client.put(again).orThrow().getPrevKv(), 'a')).isTrue();
-        assertThat(events(watch))
+        assertThat(nextOf(watch).getEventsList())
                 .singleElement()
                 .matches(event -> holds(event.getKv(), 'b') && holds(event.getPrevKv(), 'a'));
     }
 
     /** The copies of one event are larger together than any budget for buffers under 1 GiB. */
-    private void putToManyWatchers() throws IOException {
+    private void putToManyWatchers() {
         List<OpenCall> watches = new ArrayList<>();
         for (EtcdClient client : clients) {
             for (int count = 0; count < WATCHES_PER_CONNECTION; count++)
@@ -168,7 +169,7 @@ final class HardwareIT {
         }
         clients.getFirst().write(put(CONNECTIONS, 'c'));
         for (OpenCall watch : watches)
-            assertThat(events(watch)).singleElement().matches(event -> holds(event.getKv(), 'c'));
+            assertThat(nextOf(watch).getEventsList()).singleElement().matches(event -> holds(event.getKv(), 'c'));
     }
 
     private void connectAll(String address) {
@@ -205,16 +206,9 @@ final class HardwareIT {
         return pair.getValue().equals(value(letter));
     }
 
-    private static OpenCall watch(EtcdClient client, int from, int to, long revision) throws IOException {
-        OpenCall call = client.watch(
+    private static OpenCall watch(EtcdClient client, int from, int to, long revision) {
+        return client.awaitWatch(
                 Kv.watch(key(from), key(to)).setStartRevision(revision).setPrevKv(true));
-        assertThat(WatchResponse.parseFrom(call.message(ANSWER_MAX)).getCreated())
-                .isTrue();
-        return call;
-    }
-
-    private static List<Event> events(OpenCall watch) throws IOException {
-        return WatchResponse.parseFrom(watch.message(ANSWER_MAX)).getEventsList();
     }
 
     /** Reads a snapshot, and checks it against the digest that ends it. */
@@ -226,11 +220,11 @@ final class HardwareIT {
         long bytes = 0;
         SnapshotResponse part;
         do {
-            part = SnapshotResponse.parseFrom(call.message(ANSWER_MAX));
+            part = call.message(SnapshotResponse.parser(), ANSWER_MAX);
             digest.update(part.getBlob().asReadOnlyByteBuffer());
             bytes += part.getBlob().size();
         } while (part.getRemainingBytes() > 0);
-        SnapshotResponse last = SnapshotResponse.parseFrom(call.message(ANSWER_MAX));
+        SnapshotResponse last = call.message(SnapshotResponse.parser(), ANSWER_MAX);
         assertThat(last.getBlob().toByteArray()).isEqualTo(digest.digest());
         return bytes;
     }

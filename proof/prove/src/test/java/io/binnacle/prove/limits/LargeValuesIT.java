@@ -1,11 +1,11 @@
 package io.binnacle.prove.limits;
 
+import static io.binnacle.prove.client.EtcdClient.nextOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
@@ -19,7 +19,6 @@ import io.binnacle.prove.process.ServerLog;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.wire.OpenCall;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,14 +76,13 @@ final class LargeValuesIT {
             List<OpenCall> watches = new ArrayList<>();
             while (watches.size() < 3) {
                 connections.add(new EtcdClient(cluster.address(0), ""));
-                OpenCall call = connections.getLast().open("/etcdserverpb.Watch/Watch");
-                watch(call, key(0), 3 + watches.size());
-                watches.add(call);
+                var watcher = Kv.watch(key(0)).setStartRevision(3 + watches.size());
+                watches.add(connections.getLast().awaitWatch(watcher.setPrevKv(true)));
             }
             for (int first = 0; first < watches.size(); first++) {
                 int number = first;
                 while (number < puts - 1) {
-                    for (Event event : events(watches.get(first)))
+                    for (Event event : nextOf(watches.get(first)).getEventsList())
                         assertThat(previousNumber(event)).isEqualTo(number++);
                 }
             }
@@ -98,11 +96,14 @@ final class LargeValuesIT {
             EtcdClient client = cluster.client(0);
             fill(client, keys);
             OpenCall call = client.open("/etcdserverpb.Watch/Watch");
-            for (int number = 0; number < keys; number++) watch(call, key(number), 0);
+            for (int number = 0; number < keys; number++) {
+                call.send(Kv.creation(Kv.watch(key(number)).setPrevKv(true)));
+                assertThat(nextOf(call).getCreated()).isTrue();
+            }
             client.write(Kv.delete(key(0), key(keys)));
             List<Integer> numbers = new ArrayList<>();
             while (numbers.size() < keys) {
-                for (Event event : events(call)) numbers.add(previousNumber(event));
+                for (Event event : nextOf(call).getEventsList()) numbers.add(previousNumber(event));
             }
             assertThat(numbers).hasSize(keys).doesNotHaveDuplicates();
         }
@@ -235,16 +236,6 @@ final class LargeValuesIT {
         for (int number = 0; number < keys; number++)
             puts.addSuccess(Kv.op(Kv.put(key(number), "").setIgnoreValue(true)));
         return puts.build();
-    }
-
-    private static void watch(OpenCall call, String key, long revision) throws IOException {
-        call.send(Kv.creation(Kv.watch(key).setStartRevision(revision).setPrevKv(true)));
-        assertThat(WatchResponse.parseFrom(call.message(Duration.ofMinutes(1))).getCreated())
-                .isTrue();
-    }
-
-    private static List<Event> events(OpenCall call) throws IOException {
-        return WatchResponse.parseFrom(call.message(Duration.ofMinutes(1))).getEventsList();
     }
 
     /** The number that ends the event's previous value. */
