@@ -2,17 +2,12 @@ package io.binnacle.prove.availability;
 
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
@@ -132,28 +127,8 @@ public final class RefusalProof {
         return MoveLeaderRequest.newBuilder().setTargetID(id);
     }
 
-    private static Message.Builder keepAlive(long id) {
-        return LeaseKeepAliveRequest.newBuilder().setID(id);
-    }
-
-    private static Message.Builder revoke(long id) {
-        return LeaseRevokeRequest.newBuilder().setID(id);
-    }
-
-    private static Message.Builder timeToLive(long id) {
-        return LeaseTimeToLiveRequest.newBuilder().setID(id);
-    }
-
     private static Message.Builder update(long id, String url) {
         return MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url);
-    }
-
-    private static Message.Builder downgrade(DowngradeAction action, String version) {
-        return DowngradeRequest.newBuilder().setAction(action).setVersion(version);
-    }
-
-    private static Message.Builder grant(long id) {
-        return LeaseGrantRequest.newBuilder().setID(id).setTTL(60);
     }
 
     private long id(int member) {
@@ -191,12 +166,12 @@ public final class RefusalProof {
         ask("learner", 3, PutRequest.newBuilder());
         ask("learner", 3, Kv.delete("k"));
         ask("learner", 3, TxnRequest.newBuilder());
-        ask("learner", 3, CompactionRequest.newBuilder().setRevision(1));
+        ask("learner", 3, Kv.compact(1));
         ask("learner", 3, WatchRequest.newBuilder());
-        ask("learner", 3, grant(0));
-        ask("learner", 3, revoke(5));
-        ask("learner", 3, keepAlive(5));
-        ask("learner", 3, timeToLive(5));
+        ask("learner", 3, Kv.grant(0, 60));
+        ask("learner", 3, Kv.revoke(5));
+        ask("learner", 3, Kv.keepAlive(5));
+        ask("learner", 3, Kv.timeToLive(5));
         ask("learner", 3, LeaseLeasesRequest.newBuilder());
         ask("learner", 3, MemberListRequest.newBuilder());
         ask("learner", 3, add(false, "http://127.0.0.1:1"));
@@ -246,22 +221,22 @@ public final class RefusalProof {
     private void versions(int follower) {
         for (DowngradeAction action : new DowngradeAction[] {DowngradeAction.VALIDATE, DowngradeAction.ENABLE}) {
             for (String version : new String[] {"", "x", "3", "3.8.0", "3.7.0", "3.5.0", "3.6.0.1", "4.0"}) {
-                ask("follower", follower, downgrade(action, version));
+                ask("follower", follower, Kv.downgrade(action, version));
             }
         }
-        ask("follower", follower, downgrade(DowngradeAction.VALIDATE, "3.6.0"));
-        ask("follower", follower, downgrade(DowngradeAction.CANCEL, ""));
+        ask("follower", follower, Kv.downgrade(DowngradeAction.VALIDATE, "3.6.0"));
+        ask("follower", follower, Kv.downgrade(DowngradeAction.CANCEL, ""));
         ask("follower", follower, DowngradeRequest.newBuilder().setActionValue(9));
     }
 
     private void leases(int follower) {
-        ask("follower", follower, grant(5));
-        ask("follower", follower, grant(5));
-        ask("follower", follower, LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true));
-        ask("follower", follower, timeToLive(6));
-        ask("follower", follower, keepAlive(5));
-        ask("follower", follower, keepAlive(6));
-        ask("follower", follower, revoke(6));
+        ask("follower", follower, Kv.grant(5, 60));
+        ask("follower", follower, Kv.grant(5, 60));
+        ask("follower", follower, Kv.timeToLive(5).setKeys(true));
+        ask("follower", follower, Kv.timeToLive(6));
+        ask("follower", follower, Kv.keepAlive(5));
+        ask("follower", follower, Kv.keepAlive(6));
+        ask("follower", follower, Kv.revoke(6));
     }
 
     /** With one of three members down, changes that need all three must be rejected. */
@@ -288,21 +263,21 @@ public final class RefusalProof {
                 () -> cluster.client(leader).status().orThrow().getLeader() == 0);
         ask("leaderless", leader, READ, led);
         ask("leaderless", leader, PUT, led);
-        ask("leaderless", leader, keepAlive(5), led);
+        ask("leaderless", leader, Kv.keepAlive(5), led);
         ask("leaderless", leader, WatchRequest.newBuilder(), led);
         ask("leaderless", leader, STALE_READ, led);
         ask("leaderless", leader, STALE_READ);
         ask("leaderless", leader, READ);
         ask("leaderless", leader, PUT);
-        ask("leaderless", leader, timeToLive(5));
-        ask("leaderless", leader, keepAlive(5));
+        ask("leaderless", leader, Kv.timeToLive(5));
+        ask("leaderless", leader, Kv.keepAlive(5));
         ask("leaderless", leader, promote(self));
         ask("leaderless", leader, MemberListRequest.newBuilder().setLinearizable(true));
         ask("leaderless", leader, add(false, "http://127.0.0.1:1"));
         ask("leaderless", leader, remove(self));
         ask("leaderless", leader, moveTo(self));
         ask("leaderless", leader, AlarmRequest.newBuilder());
-        ask("leaderless", leader, downgrade(DowngradeAction.VALIDATE, "3.6.0"));
+        ask("leaderless", leader, Kv.downgrade(DowngradeAction.VALIDATE, "3.6.0"));
         ask("leaderless", leader, HashKVRequest.newBuilder());
     }
 }

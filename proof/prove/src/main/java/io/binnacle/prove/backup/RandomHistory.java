@@ -5,10 +5,7 @@ import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.prove.client.CallResult;
@@ -75,8 +72,7 @@ final class RandomHistory implements AutoCloseable {
     /** Writes 50,000 keys and deletes them in one revision. Returns the moments before and after. */
     List<Moment> wideDelete() {
         for (int from = 0; from < WIDE_KEYS; from += TXN_OPS_MAX) {
-            TxnRequest.Builder txn = Kv.txn();
-            for (int key = from; key < from + TXN_OPS_MAX; key++) txn.addSuccess(Kv.op(Kv.put("wide/" + key, "")));
+            var txn = Kv.puts(from, from + TXN_OPS_MAX, key -> Kv.put("wide/" + key, ""));
             EtcdClient.await("a transaction", () -> client.txn(txn.build()));
         }
         Moment before = note();
@@ -102,7 +98,7 @@ final class RandomHistory implements AutoCloseable {
     /** Compacts below the newest revision, whose hash thereby changes. */
     void compact(long revision) {
         moments.remove(steps(1).revision());
-        call(CompactionRequest.newBuilder().setRevision(revision).setPhysical(true), "has been compacted");
+        call(Kv.compact(revision).setPhysical(true), "has been compacted");
         note();
     }
 
@@ -155,13 +151,13 @@ final class RandomHistory implements AutoCloseable {
 
     private long grant(long seconds) {
         long id = random.nextLong(1, Long.MAX_VALUE);
-        call(LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds), "already exists");
+        call(Kv.grant(id, seconds), "already exists");
         return id;
     }
 
     private void revoke(List<Long> from) {
         if (from.isEmpty()) return;
-        call(LeaseRevokeRequest.newBuilder().setID(from.remove(random.nextInt(from.size()))), "lease not found");
+        call(Kv.revoke(from.remove(random.nextInt(from.size()))), "lease not found");
     }
 
     /** Repeats a call until it succeeds, or is refused with words that mean there is nothing left to do. */

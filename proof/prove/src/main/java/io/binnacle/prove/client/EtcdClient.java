@@ -8,21 +8,16 @@ import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthEnableResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
 import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateResponse;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
@@ -30,23 +25,18 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
-import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
@@ -240,8 +230,7 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     public CallResult<CompactionResponse> compact(long revision, boolean physical) {
-        var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(physical);
-        return call(request.build(), CompactionResponse.parser());
+        return call(Kv.compact(revision).setPhysical(physical).build(), CompactionResponse.parser());
     }
 
     /** HashKV at a revision; 0 is the newest. */
@@ -255,13 +244,11 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Grants a lease; with the id 0, the server chooses one. */
     public CallResult<LeaseGrantResponse> grant(long id, long seconds) {
-        var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds);
-        return call(request.build(), LeaseGrantResponse.parser());
+        return call(Kv.grant(id, seconds).build(), LeaseGrantResponse.parser());
     }
 
     public CallResult<LeaseRevokeResponse> revoke(long id) {
-        var request = LeaseRevokeRequest.newBuilder().setID(id);
-        return call(request.build(), LeaseRevokeResponse.parser());
+        return call(Kv.revoke(id).build(), LeaseRevokeResponse.parser());
     }
 
     public CallResult<LeaseLeasesResponse> leases() {
@@ -270,8 +257,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** The response also lists the keys of the lease. */
     public CallResult<LeaseTimeToLiveResponse> timeToLive(long id) {
-        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true);
-        return call(request.build(), LeaseTimeToLiveResponse.parser());
+        return call(Kv.timeToLive(id).setKeys(true).build(), LeaseTimeToLiveResponse.parser());
     }
 
     /** The members as this one knows them, without asking a quorum. */
@@ -284,33 +270,28 @@ public final class EtcdClient implements AutoCloseable {
         return call(request.build(), MemberAddResponse.parser());
     }
 
-    public CallResult<MemberRemoveResponse> removeMember(long id) {
-        var request = MemberRemoveRequest.newBuilder().setID(id);
-        return call(request.build(), MemberRemoveResponse.parser());
+    public CallResult<Empty> removeMember(long id) {
+        return call(MemberRemoveRequest.newBuilder().setID(id));
     }
 
-    public CallResult<MoveLeaderResponse> moveLeader(long id) {
-        var request = MoveLeaderRequest.newBuilder().setTargetID(id);
-        return call(request.build(), MoveLeaderResponse.parser());
+    public CallResult<Empty> moveLeader(long id) {
+        return call(MoveLeaderRequest.newBuilder().setTargetID(id));
     }
 
     public CallResult<DefragmentResponse> defragment() {
         return call(DefragmentRequest.getDefaultInstance(), DefragmentResponse.parser());
     }
 
-    public CallResult<AuthUserAddResponse> addUser(String user, String password) {
-        var request = AuthUserAddRequest.newBuilder().setName(user).setPassword(password);
-        return call(request.build(), AuthUserAddResponse.parser());
+    public CallResult<Empty> addUser(String user, String password) {
+        return call(AuthUserAddRequest.newBuilder().setName(user).setPassword(password));
     }
 
-    public CallResult<AuthRoleAddResponse> addRole(String role) {
-        var request = AuthRoleAddRequest.newBuilder().setName(role);
-        return call(request.build(), AuthRoleAddResponse.parser());
+    public CallResult<Empty> addRole(String role) {
+        return call(AuthRoleAddRequest.newBuilder().setName(role));
     }
 
-    public CallResult<AuthUserGrantRoleResponse> grantRole(String user, String role) {
-        var request = AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role);
-        return call(request.build(), AuthUserGrantRoleResponse.parser());
+    public CallResult<Empty> grantRole(String user, String role) {
+        return call(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role));
     }
 
     public CallResult<Empty> permit(String role, Permission.Type type, String key, String end) {
@@ -326,8 +307,8 @@ public final class EtcdClient implements AutoCloseable {
         return call(AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.parser());
     }
 
-    public CallResult<AuthEnableResponse> enableAuth() {
-        return call(AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser());
+    public CallResult<Empty> enableAuth() {
+        return call(AuthEnableRequest.newBuilder());
     }
 
     /** Adds the user root with this password, and enables authentication. */

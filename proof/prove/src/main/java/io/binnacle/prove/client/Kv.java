@@ -3,9 +3,15 @@ package io.binnacle.prove.client;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
@@ -16,8 +22,10 @@ import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
-/** Shorthand for key-value requests. */
+/** Shorthand for requests. */
 public final class Kv {
     private Kv() {}
 
@@ -99,7 +107,31 @@ public final class Kv {
 
     /** The message that renews a lease. */
     public static byte[] renewal(long lease) {
-        return LeaseKeepAliveRequest.newBuilder().setID(lease).build().toByteArray();
+        return keepAlive(lease).build().toByteArray();
+    }
+
+    public static LeaseKeepAliveRequest.Builder keepAlive(long lease) {
+        return LeaseKeepAliveRequest.newBuilder().setID(lease);
+    }
+
+    public static LeaseGrantRequest.Builder grant(long lease, long seconds) {
+        return LeaseGrantRequest.newBuilder().setID(lease).setTTL(seconds);
+    }
+
+    public static LeaseRevokeRequest.Builder revoke(long lease) {
+        return LeaseRevokeRequest.newBuilder().setID(lease);
+    }
+
+    public static LeaseTimeToLiveRequest.Builder timeToLive(long lease) {
+        return LeaseTimeToLiveRequest.newBuilder().setID(lease);
+    }
+
+    public static CompactionRequest.Builder compact(long revision) {
+        return CompactionRequest.newBuilder().setRevision(revision);
+    }
+
+    public static DowngradeRequest.Builder downgrade(DowngradeAction action, String version) {
+        return DowngradeRequest.newBuilder().setAction(action).setVersion(version);
     }
 
     /** The put as part of a transaction. */
@@ -125,5 +157,10 @@ public final class Kv {
     /** A transaction with these operations in its success branch. */
     public static TxnRequest.Builder txn(RequestOp... success) {
         return TxnRequest.newBuilder().addAllSuccess(List.of(success));
+    }
+
+    /** A transaction with one put for each number from {@code from} up to but excluding {@code to}. */
+    public static TxnRequest.Builder puts(int from, int to, IntFunction<PutRequest.Builder> put) {
+        return txn(IntStream.range(from, to).mapToObj(put).map(Kv::op).toArray(RequestOp[]::new));
     }
 }

@@ -1,7 +1,8 @@
 package io.binnacle.prove.cluster;
 
-import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerLog;
 import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
@@ -15,8 +16,7 @@ public final class Downgrade {
 
     /** Enables the downgrade through any member. */
     public static void enable(EtcdClient client) {
-        var enable = DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.ENABLE);
-        client.call(enable.setVersion("3.6")).orThrow();
+        client.call(Kv.downgrade(DowngradeAction.ENABLE, "3.6")).orThrow();
     }
 
     /**

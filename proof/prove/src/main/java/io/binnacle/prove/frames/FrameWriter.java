@@ -13,8 +13,6 @@ import static io.binnacle.prove.wire.Frames.field;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -140,9 +138,9 @@ final class FrameWriter {
             case 0, 1 -> Kv.get(key, random.nextBoolean() ? "l" : "");
             case 2 -> Kv.delete(key);
             case 3 -> WatchRequest.newBuilder().setCreateRequest(Kv.watch(key).setStartRevision(random.nextInt(5)));
-            case 4 -> LeaseKeepAliveRequest.newBuilder().setID(random.nextInt(3));
+            case 4 -> Kv.keepAlive(random.nextInt(3));
             case 5 -> random.nextBoolean() ? SnapshotRequest.newBuilder() : StatusRequest.newBuilder();
-            case 6 -> CompactionRequest.newBuilder().setRevision(random.nextInt(10));
+            case 6 -> Kv.compact(random.nextInt(10));
             default -> Kv.put(key, "").setValue(ByteString.copyFrom(junk(300)));
         };
     }

@@ -22,12 +22,7 @@ import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
@@ -234,22 +229,20 @@ final class ControlPlane {
     private void compact() {
         long watched = mirror.compareEvents();
         long revision = watched - 1 - below(watched / 2);
-        ask(CompactionRequest.newBuilder().setRevision(revision));
+        ask(Kv.compact(revision));
     }
 
     private void lease() {
         long id = anyLease();
-        ask(LeaseKeepAliveRequest.newBuilder().setID(id));
-        ask(LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true), LeaseTimeToLiveResponse.parser());
+        ask(Kv.keepAlive(id));
+        ask(Kv.timeToLive(id).setKeys(true), LeaseTimeToLiveResponse.parser());
         if (random.nextInt(3) > 0) return;
-        ask(LeaseRevokeRequest.newBuilder().setID(id));
+        ask(Kv.revoke(id));
         mirror.ask(anyMember(), Mirror.ROOT, grant(id, LONG_LEASE_SECONDS));
     }
 
     private static Mirror.Call<LeaseGrantResponse> grant(long id, long seconds) {
-        LeaseGrantRequest request =
-                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build();
-        return new Mirror.Call<>(request, LeaseGrantResponse.parser());
+        return new Mirror.Call<>(Kv.grant(id, seconds).build(), LeaseGrantResponse.parser());
     }
 
     private CallResult<RangeResponse> range(RangeRequest.Builder request) {

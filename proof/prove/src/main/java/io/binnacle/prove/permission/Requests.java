@@ -23,17 +23,12 @@ import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
@@ -125,7 +120,7 @@ final class Requests {
         add("delete with the former pair", Kv.delete("a9", "").setPrevKv(true));
         add("delete a range", Kv.delete("a8", "b"));
         add("delete too much", Kv.delete("a8", "bb"));
-        add("compact", CompactionRequest.newBuilder().setRevision(1_000_000));
+        add("compact", Kv.compact(1_000_000));
         stream("watch", watch("a1", ""));
         stream("watch what is allowed", watch("a", "b"));
         stream("watch more", watch("a", "c"));
@@ -165,14 +160,12 @@ final class Requests {
     }
 
     private void leases() {
-        add("grant", LeaseGrantRequest.newBuilder().setTTL(1000));
-        add("revoke an unknown lease", LeaseRevokeRequest.newBuilder().setID(999));
+        add("grant", Kv.grant(0, 1000));
+        add("revoke an unknown lease", Kv.revoke(999));
         for (long id : new long[] {OWN_LEASE, FOREIGN_LEASE, 999}) {
-            LeaseTimeToLiveRequest.Builder left =
-                    LeaseTimeToLiveRequest.newBuilder().setID(id);
-            add("time to live of " + id, left);
-            add("keys of lease " + id, left.setKeys(true));
-            stream("keep alive " + id, LeaseKeepAliveRequest.newBuilder().setID(id));
+            add("time to live of " + id, Kv.timeToLive(id));
+            add("keys of lease " + id, Kv.timeToLive(id).setKeys(true));
+            stream("keep alive " + id, Kv.keepAlive(id));
         }
         add("leases", LeaseLeasesRequest.newBuilder());
     }
@@ -209,11 +202,7 @@ final class Requests {
         add("hash of keys", HashKVRequest.newBuilder());
         stream("snapshot", SnapshotRequest.newBuilder());
         add("move the leader", MoveLeaderRequest.newBuilder().setTargetID(7));
-        add(
-                "downgrade",
-                DowngradeRequest.newBuilder()
-                        .setAction(DowngradeRequest.DowngradeAction.VALIDATE)
-                        .setVersion("3.5.0"));
+        add("downgrade", Kv.downgrade(DowngradeAction.VALIDATE, "3.5.0"));
         add("health", HealthCheckRequest.newBuilder());
         stream("watch health", HealthCheckRequest.newBuilder());
     }

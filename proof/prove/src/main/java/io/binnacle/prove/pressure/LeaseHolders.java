@@ -1,9 +1,8 @@
 package io.binnacle.prove.pressure;
 
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.prove.client.Kv;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +51,7 @@ record LeaseHolders(Role.Leases role) implements Player {
         }
 
         private void grant() throws IOException, InterruptedException {
-            var request = LeaseGrantRequest.newBuilder().setTTL(TIME_TO_LIVE.toSeconds());
+            var request = Kv.grant(0, TIME_TO_LIVE.toSeconds());
             while (ungranted.getAndDecrement() > 0) {
                 var granted =
                         connection.call("Lease/LeaseGrant", request.build(), LeaseGrantResponse.getDefaultInstance());
@@ -69,8 +68,7 @@ record LeaseHolders(Role.Leases role) implements Player {
                         .filter(lease -> lease.getValue() <= nowNanos)
                         .map(Map.Entry::getKey)
                         .toList();
-                for (long id : due)
-                    stream.send(LeaseKeepAliveRequest.newBuilder().setID(id).build());
+                for (long id : due) stream.send(Kv.keepAlive(id).build());
                 for (int left = due.size(); left > 0; left--) take(stream.next(), nowNanos >= endNanos);
             }
         }

@@ -1,9 +1,7 @@
 package io.binnacle.prove.pressure;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
@@ -57,7 +55,7 @@ final class LightClient implements AutoCloseable {
     /** Makes a first round that is not timed, since a server's first call of each kind is slow without any crowd. */
     void prepare() throws IOException, InterruptedException {
         events.next();
-        var grant = LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
+        var grant = Kv.grant(0, LEASE_SECONDS).build();
         lease = connection
                 .call("Lease/LeaseGrant", grant, LeaseGrantResponse.getDefaultInstance())
                 .next()
@@ -88,7 +86,7 @@ final class LightClient implements AutoCloseable {
             throw new WrongResponse("the value is not that of put " + rounds);
         }
         if (!renews) return;
-        renewals.send(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+        renewals.send(Kv.keepAlive(lease).build());
         if (renewals.next().getTTL() <= 0) throw new IOException("the lease ended");
         time("a renewal");
     }

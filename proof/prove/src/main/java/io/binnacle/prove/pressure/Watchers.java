@@ -1,6 +1,5 @@
 package io.binnacle.prove.pressure;
 
-import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.TxnResponse;
@@ -126,7 +125,7 @@ final class Watchers implements Player {
         PutResponse later = writer.call("KV/Put", Kv.put("later", "").build(), PutResponse.getDefaultInstance())
                 .next();
         compacted.set(later.getHeader().getRevision());
-        var compaction = CompactionRequest.newBuilder().setRevision(compacted.get());
+        var compaction = Kv.compact(compacted.get());
         writer.call("KV/Compact", compaction.build(), CompactionResponse.getDefaultInstance())
                 .next();
     }

@@ -2,7 +2,6 @@ package io.binnacle.prove.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
@@ -76,7 +75,7 @@ final class ClusterIT {
             int leader = cluster.awaitLeader();
             try (EtcdClient client = new EtcdClient(cluster.address(leader), "")) {
                 for (int from = 0; from < KEYS; from += TXN_KEYS) {
-                    client.write(puts(from));
+                    client.write(Kv.puts(from, from + TXN_KEYS, number -> Kv.put("k" + number, "")));
                 }
                 long term = client.status().orThrow().getRaftTerm();
 
@@ -92,14 +91,6 @@ final class ClusterIT {
             }
             cluster.awaitEqualHashes();
         }
-    }
-
-    private static TxnRequest.Builder puts(int from) {
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
-        for (int number = from; number < from + TXN_KEYS; number++) {
-            txn.addSuccess(Kv.op(Kv.put("k" + number, "")));
-        }
-        return txn;
     }
 
     private static Map<String, String> refusals(ServerCommand server, Path directory) throws Exception {

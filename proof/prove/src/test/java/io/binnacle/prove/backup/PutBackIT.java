@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdbrctl.fixture.ShopCluster;
@@ -92,9 +91,8 @@ final class PutBackIT {
     @Test
     void manyKeysFitTheServersLimitsAndAConcurrentChangeSurvives() {
         for (int batch = 0; batch < 101; batch++) {
-            TxnRequest.Builder txn = Kv.txn();
-            for (int key = 0; key < TXN_OPS_MAX; key++) txn.addSuccess(Kv.op(Kv.put("/k/" + batch + "/" + key, "old")));
-            client.write(txn);
+            String prefix = "/k/" + batch + "/";
+            client.write(Kv.puts(0, TXN_OPS_MAX, key -> Kv.put(prefix + key, "old")));
         }
         for (int key = 0; key < 12; key++) put("/k/large" + key, "x".repeat(90_000));
         Map<String, String> expected = everything();

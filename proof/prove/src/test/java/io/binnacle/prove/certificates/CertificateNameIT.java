@@ -10,10 +10,7 @@ import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateResponse;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.DowngradeRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.RequestHeader;
@@ -134,10 +131,10 @@ final class CertificateNameIT {
 
     private static void writeOtherKinds(RawCalls root) {
         call(root, Kv.delete("named"));
-        call(root, CompactionRequest.newBuilder().setRevision(2));
-        call(root, LeaseGrantRequest.newBuilder().setID(7).setTTL(600));
+        call(root, Kv.compact(2));
+        call(root, Kv.grant(7, 600));
         call(root, LockRequest.newBuilder().setName(Kv.bytes("lock")).setLease(7));
-        call(root, LeaseRevokeRequest.newBuilder().setID(7));
+        call(root, Kv.revoke(7));
         call(root, AlarmRequest.newBuilder());
     }
 
@@ -162,10 +159,7 @@ final class CertificateNameIT {
         var login = AuthenticateRequest.newBuilder().setName("ann").setPassword("p");
         String token = AuthenticateResponse.parseFrom(call(root, login)).getToken();
         call(root, put("token"), Map.of("token", token));
-        var downgrade = DowngradeRequest.newBuilder()
-                .setAction(DowngradeRequest.DowngradeAction.ENABLE)
-                .setVersion("3.6");
-        call(root, downgrade);
+        call(root, Kv.downgrade(DowngradeAction.ENABLE, "3.6"));
         OpenCall tooLarge = start(root, Kv.put("large", "v".repeat(QUOTA_BYTES)), Map.of());
         assertThat(RawCalls.answer(tooLarge, CALL_MAX).toString()).contains("database space exceeded");
     }

@@ -4,16 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DowngradeRequest;
+import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Facts;
@@ -104,14 +99,12 @@ final class BadRequestIT {
         add("Range with negative bounds", Kv.get("a").setMinModRevision(-1).setMaxCreateRevision(-9));
         add("DeleteRange without a key", DeleteRangeRequest.newBuilder());
         add("DeleteRange with the end first", Kv.delete("b", "a"));
-        add("Compact in the future", CompactionRequest.newBuilder().setRevision(1_000_000));
-        add("Compact below zero", CompactionRequest.newBuilder().setRevision(-1));
+        add("Compact in the future", Kv.compact(1_000_000));
+        add("Compact below zero", Kv.compact(-1));
     }
 
     private void transactions() {
-        TxnRequest.Builder many = Kv.txn();
-        for (int i = 0; i < 129; i++) many.addSuccess(Kv.op(Kv.put("k" + i, "v")));
-        add("Txn with too many operations", many);
+        add("Txn with too many operations", Kv.puts(0, 129, key -> Kv.put("k" + key, "v")));
         RequestOp twice = Kv.op(Kv.put("k", "v"));
         add("Txn that puts a key twice", Kv.txn(twice, twice));
         add("Txn with an empty operation", Kv.txn(RequestOp.getDefaultInstance()));
@@ -121,22 +114,14 @@ final class BadRequestIT {
     }
 
     private void others() {
-        add("LeaseGrant for too long", LeaseGrantRequest.newBuilder().setTTL(10_000_000_000L));
-        add(
-                "LeaseGrant for the given id",
-                LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
-        add(
-                "LeaseGrant for an id that is there",
-                LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
-        add("LeaseRevoke of none", LeaseRevokeRequest.newBuilder().setID(99));
-        add("LeaseTimeToLive of none", LeaseTimeToLiveRequest.newBuilder().setID(99));
+        add("LeaseGrant for too long", Kv.grant(0, 10_000_000_000L));
+        add("LeaseGrant for the given id", Kv.grant(5, 1000));
+        add("LeaseGrant for an id that is there", Kv.grant(5, 1000));
+        add("LeaseRevoke of none", Kv.revoke(99));
+        add("LeaseTimeToLive of none", Kv.timeToLive(99));
         add("HashKV in the future", HashKVRequest.newBuilder().setRevision(1_000_000));
         add("HashKV below zero", HashKVRequest.newBuilder().setRevision(-1));
-        add(
-                "Downgrade to no version",
-                DowngradeRequest.newBuilder()
-                        .setAction(DowngradeRequest.DowngradeAction.VALIDATE)
-                        .setVersion("x"));
+        add("Downgrade to no version", Kv.downgrade(DowngradeAction.VALIDATE, "x"));
         add("Alarm of an unknown kind", Kv.alarm(false, AlarmType.NONE, 1));
     }
 

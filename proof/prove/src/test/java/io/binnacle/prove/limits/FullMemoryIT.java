@@ -2,7 +2,6 @@ package io.binnacle.prove.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.cli.Binnacle;
 import io.binnacle.client.status.Scrape;
@@ -121,10 +120,8 @@ final class FullMemoryIT {
 
     private boolean grantWithKeys(long id, int keys) {
         if (!fits(client.grant(id, HOUR))) return false;
-        TxnRequest.Builder puts = Kv.txn();
-        for (int key = 0; key < keys; key++)
-            puts.addSuccess(
-                    Kv.op(Kv.put("/services/" + (100_000_000 + id) + key, "v").setLease(id)));
+        String prefix = "/services/" + (100_000_000 + id);
+        var puts = Kv.puts(0, keys, key -> Kv.put(prefix + key, "v").setLease(id));
         return keys == 0 || fits(client.txn(puts.build()));
     }
 

@@ -232,10 +232,8 @@ final class LargeValuesIT {
 
     /** Puts the first keys again with {@code ignore_value}. */
     private static TxnRequest keepValues(int keys) {
-        TxnRequest.Builder puts = Kv.txn();
-        for (int number = 0; number < keys; number++)
-            puts.addSuccess(Kv.op(Kv.put(key(number), "").setIgnoreValue(true)));
-        return puts.build();
+        return Kv.puts(0, keys, number -> Kv.put(key(number), "").setIgnoreValue(true))
+                .build();
     }
 
     /** The number that ends the event's previous value. */

@@ -2,7 +2,6 @@ package io.binnacle.prove.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.FullTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
@@ -26,8 +25,7 @@ final class LongHistoryIT {
     @CsvSource({"128, 4000", "512, 16000"})
     void aMemberTakesMoreUpdatesThanEtcdAndStartsAgain(int limitMiB, int rounds, @TempDir Path temp) throws Exception {
         ServerCommand command = Needs.ourServerWithin(limitMiB);
-        TxnRequest.Builder puts = Kv.txn();
-        for (int key = 0; key < KEYS; key++) puts.addSuccess(Kv.op(Kv.put("/k/" + key, "12345678")));
+        var puts = Kv.puts(0, KEYS, key -> Kv.put("/k/" + key, "12345678"));
         try (Node member = Node.serving(command, temp, "--max-txn-ops=" + KEYS)) {
             EtcdClient client = member.client();
             for (int round = 0; round < rounds; round++) client.write(puts);

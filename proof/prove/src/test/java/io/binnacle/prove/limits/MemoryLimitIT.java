@@ -4,7 +4,6 @@ import static io.binnacle.prove.Needs.ourServerWithin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.CallResult;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -211,10 +209,7 @@ final class MemoryLimitIT {
     /** Puts keys until there are this many or the member has no memory for more, and returns how many there are. */
     private int fill(int from, int keys, long lease) {
         for (int first = from; first < keys; first += KEYS_PER_TXN) {
-            List<String> batch = IntStream.range(first, first + KEYS_PER_TXN)
-                    .mapToObj(MemoryLimitIT::key)
-                    .toList();
-            if (!put(batch, lease)) return first;
+            if (!put(first, KEYS_PER_TXN, "", lease)) return first;
         }
         return keys;
     }
@@ -222,14 +217,14 @@ final class MemoryLimitIT {
     /** The same with keys that are longer by this many bytes. */
     private int fillWithLongKeys(int from, int keys, int length, long lease) {
         int next = from;
-        while (next < keys && put(List.of(key(next) + "x".repeat(length)), lease)) next++;
+        while (next < keys && put(next, 1, "x".repeat(length), lease)) next++;
         return next;
     }
 
     /** Puts keys in one transaction, and returns whether the member had the memory. */
-    private boolean put(List<String> keys, long lease) {
-        TxnRequest.Builder puts = Kv.txn();
-        for (String key : keys) puts.addSuccess(Kv.op(Kv.put(key, "v").setLease(lease)));
+    private boolean put(int first, int keys, String suffix, long lease) {
+        var puts = Kv.puts(
+                first, first + keys, number -> Kv.put(key(number) + suffix, "v").setLease(lease));
         return FullMemoryIT.fits(client.txn(puts.build()));
     }
 

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
@@ -98,21 +95,9 @@ final class TracingIT {
                     Kv.delete("a"),
                     "OK",
                     "delete_range {range_begin=\"a\" range_end=\"\"} " + LOGGED),
-            new Step(
-                    "KV/Compact",
-                    CompactionRequest.newBuilder().setRevision(2).setPhysical(true),
-                    "OK",
-                    "compact {is_physical=true rev=2} " + LOGGED),
-            new Step(
-                    "Lease/LeaseGrant",
-                    LeaseGrantRequest.newBuilder().setID(7).setTTL(60),
-                    "OK",
-                    "lease_grant {id=7 ttl=60} " + LOGGED),
-            new Step(
-                    "Lease/LeaseRevoke",
-                    LeaseRevokeRequest.newBuilder().setID(7),
-                    "OK",
-                    "lease_revoke {id=7} " + LOGGED),
+            new Step("KV/Compact", Kv.compact(2).setPhysical(true), "OK", "compact {is_physical=true rev=2} " + LOGGED),
+            new Step("Lease/LeaseGrant", Kv.grant(7, 60), "OK", "lease_grant {id=7 ttl=60} " + LOGGED),
+            new Step("Lease/LeaseRevoke", Kv.revoke(7), "OK", "lease_revoke {id=7} " + LOGGED),
             new Step("Maintenance/Alarm", AlarmRequest.getDefaultInstance().toByteString(), "OK", LOGGED, ""),
             new Step("Maintenance/Status", StatusRequest.newBuilder(), "OK", ""));
 
