@@ -7,7 +7,6 @@ import io.binnacle.prove.process.StartFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +26,7 @@ public final class RestartProofs {
     /** Repeatedly kills the leader. Writes must resume within two election timeouts. */
     public static Optional<String> leaderKills(ServerCommand server, Path directory, int kills)
             throws StartFailure, IOException {
-        Cluster cluster = Cluster.found(directory, Collections.nCopies(3, server), List.of());
+        Cluster cluster = Cluster.found(directory, 3, server);
         return Drill.run(cluster, new Drill.Writers(6, Duration.ofMillis(200), 50, PROGRESS_MAX), drill -> {
             for (int round = 1; round <= kills; round++) {
                 drill.awaitPuts();
@@ -47,7 +46,7 @@ public final class RestartProofs {
      */
     public static Optional<String> rolling(ServerCommand first, ServerCommand second, Path directory, Duration gapMax)
             throws StartFailure, IOException {
-        Cluster cluster = Cluster.found(directory, Collections.nCopies(3, first), List.of());
+        Cluster cluster = Cluster.found(directory, 3, first);
         return Drill.run(cluster, new Drill.Writers(4, Duration.ofMillis(500), 100, PROGRESS_MAX), drill -> {
             for (ServerCommand next : List.of(second, first)) {
                 if (next.version().startsWith("3.6.")) downgrade(cluster);

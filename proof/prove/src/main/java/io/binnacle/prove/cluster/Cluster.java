@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +45,11 @@ public final class Cluster implements AutoCloseable {
      */
     public static Cluster found(Path directory, List<ServerCommand> commands, List<String> flags) throws StartFailure {
         return start(ServerSetup.cluster(directory, commands.size(), flags), commands);
+    }
+
+    /** The same, with this many members of one kind. */
+    public static Cluster found(Path directory, int size, ServerCommand command, String... flags) throws StartFailure {
+        return found(directory, Collections.nCopies(size, command), List.of(flags));
     }
 
     /** Starts one member for each command, on the first setups, and waits until all are serving. */
@@ -188,7 +194,7 @@ public final class Cluster implements AutoCloseable {
         return exit;
     }
 
-    /** Deletes a member's data. */
+    /** Kills a member if it runs, and deletes its data. */
     public void wipe(int member) throws IOException {
         node(member).wipe();
     }

@@ -7,9 +7,8 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
@@ -49,12 +48,10 @@ public final class FuzzProof {
 
     /** Sends the given number of requests. Returns the first one whose responses differ, or empty if all match. */
     public Optional<String> run(int requests) throws StartFailure {
-        ServerSetup one = ServerSetup.recorded(directory.resolve("one"), List.of());
-        ServerSetup two = ServerSetup.recorded(directory.resolve("two"), List.of());
-        try (ServerProcess _ = ServerProcess.start(reference, one);
-                ServerProcess _ = ServerProcess.start(tested, two);
-                RawCalls left = new RawCalls(one.clientAddress());
-                RawCalls right = new RawCalls(two.clientAddress())) {
+        try (Node one = Node.serving(reference, directory.resolve("one"));
+                Node two = Node.serving(tested, directory.resolve("two"));
+                RawCalls left = new RawCalls(one.address());
+                RawCalls right = new RawCalls(two.address())) {
             for (int i = 0; i < requests; i++) {
                 int kind = random.nextInt(4);
                 String path = "/etcdserverpb.KV/"

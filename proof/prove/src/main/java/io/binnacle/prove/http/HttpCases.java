@@ -128,10 +128,7 @@ public final class HttpCases {
      * reports them regardless of flags.
      */
     private static void awaitVersion(int port) {
-        Waiting.until(
-                "the versions are decided",
-                VERSIONS_MAX,
-                () -> Http1.text(port, "/version").contains("\"storage\":\"3.7.0\""));
+        Waiting.untilText("\"storage\":\"3.7.0\"", VERSIONS_MAX, () -> Http1.text(port, "/version"));
     }
 
     private void identify(int port) throws IOException {

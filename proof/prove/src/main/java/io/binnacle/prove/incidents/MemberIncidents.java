@@ -50,7 +50,6 @@ final class MemberIncidents {
     }
 
     private static void wipe(Scene scene, int member) throws IOException {
-        scene.cluster().kill(member);
         scene.cluster().wipe(member);
         scene.launch(member);
     }
@@ -60,7 +59,6 @@ final class MemberIncidents {
         scene.cluster().kill(2);
         scene.superviseFor(LAG);
         scene.cluster().kill(0);
-        scene.cluster().kill(1);
         scene.cluster().wipe(1);
         scene.pointAtOthers(1);
         scene.launch(2);
@@ -70,7 +68,6 @@ final class MemberIncidents {
     }
 
     private static void startSuccessor(Scene scene) throws IOException {
-        scene.cluster().kill(2);
         scene.cluster().wipe(2);
         scene.cluster().move(2);
         scene.pointAtOthers(2);

@@ -69,8 +69,8 @@ public final class MoveProof {
 
     /** Runs the proof. Returns the failure and the steps leading to it, or empty on success. */
     public Optional<String> run() throws StartFailure {
-        try (Cluster alone = Cluster.found(directory.resolve("alone"), List.of(old), List.of());
-                Cluster cluster = Cluster.found(directory, Collections.nCopies(plan.members(), old), List.of())) {
+        try (Cluster alone = Cluster.found(directory.resolve("alone"), 1, old);
+                Cluster cluster = Cluster.found(directory, plan.members(), old)) {
             cluster.logIn(Mirror.ROOT, Mirror.PASSWORD);
             try (HistoryClients recorders = HistoryClients.light(cluster, RECORDER_PACE, random.nextLong())) {
                 new Migration(cluster, alone.client(0), recorders).run();

@@ -36,6 +36,11 @@ public final class Waiting {
         until(what, most, BETWEEN, condition);
     }
 
+    /** Polls a log, a file or a page until it contains these words. */
+    public static void untilText(String words, Duration most, Supplier<String> text) {
+        until(words, most, () -> text.get().contains(words));
+    }
+
     /** Polls at the given interval, for conditions that are costly to test. */
     public static void until(String what, Duration most, Duration between, BooleanSupplier condition) {
         answer(what, most, between, condition::getAsBoolean, holds -> holds);

@@ -70,8 +70,7 @@ final class ClusterIT {
     @LongTest
     @Test
     void aDeletionOfManyKeysEndsNoLead(@TempDir Path temp) throws Exception {
-        ServerCommand ours = Needs.ourServer();
-        try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of("--max-txn-ops=1000"))) {
+        try (Cluster cluster = Cluster.found(temp, 3, Needs.ourServer(), "--max-txn-ops=1000")) {
             int leader = cluster.awaitLeader();
             try (EtcdClient client = new EtcdClient(cluster.address(leader), "")) {
                 for (int from = 0; from < KEYS; from += TXN_KEYS) {

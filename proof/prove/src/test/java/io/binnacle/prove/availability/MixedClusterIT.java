@@ -105,8 +105,7 @@ final class MixedClusterIT {
     void aMemberThatWouldEraseV2KeysIsStoppedAndEtcdTakesItsDirectoryBack(@TempDir Path temp) throws Exception {
         ServerCommand etcd = Needs.etcd35().server();
         ServerCommand ours = Needs.ourServer();
-        try (Cluster cluster =
-                Cluster.found(temp, List.of(etcd, etcd, etcd), List.of("--enable-v2", "--snapshot-count=1"))) {
+        try (Cluster cluster = Cluster.found(temp, 3, etcd, "--enable-v2", "--snapshot-count=1")) {
             ServerSetup first = cluster.setup(0);
             for (int i = 0; i < 5; i++) { // enough entries for a snapshot
                 String path = "/v2/keys/k" + i + "?value=v";

@@ -7,7 +7,6 @@ import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.http.WebClient;
-import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.MemberDamage;
 import io.binnacle.prove.process.Directories;
@@ -51,7 +50,7 @@ final class HttpScenario implements AutoCloseable {
         this.header = header;
         this.home = home;
         for (int ordinal = 0; ordinal < 3; ordinal++) {
-            pods.add(new Pod(home, ordinal, Needs.etcd37().server()));
+            pods.add(new Pod(home, ordinal));
         }
         pod = pods.get(is("config") ? 2 : 0);
         api = new LeaseApi(pod);

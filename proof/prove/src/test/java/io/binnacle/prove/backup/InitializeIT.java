@@ -67,7 +67,7 @@ class InitializeIT {
             Directories.delete(pod.dataDir);
             for (String state : List.of("older", "3.5", "newer")) grow(pod, state, "stored-value");
         }
-        try (Pod pod = new Pod(home, 1, Needs.etcd37().server())) {
+        try (Pod pod = new Pod(home, 1)) {
             for (String state : List.of("founder", "3.7")) grow(pod, state, "stored-value");
         }
     }
@@ -107,8 +107,7 @@ class InitializeIT {
     }
 
     private Pod stopped(String state, String store) throws IOException {
-        Pod pod = new Pod(
-                Files.createTempDirectory(home, "case"), 0, Needs.etcd37().server());
+        Pod pod = new Pod(Files.createTempDirectory(home, "case"), 0);
         Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod)));
         if (!state.isEmpty()) Directories.copy(home.resolve(state), pod.dataDir);
         Directories.copy(home.resolve(store), Files.createDirectories(bucket(pod)));
@@ -252,9 +251,7 @@ class InitializeIT {
     @Test
     void aMemberOfSeveralWithoutAQuorumStartsEmptyOnlyIfThereIsNoBackup() throws IOException {
         Pod pod = stopped("");
-        Files.writeString(
-                pod.configFile(),
-                pod.sharedConfig(List.of(pod, new Pod(home, 2, Needs.etcd37().server()))));
+        Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod, new Pod(home, 2))));
         assertThat(initialize(pod, "--etcd-connection-timeout=50ms")).isEqualTo("1 missing");
         assertThat(log).contains("no quorum");
         Directories.delete(bucket(pod));
@@ -341,8 +338,7 @@ class InitializeIT {
     @Test
     void aMemberDoesNotGiveUpItsDataForAnotherRunningCluster() throws IOException {
         Pod pod = stopped("3.5");
-        try (Pod stranger = new Pod(
-                Files.createTempDirectory(home, "case"), 1, Needs.etcd37().server())) {
+        try (Pod stranger = new Pod(Files.createTempDirectory(home, "case"), 1)) {
             stranger.launch(stranger.ownConfig(List.of(stranger)));
             stranger.put("key", "value");
             Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod, stranger)));

@@ -164,10 +164,7 @@ final class KubernetesIT {
     }
 
     private static void awaitEvent(RunningTool watcher, String text) {
-        Waiting.until(
-                "an event with " + text,
-                EmbeddedWriter.PATIENCE,
-                () -> watcher.output().contains(text));
+        Waiting.untilText(text, EmbeddedWriter.PATIENCE, watcher::output);
     }
 
     private JsonNode json(String arguments) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Node;
@@ -54,6 +55,11 @@ final class Pod implements AutoCloseable {
     private @Nullable Node member;
     private @Nullable RunningTool sidecar;
     private int port;
+
+    /** A pod whose member is etcd 3.7. */
+    Pod(Path home, int ordinal) throws IOException {
+        this(home, ordinal, Needs.etcd37().server());
+    }
 
     Pod(Path home, int ordinal, ServerCommand server) throws IOException {
         this.server = server;

@@ -3,7 +3,6 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
-import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
@@ -26,8 +25,8 @@ class SecuredSidecarsIT {
     @LongTest
     @Test
     void aLearnerIsPromotedAndItsSidecarPassesRequestsOn() throws Exception {
-        try (Pod leader = new Pod(home, 0, Needs.etcd37().server());
-                Pod learner = new Pod(home, 1, Needs.etcd37().server())) {
+        try (Pod leader = new Pod(home, 0);
+                Pod learner = new Pod(home, 1)) {
             List<Pod> both = List.of(leader, learner);
             leader.makeCertificate();
             Path keys = leader.folder;
@@ -45,10 +44,7 @@ class SecuredSidecarsIT {
             learner.awaitLog("Promoted " + learner.name);
             leader.awaitLog("verified that revision 2");
 
-            Waiting.until(
-                    "a forwarded request",
-                    Pod.PATIENCE,
-                    () -> askForBase(learner, keys, "open-sesame").contains("\"lastRevision\":2"));
+            Waiting.untilText("\"lastRevision\":2", Pod.PATIENCE, () -> askForBase(learner, keys, "open-sesame"));
             assertThat(askForBase(learner, keys, "guess")).contains("needs a login");
         }
     }

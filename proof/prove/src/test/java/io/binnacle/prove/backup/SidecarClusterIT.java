@@ -54,9 +54,9 @@ class SidecarClusterIT {
 
     @Test
     void aClusterGrowsReplacesADamagedMemberAndIsDefragmented() throws IOException {
-        try (Pod first = new Pod(home, 0, Needs.etcd37().server());
+        try (Pod first = new Pod(home, 0);
                 Pod second = new Pod(home, 1, Needs.ourServer());
-                Pod third = new Pod(home, 2, Needs.etcd37().server())) {
+                Pod third = new Pod(home, 2)) {
             List<Pod> all = List.of(first, second, third);
             for (Pod pod : all) {
                 // Without the check, etcd accepts a change at once instead of five seconds after the last.
@@ -126,7 +126,7 @@ class SidecarClusterIT {
             stops.add(request.method());
             return Response.empty(200);
         };
-        try (Pod pod = new Pod(home, 0, Needs.etcd37().server());
+        try (Pod pod = new Pod(home, 0);
                 WebServer wrapper = WebServer.start(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         Map.of("/stop", stop),

@@ -10,8 +10,6 @@ import io.binnacle.prove.cluster.Cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,9 +18,8 @@ final class WriterFailoverIT {
     @FullTest
     void aFrozenFollowerIsReplacedAndAMemberWithoutQuorumIsNotTakenForIdle(@TempDir Path temp) throws Exception {
         BackupFolder folder = new BackupFolder(temp);
-        List<String> flags = List.of("--unsafe-no-fsync", "--election-timeout=3000");
         try (Cluster cluster =
-                Cluster.found(temp, Collections.nCopies(3, Needs.etcd37().server()), flags)) {
+                Cluster.found(temp, 3, Needs.server("3.7"), "--unsafe-no-fsync", "--election-timeout=3000")) {
             cluster.lead(0);
             try (RandomHistory history = new RandomHistory(cluster.address(0), 1);
                     EmbeddedWriter writer = new EmbeddedWriter(

@@ -280,10 +280,7 @@ final class WriterIT {
             Process process = folder.start(
                     "snapshot", folder.writerFlags(address, "--delta-snapshot-period=1h", "--log-level=5"));
             try {
-                Waiting.until(
-                        "the first period",
-                        EmbeddedWriter.PATIENCE,
-                        () -> folder.log().contains("is complete"));
+                Waiting.untilText("is complete", EmbeddedWriter.PATIENCE, folder::log);
                 if (kill) continue;
                 RandomHistory.Moment last = history.steps(1);
                 process.destroy();

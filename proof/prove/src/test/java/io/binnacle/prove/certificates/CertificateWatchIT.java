@@ -8,8 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
+import io.binnacle.prove.process.CertificateFolder;
+import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,27 +120,14 @@ final class CertificateWatchIT {
         SecureMember member = SecureMember.in(holder(next, "").writeTo(temp.resolve("m")));
         String both = old.certificate() + next.certificate();
         Files.writeString(member.folder().resolve("ca.crt"), both);
-        int port = ServerSetup.freePort();
-        // With other JVM options than the members', the launcher would first train a class cache of its own.
-        List<String> line = new ArrayList<>(Needs.ourServer().command());
-        line.addAll(List.of(
-                "grpc-proxy",
-                "start",
-                "--listen-addr=127.0.0.1:" + port,
-                "--advertise-client-url=127.0.0.1:" + port,
-                "--endpoints=" + SecureMember.url(member.clientPort()),
-                "--cert-file=tls.crt",
-                "--key-file=tls.key",
-                "--trusted-ca-file=ca.crt",
-                "--cert=tls.crt",
-                "--key=tls.key",
-                "--cacert=ca.crt"));
-        Process proxy = new ProcessBuilder(line)
-                .directory(files.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(temp.resolve("proxy.log").toFile())
-                .start();
-        try (ServerProcess process = member.launch(Needs.ourServer())) {
+        List<String> flags = new ArrayList<>(CertificateFolder.toolFlags(files, "tls"));
+        flags.add("--cert-file=" + files.resolve("tls.crt"));
+        flags.add("--key-file=" + files.resolve("tls.key"));
+        flags.add("--trusted-ca-file=" + files.resolve("ca.crt"));
+        String endpoint = SecureMember.url(member.clientPort());
+        try (ServerProcess process = member.launch(Needs.ourServer());
+                ProxyProcess proxy = ProxyProcess.start(Needs.ourServer(), endpoint, flags.toArray(String[]::new))) {
+            int port = proxy.port();
             SecureMember.awaitServing(process);
             Waiting.until(
                     "the proxy serves",
@@ -153,15 +141,13 @@ final class CertificateWatchIT {
                     .isEmpty();
 
             Files.writeString(files.resolve("ca.crt"), both);
-            Waiting.until(
-                    "gRPC passes",
+            Waiting.untilText(
+                    "true",
                     SOON,
-                    () -> SecureMember.curl(newcomer, port, "/health").stdout().contains("true"));
+                    () -> SecureMember.curl(newcomer, port, "/health").stdout());
             assertThat(SecureMember.curl(newcomer, port, "/metrics").output()).contains("etcd_server_has_leader");
             assertThat(SecureMember.curl(newcomer, port, "/proxy/metrics").output())
                     .contains("subject=\"CN=next\"");
-        } finally {
-            proxy.destroyForcibly().waitFor();
         }
     }
 }

@@ -54,7 +54,6 @@ class AmnesiaIT {
             cluster.lead(0);
             try (SteadyWriters writers = new SteadyWriters(cluster.addresses(), 2, Duration.ofSeconds(1))) {
                 writers.awaitMore(50, WAIT_MAX);
-                cluster.kill(0);
                 cluster.wipe(0);
 
                 assertThat(refusal(cluster))
@@ -210,10 +209,7 @@ class AmnesiaIT {
         cluster.client(2).awaitReads();
         cluster.stop(2);
         put(cluster.client(1), "newest");
-        Waiting.until(
-                "the write in its database",
-                WAIT_MAX,
-                () -> contents(cluster.database(1)).contains("newest"));
+        Waiting.untilText("newest", WAIT_MAX, () -> contents(cluster.database(1)));
         put(cluster.client(1), "after"); // its sync also stores the commit index of "newest"
         cluster.kill(1);
         cluster.kill(0);

@@ -29,9 +29,8 @@ final class DiscoveryIT {
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
 
-        try (ServerProcess service =
-                ServerProcess.start(etcd.server(), ServerSetup.recorded(temp.resolve("service"), List.of()))) {
-            String endpoint = "http://" + service.setup().clientAddress();
+        try (Node service = Node.serving(etcd.server(), temp.resolve("service"))) {
+            String endpoint = "http://" + service.address();
             etcd.etcdctl(endpoint, "put", "/_etcd/registry/" + TOKEN + "/_config/size", "2");
             ServerSetup first = member(temp, "ours", endpoint);
             ServerSetup second = member(temp, "real", endpoint);

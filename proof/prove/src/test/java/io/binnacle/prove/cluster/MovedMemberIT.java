@@ -1,7 +1,9 @@
 package io.binnacle.prove.cluster;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.process.ServerSetup;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -9,6 +11,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -50,22 +53,18 @@ final class MovedMemberIT {
                 ServerSocket after = new ServerSocket(before.getLocalPort(), 50, InetAddress.ofLiteral("127.0.0.3"))) {
             before.setSoTimeout(START_MILLIS_MAX);
             after.setSoTimeout(REDIAL_MILLIS_MAX);
-            Path log = temp.resolve("log");
-            ProcessBuilder builder = new ProcessBuilder(command.apply("http://member.test:" + before.getLocalPort()));
-            builder.environment().put("BINNACLE_AOT", "off");
-            builder.environment().put("BINNACLE_JAVA_OPTS", "-Djdk.net.hosts.file=" + hosts);
-            Process program = builder.redirectErrorStream(true)
-                    .redirectOutput(log.toFile())
-                    .start();
+            List<String> line = command.apply("http://member.test:" + before.getLocalPort());
+            List<String> env = List.of("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Djdk.net.hosts.file=" + hosts);
+            RunningTool program = new ProcessTool(env).start(line, System.getenv(), temp, new byte[0], false);
             try {
                 try (Socket _ = before.accept()) {
                     Files.writeString(hosts, "127.0.0.3 member.test\n");
                 }
                 after.accept().close();
             } catch (SocketTimeoutException notDialled) {
-                throw new AssertionError(Files.readString(log), notDialled);
+                throw new AssertionError(program.errors(), notDialled);
             } finally {
-                program.destroyForcibly().waitFor();
+                program.await(Duration.ZERO);
             }
         }
     }

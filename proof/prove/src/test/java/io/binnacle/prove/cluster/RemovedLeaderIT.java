@@ -35,7 +35,7 @@ class RemovedLeaderIT {
     @Test
     void theOtherServesOnceTheRemovedMemberIsStartedAgain(@TempDir Path temp) throws Exception {
         ServerCommand ours = Needs.ourServer();
-        try (Cluster cluster = Cluster.found(temp, List.of(ours, ours), List.of())) {
+        try (Cluster cluster = Cluster.found(temp, 2, ours)) {
             strand(cluster, ours);
 
             cluster.launch(REMOVED, ours);
@@ -50,7 +50,7 @@ class RemovedLeaderIT {
     @Test
     void etcdStaysWithoutALeader(@TempDir Path temp) throws Exception {
         ServerCommand etcd = Needs.etcd37().server();
-        try (Cluster cluster = Cluster.found(temp, List.of(etcd, etcd), List.of())) {
+        try (Cluster cluster = Cluster.found(temp, 2, etcd)) {
             strand(cluster, etcd);
 
             Waiting.until("two refused campaigns", WAIT_MAX, () -> {

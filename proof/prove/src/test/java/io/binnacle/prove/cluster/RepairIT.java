@@ -35,8 +35,7 @@ class RepairIT {
             cluster.lead(0);
             Path database = cluster.database(0);
             cluster.client(0).awaitPut("k", VALUE);
-            Waiting.until(
-                    "the value in the file", WAIT_MAX, () -> contents(database).contains(VALUE));
+            Waiting.untilText(VALUE, WAIT_MAX, () -> contents(database));
             MemberDamage.replaceFirstByte(database, VALUE, FLIPPED.charAt(0));
 
             List<String> sound = cluster.addresses().subList(1, 3);
@@ -64,7 +63,7 @@ class RepairIT {
     @LongTest
     void aValueInTheThirdSliceOfALargeStoreIsRepaired(@TempDir Path temp) throws Exception {
         ServerCommand ours = Needs.ourServer();
-        try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of())) {
+        try (Cluster cluster = Cluster.found(temp, 3, ours)) {
             for (int megabytes = 0; megabytes < 80; megabytes++) {
                 cluster.client(0).awaitPut("large" + megabytes, "x".repeat(1 << 20));
                 if (megabytes == 20) cluster.client(0).awaitPut("k", VALUE);

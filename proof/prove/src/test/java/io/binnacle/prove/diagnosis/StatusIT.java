@@ -110,10 +110,8 @@ final class StatusIT {
     @Test
     void learnersAlarmsAndOtherClustersAreShownEvenWithoutAQuorum() throws Exception {
         ServerCommand ours = Needs.ourServer();
-        try (Cluster cluster =
-                        Cluster.foundOne(temp.resolve("a"), Needs.etcd37().server(), 2, List.of());
-                Cluster other =
-                        Cluster.foundOne(temp.resolve("b"), Needs.etcd37().server(), 1, List.of())) {
+        try (Cluster cluster = Cluster.foundOne(temp.resolve("a"), Needs.server("3.7"), 2, List.of());
+                Cluster other = Cluster.foundOne(temp.resolve("b"), Needs.server("3.7"), 1, List.of())) {
             String first = cluster.address(0);
             assertThat(await(1, "healthy", first + "," + other.address(0), PATIENT)
                             .toString())
@@ -212,7 +210,7 @@ final class StatusIT {
     @LongTest
     @Test
     void takeoverAsksForThePasswordOnceAndNamesAMemberThatIsDown() throws Exception {
-        try (Cluster cluster = Cluster.found(temp, Needs.servers("3.7 3.7 3.7"), List.of("--bcrypt-cost=4"))) {
+        try (Cluster cluster = Cluster.found(temp, 3, Needs.server("3.7"), "--bcrypt-cost=4")) {
             String first = cluster.address(0);
             enableAuth(first);
             cluster.stop(2);

@@ -74,7 +74,7 @@ final class HealthStatesIT {
 
     @Test
     void aMemberThatLostTheOthersSaysWhatItCannotDo(@TempDir Path temp) throws Exception {
-        try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, Recording.server()), List.of())) {
+        try (Cluster cluster = Cluster.found(temp, 3, Recording.server())) {
             int leader = cluster.awaitLeader();
             for (int member = 0; member < cluster.size(); member++) {
                 if (member != leader) cluster.kill(member);

@@ -93,7 +93,7 @@ final class FullDiskIT {
     void aFullDiskOfOneMemberEndsItAloneAndItComesBack(@TempDir Path temp) throws Exception {
         ServerCommand ours = Needs.ourServer();
         try (SmallDisk small = SmallDisk.mount(temp.resolve("m1"), MEGABYTES.getFirst() + "m");
-                Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of())) {
+                Cluster cluster = Cluster.found(temp, 3, ours)) {
             cluster.lead(1); // losing the leader is the worst case
             EtcdClient client = cluster.client(0);
             int accepted = 0;

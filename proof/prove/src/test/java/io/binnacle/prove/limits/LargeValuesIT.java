@@ -22,7 +22,6 @@ import io.binnacle.prove.wire.OpenCall;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -204,7 +203,7 @@ final class LargeValuesIT {
 
     private Cluster found(int members, int limitMiB, String... flags) throws StartFailure {
         ServerCommand command = new Hardware(PROCESSORS, limitMiB).runs(Needs.ourServer());
-        Cluster cluster = Cluster.found(temp, Collections.nCopies(members, command), List.of(flags));
+        Cluster cluster = Cluster.found(temp, members, command, flags);
         for (int member : cluster.running()) logs.add(cluster.process(member).log());
         return cluster;
     }

@@ -3,11 +3,10 @@ package io.binnacle.prove.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.wire.Http1;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -19,11 +18,10 @@ final class HiddenWordsIT {
 
     @Test
     void aPasswordOnTheCommandLineIsNotShown(@TempDir Path temp) throws Exception {
-        ServerSetup setup =
-                ServerSetup.recorded(temp.resolve("data"), List.of("--enable-pprof", "--discovery-password=letmein"));
-        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
+        try (Node member = Node.serving(Needs.ourServer(), temp, "--enable-pprof", "--discovery-password=letmein")) {
+            ServerProcess server = member.process();
             for (String path : new String[] {"/debug/vars", "/debug/pprof/cmdline"}) {
-                assertThat(Http1.text(setup.clientPort(), path))
+                assertThat(Http1.text(member.clientPort(), path))
                         .as(path)
                         .contains("--enable-pprof", "--discovery-password=***")
                         .doesNotContain("letmein");

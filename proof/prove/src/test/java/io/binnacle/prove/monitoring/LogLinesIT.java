@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,10 +99,7 @@ final class LogLinesIT {
 
     @Test
     void whatMembersHearOfEachOtherIsToldInEtcdsWords(@TempDir Path temp) throws Exception {
-        try (Cluster cluster = Cluster.found(
-                temp,
-                Collections.nCopies(3, Recording.server()),
-                List.of("--listen-metrics-urls=http://127.0.0.1:0"))) {
+        try (Cluster cluster = Cluster.found(temp, 3, Recording.server(), "--listen-metrics-urls=http://127.0.0.1:0")) {
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % cluster.size();
             ServerProcess leading = cluster.process(leader);

@@ -12,6 +12,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -187,11 +188,9 @@ final class TracingIT {
     void withoutTracingNothingOfItsLibraryIsLoaded(@TempDir Path temp) throws Exception {
         Path loaded = temp.resolve("classes");
         ServerCommand ours = Needs.ourServerLoggingClassesTo(loaded);
-        ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of());
-        try (ServerProcess server = ServerProcess.start(ours, setup);
-                RawCalls calls = new RawCalls(setup.clientAddress())) {
-            calls.unary(PUT, PUT_REQUEST, Map.of(), CALL_MAX);
-            server.stop();
+        try (Node member = Node.serving(ours, temp.resolve("data"))) {
+            member.client().put("a", "").orThrow();
+            member.stop();
         }
         try (Stream<String> classes = Files.lines(loaded)) {
             List<String> ofInterest = classes.filter(name ->

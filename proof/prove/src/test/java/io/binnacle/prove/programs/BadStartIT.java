@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.cluster.Node;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -114,10 +115,9 @@ final class BadStartIT {
 
     @Test
     void aTakenPortEndsTheStartAsInEtcd(@TempDir Path temp) throws Exception {
-        ServerSetup first = ServerSetup.recorded(temp.resolve("first"), List.of());
-        try (ServerProcess _ = ServerProcess.start(Needs.etcd37().server(), first)) {
+        try (Node first = Node.serving(Needs.etcd37().server(), temp.resolve("first"))) {
             for (ServerCommand command : List.of(Needs.etcd37().server(), Needs.ourServer())) {
-                List<String> taken = List.of("--listen-client-urls=http://" + first.clientAddress());
+                List<String> taken = List.of("--listen-client-urls=http://" + first.address());
                 ServerSetup second = ServerSetup.recorded(temp.resolve(command.name()), taken);
                 try (ServerProcess server = ServerProcess.launch(command, second)) {
                     assertThat(server.awaitExit(END_MAX)).as(command.name()).isEqualTo(1);
