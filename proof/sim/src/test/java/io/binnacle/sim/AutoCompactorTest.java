@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Seed;
 import io.binnacle.member.replication.cluster.AutoCompactor;
 import io.binnacle.member.replication.cluster.CompactionPolicy;
@@ -155,7 +154,7 @@ class AutoCompactorTest {
         found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), 1);
         put();
         pass(8_000);
-        script.core.commit(Kind.ALARM, ApiCalls.raising(AlarmType.CORRUPT, 1));
+        script.core.commit(ApiCalls.raising(AlarmType.CORRUPT, 1));
         pass(4_500);
 
         String starting = "INFO starting auto periodic compaction revision=1 compact-period=10s";

@@ -4,7 +4,6 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
@@ -67,9 +66,7 @@ class ClusterDutiesTest {
     }
 
     private void beginDowngrade() {
-        script.core.commit(
-                Kind.DOWNGRADE_INFO_SET,
-                DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0"));
+        script.core.commit(DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0"));
     }
 
     private boolean corrupt() {
@@ -131,7 +128,7 @@ class ClusterDutiesTest {
                 .allSatisfy(host -> assertThat(
                                 script.member(host).membership().downgrade().enabled())
                         .isTrue());
-        script.core.commit(Kind.DOWNGRADE_INFO_SET, DowngradeInfoSetRequest.newBuilder());
+        script.core.commit(DowngradeInfoSetRequest.newBuilder());
         awaitVersion("3.7.0");
     }
 

@@ -37,6 +37,7 @@ import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -75,47 +76,53 @@ final class CoreCalls {
     }
 
     /** Proposes a request in root's name. */
-    Write propose(Host host, Kind kind, MessageLite.Builder request) {
-        LocalMember member = script.member(host);
-        Identity root = new Identity("root", member.published().auth().revision());
+    Write propose(Host host, MessageLite.Builder request) {
         Write write = new Write();
-        member.proposals()
-                .propose(kind, Bytes.of(request.build().toByteArray()), root, outcome -> write.outcome = outcome);
+        Identity root = new Identity("root", script.published(host).auth().revision());
+        propose(host, request, root, outcome -> write.outcome = outcome);
         return write;
     }
 
+    void propose(Host host, MessageLite.Builder request, Identity caller, Completion then) {
+        Bytes encoded = Bytes.of(request.build().toByteArray());
+        script.member(host).proposals().propose(kindOf(request), encoded, caller, then);
+    }
+
+    /** Each kind of entry is named after its request, as {@code LEASE_GRANT} is after {@code LeaseGrantRequest}. */
+    static Kind kindOf(MessageLite.Builder request) {
+        String name = request.build().getClass().getSimpleName().replaceAll("^Internal|Request$", "");
+        return Kind.valueOf(name.replaceAll("\\B([A-Z])", "_$1").toUpperCase(Locale.ROOT));
+    }
+
     /** Proposes a request on the leader, and returns the response as soon as the leader has applied it. */
-    Bytes commit(Kind kind, MessageLite.Builder request) {
-        Write write = propose(script.leader(), kind, request);
+    Bytes commit(MessageLite.Builder request) {
+        Write write = propose(script.leader(), request);
         while (!write.done()) script.world.runNext(Long.MAX_VALUE); // a proposal has a deadline of its own
         if (write.outcome instanceof Outcome.Done(long _, Bytes body)) return body;
-        throw new AssertionError(kind + ": " + write.outcome);
+        throw new AssertionError(kindOf(request) + ": " + write.outcome);
     }
 
     /** Adds a user with a role of the same name. */
     void addUser(String name) {
-        commit(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(name));
-        commit(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(name).setHashedPassword("aGFzaA=="));
-        commit(
-                Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
+        commit(AuthRoleAddRequest.newBuilder().setName(name));
+        commit(AuthUserAddRequest.newBuilder().setName(name).setHashedPassword("aGFzaA=="));
+        commit(AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
     }
 
     /** Adds the user root, and turns authentication on. */
     void enableAuth() {
         addUser("root");
-        commit(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+        commit(AuthEnableRequest.newBuilder());
     }
 
     /** Logs a user in on the leader, and returns the token. */
     String logIn(String user) throws InvalidProtocolBufferException {
         var login = InternalAuthenticateRequest.newBuilder().setName(user).setSimpleToken("token-of-" + user);
-        return AuthenticateResponse.parseFrom(commit(Kind.AUTHENTICATE, login).asByteBuffer())
-                .getToken();
+        return AuthenticateResponse.parseFrom(commit(login).asByteBuffer()).getToken();
     }
 
     Write put(Host host, String key, String value) {
-        return propose(host, Kind.PUT, ApiCalls.putOf(key, value).toBuilder());
+        return propose(host, ApiCalls.putOf(key, value).toBuilder());
     }
 
     /** Puts the keys k0, k1 and so on at once, each with its number after the value. All must succeed. */

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.member.replication.consensus.LinearizableRead;
 import io.binnacle.member.replication.consensus.LocalMember;
@@ -131,23 +129,22 @@ class EveryCallTest {
         Called call = new Called("m" + host.number() + " in round " + round);
         calls.add(call);
         switch (random.nextInt(8)) {
-            case 0, 1, 2 ->
-                propose(member, call, Kind.PUT, putOf("k" + round % 7, "x".repeat(random.nextInt(3000))).toBuilder());
+            case 0, 1, 2 -> propose(host, call, putOf("k" + round % 7, "x".repeat(random.nextInt(3000))).toBuilder());
             case 3 -> {
                 var grant = LeaseGrantRequest.newBuilder().setID(1 + random.nextInt(1000));
-                propose(member, call, Kind.LEASE_GRANT, grant.setTTL(2));
+                propose(host, call, grant.setTTL(2));
             }
             case 4 -> {
                 long revision = Math.max(1, member.published().kv().revision() - 3);
                 var compaction = CompactionRequest.newBuilder().setRevision(revision);
-                propose(member, call, Kind.COMPACTION, compaction.setPhysical(true));
+                propose(host, call, compaction.setPhysical(true));
             }
             case 5 -> script.core.update(host, (5 + random.nextInt(20)) * SECOND, _ -> call.answers++);
             default -> member.raft().readBarrier(call);
         }
     }
 
-    private static void propose(LocalMember member, Called call, Kind kind, MessageLite.Builder request) {
-        member.proposals().propose(kind, Bytes.of(request.build().toByteArray()), Identity.NONE, _ -> call.answers++);
+    private void propose(Host host, Called call, MessageLite.Builder request) {
+        script.core.propose(host, request, Identity.NONE, _ -> call.answers++);
     }
 }

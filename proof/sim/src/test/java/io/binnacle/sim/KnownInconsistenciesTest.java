@@ -14,7 +14,6 @@ import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.sim.client.Answer;
@@ -77,14 +76,14 @@ class KnownInconsistenciesTest {
         Script script = new Script(2, 3, 40);
         script.core.addUser("root");
         script.core.powerCycle(script.follower());
-        script.core.commit(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+        script.core.commit(AuthEnableRequest.newBuilder());
         script.core.powerCycle(script.leader());
         Host away = script.follower();
         script.isolate(away, true);
         script.leaderOtherThan(away);
         for (int at = 0; at < 120; at++) {
             if (at % 10 == 0) script.core.addUser("u" + at);
-            script.core.commit(Kind.PUT, putOf("k" + at % 7, "v").toBuilder());
+            script.core.commit(putOf("k" + at % 7, "v").toBuilder());
         }
         script.isolate(away, false);
         script.until("the snapshot has come", () -> script.net.snapshots() > 0);

@@ -11,7 +11,6 @@ import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Check;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.state.commands.Outcome;
@@ -44,11 +43,8 @@ class KnownLeaseFaultsTest {
         for (boolean throughFollower : new boolean[] {false, true}) {
             Script script = new Script(51, 3, 10_000);
             script.api.grant(script.leader(), 7, 3600);
-            script.core.commit(
-                    Kind.LEASE_CHECKPOINT,
-                    LeaseCheckpointRequest.newBuilder()
-                            .addCheckpoints(
-                                    LeaseCheckpoint.newBuilder().setID(7).setRemainingTTL(300)));
+            script.core.commit(LeaseCheckpointRequest.newBuilder()
+                    .addCheckpoints(LeaseCheckpoint.newBuilder().setID(7).setRemainingTTL(300)));
             Host old = script.leader();
             old.kill(true);
             Host leader = script.leaderOtherThan(old);
@@ -126,18 +122,10 @@ class KnownLeaseFaultsTest {
         long before = script.published(leader).kv().revision();
         List<CoreCalls.Write> writes = List.of(
                 script.core.propose(
-                        leader,
-                        Kind.LEASE_GRANT,
-                        LeaseGrantRequest.newBuilder().setID(7).setTTL(60)),
-                script.core.propose(leader, Kind.PUT, putOf("k", "").toBuilder().setLease(7)),
-                script.core.propose(
-                        leader,
-                        Kind.LEASE_REVOKE,
-                        LeaseRevokeRequest.newBuilder().setID(7)),
-                script.core.propose(
-                        leader,
-                        Kind.AUTH_ROLE_ADD,
-                        AuthRoleAddRequest.newBuilder().setName("r")),
+                        leader, LeaseGrantRequest.newBuilder().setID(7).setTTL(60)),
+                script.core.propose(leader, putOf("k", "").toBuilder().setLease(7)),
+                script.core.propose(leader, LeaseRevokeRequest.newBuilder().setID(7)),
+                script.core.propose(leader, AuthRoleAddRequest.newBuilder().setName("r")),
                 script.core.put(leader, "k", ""));
         script.until("all are done", writes.getLast()::done);
         assertThat(writes)
@@ -177,11 +165,10 @@ class KnownLeaseFaultsTest {
         Script script = new Script(53, 3, 10_000);
         script.api.grant(script.leader(), 7, 3);
         script.core.enableAuth();
-        script.core.commit(Kind.PUT, putOf("leased", "").toBuilder().setLease(7));
+        script.core.commit(putOf("leased", "").toBuilder().setLease(7));
         long written = script.published(script.leader()).kv().revision();
         for (int change = 0; change < 20; change++) { // some fall between a revocation and its entry
-            script.core.commit(
-                    Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r" + change));
+            script.core.commit(AuthRoleAddRequest.newBuilder().setName("r" + change));
             script.run(SECOND / 4);
         }
 

@@ -13,13 +13,13 @@ import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.binnacle.api.etcdserverpb.AuthUserDeleteRequest;
 import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
-import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An accepted watcher receives events only as long as its user has permission for the keys. */
@@ -39,16 +39,16 @@ class WatchRightsTest {
                     .setPermType(Permission.Type.READ)
                     .setKey(utf8("a"))
                     .setRangeEnd(utf8("b"));
-            script.core.commit(Kind.AUTH_ROLE_GRANT_PERMISSION, grant);
+            script.core.commit(grant);
         }
     }
 
     private void enable() {
-        script.core.commit(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
+        script.core.commit(AuthEnableRequest.newBuilder());
     }
 
     private void put(String key) {
-        script.core.commit(Kind.PUT, putOf(key, "v").toBuilder());
+        script.core.commit(putOf(key, "v").toBuilder());
     }
 
     private Watching watch(int client, String user) throws Exception {
@@ -63,34 +63,30 @@ class WatchRightsTest {
         return watching;
     }
 
-    static Stream<Arguments> changes() {
+    static Stream<Named<MessageLite.Builder>> changes() {
         var permission =
                 AuthRoleRevokePermissionRequest.newBuilder().setKey(utf8("a")).setRangeEnd(utf8("b"));
         var role = AuthUserRevokeRoleRequest.newBuilder().setRole("ann");
         var password = AuthUserChangePasswordRequest.newBuilder().setHashedPassword("YW5vdGhlcg==");
-        return Stream.of(
-                Arguments.of(Kind.AUTH_ROLE_REVOKE_PERMISSION, permission.setRole("ann")),
-                Arguments.of(Kind.AUTH_USER_REVOKE_ROLE, role.setName("ann")),
-                Arguments.of(
-                        Kind.AUTH_ROLE_DELETE,
-                        AuthRoleDeleteRequest.newBuilder().setRole("ann")),
-                Arguments.of(
-                        Kind.AUTH_USER_DELETE,
-                        AuthUserDeleteRequest.newBuilder().setName("ann")),
-                Arguments.of(Kind.AUTH_USER_CHANGE_PASSWORD, password.setName("ann")));
+        List<MessageLite.Builder> changes = List.of(
+                permission.setRole("ann"),
+                role.setName("ann"),
+                AuthRoleDeleteRequest.newBuilder().setRole("ann"),
+                AuthUserDeleteRequest.newBuilder().setName("ann"),
+                password.setName("ann"));
+        return changes.stream().map(change -> Named.of(CoreCalls.kindOf(change).name(), change));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("changes")
-    void aChangeThatEndsAUsersRightOrTokenEndsOnlyThatUsersWatch(Kind kind, MessageLite.Builder change)
-            throws Exception {
+    void aChangeThatEndsAUsersRightOrTokenEndsOnlyThatUsersWatch(MessageLite.Builder change) throws Exception {
         enable();
         Watching ann = watch(1, "ann");
         Watching bob = watch(2, "bob");
         put("a");
         script.until("both hear", () -> ann.events().size() == 2 && bob.events().size() == 2);
 
-        script.core.commit(kind, change);
+        script.core.commit(change);
         put("a");
 
         script.until("bob hears", () -> bob.events().size() == 4);
@@ -106,8 +102,7 @@ class WatchRightsTest {
         enable();
         Watching ann = watch(1, "ann");
 
-        script.core.commit(
-                Kind.AUTH_USER_DELETE, AuthUserDeleteRequest.newBuilder().setName("ann"));
+        script.core.commit(AuthUserDeleteRequest.newBuilder().setName("ann"));
 
         script.until("ann is told", () -> ann.cancelled().size() == 2);
     }
@@ -131,8 +126,7 @@ class WatchRightsTest {
         Watching ann = watch(1, "ann");
         script.run(400 * Script.SECOND);
 
-        script.core.commit(
-                Kind.AUTH_USER_DELETE, AuthUserDeleteRequest.newBuilder().setName("bob"));
+        script.core.commit(AuthUserDeleteRequest.newBuilder().setName("bob"));
         put("a");
 
         script.until("ann hears", () -> ann.events().size() == 2);
