@@ -1,6 +1,5 @@
 package io.binnacle.prove.backup;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
@@ -65,7 +64,7 @@ final class RandomHistory implements AutoCloseable {
             }
             note();
         }
-        put(Kv.put("anchor", "").setValue(bytes(8)));
+        put(Kv.put("anchor", "").setValue(Kv.noise(random, 8)));
         return note();
     }
 
@@ -82,7 +81,7 @@ final class RandomHistory implements AutoCloseable {
 
     /** Writes values of 1.5 MB, enough for a watch that comes later to need fragments. Returns a moment with one. */
     Moment largeValues() {
-        for (int i = 0; i < 2; i++) put(Kv.put("large", "").setValue(bytes(LARGE_VALUE_BYTES)));
+        for (int i = 0; i < 2; i++) put(Kv.put("large", "").setValue(Kv.noise(random, LARGE_VALUE_BYTES)));
         Moment moment = note();
         deletePrefix("large");
         return moment;
@@ -128,8 +127,8 @@ final class RandomHistory implements AutoCloseable {
     }
 
     private PutRequest.Builder randomPut(String key) {
-        PutRequest.Builder put = Kv.put(key, "").setValue(bytes(random.nextInt(100)));
-        if (random.nextInt(10) == 0) put.setKey(Kv.bytes(key + "/").concat(bytes(3)));
+        PutRequest.Builder put = Kv.put(key, "").setValue(Kv.noise(random, random.nextInt(100)));
+        if (random.nextInt(10) == 0) put.setKey(Kv.bytes(key + "/").concat(Kv.noise(random, 3)));
         return leases.isEmpty() || random.nextInt(3) > 0
                 ? put
                 : put.setLease(leases.get(random.nextInt(leases.size())));
@@ -165,12 +164,6 @@ final class RandomHistory implements AutoCloseable {
         Waiting.until(Methods.path(request), Duration.ofMinutes(2), () -> {
             return !(client.call(request) instanceof CallResult.Failed<?>(int _, String why)) || why.contains(done);
         });
-    }
-
-    private ByteString bytes(int length) {
-        byte[] bytes = new byte[length];
-        random.nextBytes(bytes);
-        return ByteString.copyFrom(bytes);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
 import java.util.List;
+import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,12 @@ public final class Kv {
 
     public static ByteString bytes(String text) {
         return ByteString.copyFromUtf8(text);
+    }
+
+    public static ByteString noise(Random random, int length) {
+        byte[] bytes = new byte[length];
+        random.nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
     }
 
     public static PutRequest.Builder put(String key, String value) {

@@ -66,9 +66,9 @@ public final class RandomWrites {
     }
 
     private PutRequest.Builder put() {
-        byte[] value = new byte[random.nextInt(10) == 0 ? random.nextInt(VALUE_BYTES_MAX) : random.nextInt(40)];
-        random.nextBytes(value);
-        PutRequest.Builder put = PutRequest.newBuilder().setKey(key()).setValue(ByteString.copyFrom(value));
+        int length = random.nextInt(10) == 0 ? random.nextInt(VALUE_BYTES_MAX) : random.nextInt(40);
+        ByteString value = Kv.noise(random, length);
+        PutRequest.Builder put = PutRequest.newBuilder().setKey(key()).setValue(value);
         if (!leases.isEmpty() && random.nextInt(4) == 0) put.setLease(leases.get(random.nextInt(leases.size())));
         return put;
     }

@@ -109,9 +109,8 @@ public final class FuzzProof {
     }
 
     private PutRequest.Builder put() {
-        byte[] value = new byte[random.nextInt(30)];
-        random.nextBytes(value);
-        return Kv.put(key(), "").setValue(ByteString.copyFrom(value)).setPrevKv(random.nextBoolean());
+        ByteString value = Kv.noise(random, random.nextInt(30));
+        return Kv.put(key(), "").setValue(value).setPrevKv(random.nextBoolean());
     }
 
     /** Half of the requests are left intact, to build up state in which the servers could diverge. */

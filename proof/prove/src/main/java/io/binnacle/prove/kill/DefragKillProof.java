@@ -83,19 +83,13 @@ public final class DefragKillProof {
         EtcdClient client = member.client();
         client.write(Kv.delete("w", "x"));
         for (int i = 0; i < VALUES; i++) {
-            ByteString value = noise(random, 1 + random.nextInt(VALUE_BYTES));
+            ByteString value = Kv.noise(random, 1 + random.nextInt(VALUE_BYTES));
             client.write(
                     Kv.put("k" + (i % 3 == 0 ? round % 5 : 9) + "-" + i, "").setValue(value));
         }
         client.compact(client.write(Kv.delete("k9", "k:")), true).orThrow();
         // Use a revision above the compact revision, whose own hash is cached by the compaction and lost on restart.
         return client.write(Kv.putZeros("mark", 1));
-    }
-
-    private static ByteString noise(Random random, int length) {
-        byte[] bytes = new byte[length];
-        random.nextBytes(bytes);
-        return ByteString.copyFrom(bytes);
     }
 
     private void loadAndKill(int round) {
@@ -118,7 +112,7 @@ public final class DefragKillProof {
 
     private void writeUntilGone(int round, Random sizes) {
         for (int number = 0; ; number++) {
-            ByteString value = noise(sizes, sizes.nextInt(3) == 0 ? LARGE_BYTES : sizes.nextInt(1000));
+            ByteString value = Kv.noise(sizes, sizes.nextInt(3) == 0 ? LARGE_BYTES : sizes.nextInt(1000));
             String key = "w" + round + "-" + number;
             var answer = member.client().put(Kv.put(key, "").setValue(value).build());
             if (!(answer instanceof CallResult.Done<PutResponse>(PutResponse done))) return;

@@ -34,17 +34,13 @@ final class MovedMemberIT {
 
     @Test
     void aMemberFollowsItsPeer() throws Exception {
-        String own = "http://127.0.0.1:" + ServerSetup.freePort();
-        String clients = "http://127.0.0.1:" + ServerSetup.freePort();
-        follows(url -> List.of(
-                Repository.launcher("etcd"),
-                "--name=a",
-                "--data-dir=" + temp.resolve("data"),
-                "--listen-peer-urls=" + own,
-                "--initial-advertise-peer-urls=" + own,
-                "--listen-client-urls=" + clients,
-                "--advertise-client-urls=" + clients,
-                "--initial-cluster=a=" + own + ",b=" + url));
+        ServerSetup setup = ServerSetup.member(temp.resolve("data"), "a", ServerSetup.freePort(), List.of());
+        follows(url -> {
+            List<String> line = setup.plus(List.of("--initial-cluster=a=" + setup.peerUrl() + ",b=" + url))
+                    .arguments();
+            line.addFirst(Repository.launcher("etcd"));
+            return line;
+        });
     }
 
     private void follows(Function<String, List<String>> command) throws Exception {
