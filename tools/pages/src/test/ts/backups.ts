@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import type { Browser } from "playwright-core";
 import { Console } from "./support/Console.js";
-import { base64, Member } from "./support/Member.js";
+import { Member } from "./support/Member.js";
 import { ENVIRONMENT, newDirectory, PATIENCE_MILLIS, ROOT } from "./support/Program.js";
 import type { Claims, Stage } from "./support/Stage.js";
-import { button, card, link, shows } from "./support/seeing.js";
+import { button, card, link, putBack, shows } from "./support/seeing.js";
 
 /** A cluster that lost its pods after a backup, and has compacted its history since. */
 export async function startAfterLoss(browser: Browser): Promise<Stage> {
@@ -15,10 +15,7 @@ export async function startAfterLoss(browser: Browser): Promise<Stage> {
   const flags = [`--endpoints=${member.url}`, `--store-folder=${newDirectory()}`];
   const options = { env: ENVIRONMENT, timeout: PATIENCE_MILLIS };
   await promisify(execFile)(join(ROOT, "bin/etcdbrctl"), ["snapshot", "--once", ...flags], options);
-  await member.call("kv/deleterange", {
-    key: base64("/registry/pods/shop/"),
-    range_end: base64("/registry/pods/shop0"),
-  });
+  await member.delete("/registry/pods/shop/", "/registry/pods/shop0");
   await member.call("kv/compaction", { revision: await member.put("/later", ""), physical: true });
   return { server: "Binnacle", browser, member, ui: await Console.start(browser, ...flags, "--allow-writes") };
 }
@@ -33,9 +30,7 @@ export const BACKUPS: Claims = {
     await link(page, "Put back…").click();
     await page.getByRole("textbox", { name: "Namespace" }).fill("shop");
     await button(page, "Show the plan").click();
-    await button(page, "Put back 6 keys").click();
-    await button(page.getByRole("dialog"), "Put back").click();
-    await shows(card(page, "Result"), "Put back 6 keys.");
+    await putBack(page, "Put back 6 keys", "Put back 6 keys.");
     assert.equal((await member.range("/registry/pods/shop/", "/registry/pods/shop0")).size, 6);
   },
 };

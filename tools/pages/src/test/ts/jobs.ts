@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { Console } from "./support/Console.js";
 import type { Claims } from "./support/Stage.js";
-import { button, card, download, link, shows } from "./support/seeing.js";
+import { button, card, download, link, putBack, shows } from "./support/seeing.js";
 
 const CLICKS_MAX = 4;
 const REASON = "0/2 nodes are available";
@@ -22,12 +22,10 @@ async function job(ui: Console, steps: (page: Page) => Promise<void>): Promise<v
 
 const visit = (page: Page, name: string) => link(page.getByRole("banner"), name).click();
 
-async function putBack(page: Page, loss: RegExp): Promise<void> {
+async function undoLoss(page: Page, loss: RegExp): Promise<void> {
   await visit(page, "History");
   await link(page.getByRole("row", { name: loss }), "Undo").click();
-  await button(page, /^Put back \d+ keys/).click();
-  await button(page.getByRole("dialog"), "Put back").click();
-  await shows(card(page, "Result"), "Put back");
+  await putBack(page, /^Put back \d+ keys/, "Put back");
 }
 
 /** What operators come for. The last one compacts the history. */
@@ -53,7 +51,7 @@ export const JOBS: Claims = {
   "job: put my namespace back": ({ ui, member }) =>
     job(ui, async (page) => {
       await member.deleteAll(/\/(deployments|secrets)\/staging\//); // an earlier test has put it all back
-      await putBack(page, /Namespace staging deleted/);
+      await undoLoss(page, /Namespace staging deleted/);
       assert.equal((await member.range("/registry/deployments/staging/", "/registry/deployments/staging0")).size, 1);
     }),
 
@@ -103,7 +101,7 @@ export const JOBS: Claims = {
       await button(page, "Export").click();
       assert.match(String(await download(button(page, "Download"))), /kind: Namespace.*kind: Deployment/s);
     });
-    await job(ui, (page) => putBack(page, /^Namespace staging/));
+    await job(ui, (page) => undoLoss(page, /^Namespace staging/));
     assert.ok(before.size > 0);
     assert.deepEqual(await pods(), before);
     ui.checkFaults();

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { Console } from "./support/Console.js";
 import { base64 } from "./support/Member.js";
 import type { Claims } from "./support/Stage.js";
-import { button, card, link, press, shows } from "./support/seeing.js";
+import { card, link, press, putBack, shows } from "./support/seeing.js";
 
 /** Tables of Kubernetes' objects. The last claim compacts the history. */
 export const OBJECTS: Claims = {
@@ -43,7 +43,7 @@ export const OBJECTS: Claims = {
     await page.locator("input:focus").fill("377");
     await press(page, "Enter");
     await shows(card(page, "pods").locator("tbody tr:only-child"), "pod-377");
-    await member.call("kv/deleterange", { key: base64(prefix), range_end: base64(`${prefix}~`) });
+    await member.delete(prefix, `${prefix}~`);
   },
 
   "the newest event comes first, with its object and a colour for a warning": async ({ ui, member }) => {
@@ -96,9 +96,7 @@ export const OBJECTS: Claims = {
       "deployments/web in shop",
     ]);
     await link(gone, "Undo").last().click();
-    await button(page, "Put back 1 key").click();
-    await button(page.getByRole("dialog"), "Put back").click();
-    await shows(card(page, "Result"), "Put back 1 key");
+    await putBack(page, "Put back 1 key", "Put back 1 key");
     assert.deepEqual(await member.range(key, ""), before);
     ui.checkFaults();
     await ui.stop();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { base64 } from "./support/Member.js";
 import type { Claims } from "./support/Stage.js";
-import { button, card, link, shows } from "./support/seeing.js";
+import { button, card, link, putBack, shows } from "./support/seeing.js";
 
 /** Keys outside Kubernetes, which the tests write themselves. */
 export const PLAIN_KEYS: Claims = {
@@ -44,7 +44,7 @@ export const PLAIN_KEYS: Claims = {
   "a key that changes after the plan is left alone": async ({ ui, member }) => {
     await member.put("/config/a", "old");
     const revision = await member.put("/config/b", "old");
-    await member.call("kv/deleterange", { key: base64("/config/"), range_end: base64("/config0") });
+    await member.delete("/config/", "/config0");
     const page = await ui.open("/undo?scope=prefix");
     await page.getByRole("textbox", { name: "Prefix" }).fill("/config/");
     await page.getByLabel("As it was at").fill(revision);
@@ -80,31 +80,27 @@ export const PLAIN_KEYS: Claims = {
     await link(page, "its revisions").click();
     await shows(card(page, "Revisions"), "deleted");
     await link(page, "Put back").click();
-    await button(page, "Put back 1 key").click();
-    await button(dialog, "Put back").click();
-    await shows(card(page, "Result"), "Put back 1 key.");
+    await putBack(page, "Put back 1 key", "Put back 1 key.");
     assert.equal(await member.get("/edited"), "theirs");
   },
 
   "an unticked key stays out while the plan widens": async ({ ui, member }) => {
     await member.put("/ticks/a", "old");
     const revision = await member.put("/ticks/b", "old");
-    await member.call("kv/deleterange", { key: base64("/ticks/a") });
+    await member.delete("/ticks/a");
     await member.put("/ticks/b", "new");
     const page = await ui.open(`/undo?prefix=/ticks/&at=${revision}&onlyMissing=1`);
     await page.getByLabel("Include /ticks/a").click();
     await page.getByLabel("Also overwrite").click();
     await ui.settled();
-    await button(page, "Put back 1 key").click();
-    await button(page.getByRole("dialog"), "Put back").click();
-    await shows(card(page, "Result"), "Put back 1 key.");
+    await putBack(page, "Put back 1 key", "Put back 1 key.");
     assert.deepEqual([await member.get("/ticks/a"), await member.get("/ticks/b")], [undefined, "old"]);
   },
 
   "a plan begins with its overwrites, and its result names what it left out": async ({ ui, member }) => {
     for (const name of ["a", "b"]) await member.put(`/risk/${name}`, "old");
     const revision = await member.put("/risk/z", "old");
-    await member.call("kv/deleterange", { key: base64("/risk/"), range_end: base64("/risk0") });
+    await member.delete("/risk/", "/risk0");
     await member.call("lease/grant", { ID: 71, TTL: 600 });
     await member.put("/risk/b", "held", "71");
     await member.put("/risk/z", "new");
@@ -122,7 +118,7 @@ export const PLAIN_KEYS: Claims = {
     await member.put("/registry/events/calm/e", "{}", "72");
     const revision = await member.put("/registry/configmaps/calm/c", "{}");
     await member.call("lease/revoke", { ID: 72 });
-    await member.call("kv/deleterange", { key: base64("/registry/configmaps/calm/c") });
+    await member.delete("/registry/configmaps/calm/c");
     const page = await ui.open(`/undo?namespace=calm&at=${revision}`);
     await button(page, "Put back 1 key").click();
     await button(page.getByRole("dialog"), "Put back").click();
@@ -142,10 +138,7 @@ export const PLAIN_KEYS: Claims = {
     const pods = card(await ui.open("/kubernetes?namespace=tones"), "pods");
     await shows(pods.locator(".badge.warn"), "Pending");
     await shows(pods.locator(".badge.bad"), "CrashLoopBackOff");
-    await member.call("kv/deleterange", {
-      key: base64("/registry/pods/tones/"),
-      range_end: base64("/registry/pods/tones0"),
-    });
+    await member.delete("/registry/pods/tones/", "/registry/pods/tones0");
   },
 
   "an undo that deletes says so, wants the prefix typed, and can be undone": async ({ ui, member }) => {
@@ -159,9 +152,7 @@ export const PLAIN_KEYS: Claims = {
     await dialog.getByRole("textbox").fill("/flags/");
     await button(dialog, "Delete 1 key").click();
     await link(page, "Undo this").click();
-    await button(page, "Put back 1 key").click();
-    await button(dialog, "Put back").click();
-    await shows(card(page, "Result"), "Put back 1 key.");
+    await putBack(page, "Put back 1 key", "Put back 1 key.");
     assert.equal(await member.get("/flags/b"), "new");
   },
 };

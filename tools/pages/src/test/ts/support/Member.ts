@@ -75,10 +75,15 @@ export class Member {
     return value && Buffer.from(value, "base64").toString();
   }
 
+  /** Deletes one key, or the keys from it to before the end. */
+  async delete(key: string, end = ""): Promise<void> {
+    await this.call("kv/deleterange", { key: base64(key), range_end: base64(end) });
+  }
+
   /** Deletes the matching keys of Kubernetes. */
   async deleteAll(pattern: RegExp): Promise<void> {
     for (const key of (await this.range("/registry/", "/registry0")).keys()) {
-      if (pattern.test(key)) await this.call("kv/deleterange", { key: base64(key) });
+      if (pattern.test(key)) await this.delete(key);
     }
   }
 

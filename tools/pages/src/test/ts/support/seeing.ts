@@ -19,6 +19,13 @@ export async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
 }
 
+/** Presses a plan's button, confirms, and waits until the result has all of these texts. */
+export async function putBack(page: Page, name: string | RegExp, ...result: string[]): Promise<void> {
+  await button(page, name).click();
+  await button(page.getByRole("dialog"), "Put back").click();
+  await shows(card(page, "Result"), ...result);
+}
+
 /** Clicks, and returns the file that the browser saves. */
 export async function download(control: Locator): Promise<Buffer> {
   const [saved] = await Promise.all([control.page().waitForEvent("download"), control.click()]);
