@@ -24,6 +24,12 @@ public final class ChangeLog {
         void accept(ChangeLogEntry entry) throws IOException;
     }
 
+    /** Receives the changes of keys. */
+    @FunctionalInterface
+    public interface EditVisitor {
+        void accept(ChangeLogEntry.Edit edit) throws IOException;
+    }
+
     /**
      * A part of a history. A change must meet all four bounds, which are inclusive; an undated one meets a time if it
      * may have been made then.
@@ -95,5 +101,12 @@ public final class ChangeLog {
     /** Visits a span's changes of some keys, and the places where changes or their times are missing. */
     public Extent read(Span span, Scope scope, Visitor visitor) throws IOException {
         return new TimelineScan(reader, timeline, bases, scratch, new EntryEmitter(span, scope, visitor)).run(span);
+    }
+
+    /** Visits the changes of some keys from one revision to another, and passes over what is missing. */
+    public void edits(long first, long last, Scope scope, EditVisitor visitor) throws IOException {
+        read(span(new Target.Revision(first), new Target.Revision(last)), scope, entry -> {
+            if (entry instanceof ChangeLogEntry.Edit edit) visitor.accept(edit);
+        });
     }
 }

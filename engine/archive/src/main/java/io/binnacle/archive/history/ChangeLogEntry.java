@@ -16,7 +16,14 @@ public sealed interface ChangeLogEntry {
         /** It was put as a Kubernetes object that is marked for deletion. */
         TERMINATING,
         /** It was deleted, or its lease ended. */
-        DELETED
+        DELETED;
+
+        /** {@code object} is what the key says, if it is a Kubernetes object's. */
+        public static Kind of(boolean delete, KeyValue pair, @Nullable KubernetesKey object) {
+            if (delete) return DELETED;
+            if (object != null && ObjectMeta.isTerminating(pair.value())) return TERMINATING;
+            return pair.version() == 1 ? CREATED : UPDATED;
+        }
     }
 
     /**

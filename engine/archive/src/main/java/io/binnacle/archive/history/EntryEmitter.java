@@ -49,7 +49,7 @@ final class EntryEmitter {
         undated = null;
         if (!scope.keys().test(pair.key())) return;
         KubernetesKey object = scope.kubernetes().parse(pair.key());
-        visitor.accept(new ChangeLogEntry.Edit(last, kind(delete, pair, object), pair, object));
+        visitor.accept(new ChangeLogEntry.Edit(last, ChangeLogEntry.Kind.of(delete, pair, object), pair, object));
     }
 
     private double elapsedSeconds(Instant time, boolean dated) {
@@ -57,12 +57,6 @@ final class EntryEmitter {
         Duration step = Duration.between(last.time(), time);
         double seconds = step.isNegative() ? 0 : step.toSeconds() + step.toNanosPart() / 1e9;
         return last.elapsedSeconds() + seconds + (dated ? 0 : REVISION_SECONDS);
-    }
-
-    private static ChangeLogEntry.Kind kind(boolean delete, KeyValue pair, @Nullable KubernetesKey object) {
-        if (delete) return ChangeLogEntry.Kind.DELETED;
-        if (object != null && ObjectMeta.isTerminating(pair.value())) return ChangeLogEntry.Kind.TERMINATING;
-        return pair.version() == 1 ? ChangeLogEntry.Kind.CREATED : ChangeLogEntry.Kind.UPDATED;
     }
 
     ChangeLog.Extent extent() {

@@ -7,9 +7,6 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
-import io.binnacle.archive.history.ChangeLog;
-import io.binnacle.archive.history.ChangeLogEntry;
-import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -201,18 +198,11 @@ public final class Backups implements History {
             throws IOException {
         if (first > last) return;
         try (Scratch directory = Scratch.in(scratch)) {
-            ChangeLog changes = ArchiveHistory.log(archive, timeline, directory.path());
-            changes.read(
-                    changes.span(new Target.Revision(first), new Target.Revision(last)),
-                    new Scope(keys, Scope.Shape.RANGE, decoder.prefixes()),
-                    entry -> {
-                        if (!(entry instanceof ChangeLogEntry.Edit edit)) return;
-                        RevisionTime at = edit.at();
-                        visitor.accept(new Change(
-                                edit.kind(),
-                                edit.pair(),
-                                at.dated() ? at.time() : new ChangeClassifier(decoder).stated(edit.pair())));
-                    });
+            Scope scope = new Scope(keys, Scope.Shape.RANGE, decoder.prefixes());
+            ArchiveHistory.log(archive, timeline, directory.path()).edits(first, last, scope, edit -> {
+                Instant time = edit.at().dated() ? edit.at().time() : new ChangeClassifier(decoder).stated(edit.pair());
+                visitor.accept(new Change(edit.kind(), edit.pair(), time));
+            });
         }
     }
 

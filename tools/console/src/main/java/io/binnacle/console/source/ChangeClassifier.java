@@ -2,7 +2,6 @@ package io.binnacle.console.source;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.ChangeLogEntry;
-import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Decoder;
 import java.time.DateTimeException;
@@ -28,10 +27,7 @@ record ChangeClassifier(Decoder decoder) {
     }
 
     private ChangeLogEntry.Kind kind(boolean delete, KeyValue pair) {
-        if (delete) return ChangeLogEntry.Kind.DELETED;
-        if (decoder.key(pair.key()) != null && ObjectMeta.isTerminating(pair.value()))
-            return ChangeLogEntry.Kind.TERMINATING;
-        return pair.version() == 1 ? ChangeLogEntry.Kind.CREATED : ChangeLogEntry.Kind.UPDATED;
+        return ChangeLogEntry.Kind.of(delete, pair, decoder.key(pair.key()));
     }
 
     private @Nullable Instant renewed(KeyValue lease) {

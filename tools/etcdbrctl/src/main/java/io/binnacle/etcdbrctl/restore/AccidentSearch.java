@@ -3,7 +3,6 @@ package io.binnacle.etcdbrctl.restore;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Plan;
-import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
 import io.binnacle.archive.history.ChangeLog;
@@ -145,10 +144,8 @@ final class AccidentSearch {
 
     private boolean deletes(Revisions revisions, Scope scope, Predicate<Bytes> keys) throws IOException {
         AtomicBoolean found = new AtomicBoolean();
-        var span = changes.span(new Target.Revision(revisions.first()), new Target.Revision(revisions.last()));
-        changes.read(span, scope, entry -> {
-            if (entry instanceof ChangeLogEntry.Edit edit
-                    && edit.kind() == ChangeLogEntry.Kind.DELETED
+        changes.edits(revisions.first(), revisions.last(), scope, edit -> {
+            if (edit.kind() == ChangeLogEntry.Kind.DELETED
                     && keys.test(edit.pair().key())) found.set(true);
         });
         return found.get();

@@ -1,9 +1,7 @@
 package io.binnacle.etcdbrctl.restore;
 
-import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.history.Burst;
 import io.binnacle.archive.history.ChangeLog;
-import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.restore.OrderedPairs;
@@ -33,18 +31,15 @@ record ArchivedDeletion(long revisionBefore, Predicate<Bytes> keys, UnaryOperato
     }
 
     static ArchivedDeletion read(ChangeLog log, Scope scope, Revisions revisions) throws IOException {
-        ChangeLog.Span span = log.span(new Target.Revision(revisions.first()), new Target.Revision(revisions.last()));
-        DeletedKeys deleted = new DeletedKeys(keys -> log.read(span, scope, entry -> {
-            if (entry instanceof ChangeLogEntry.Edit edit && DeletedKeys.ends(edit.kind()))
-                keys.accept(edit.pair().key());
+        DeletedKeys deleted = new DeletedKeys(keys -> log.edits(revisions.first(), revisions.last(), scope, edit -> {
+            if (DeletedKeys.ends(edit.kind())) keys.accept(edit.pair().key());
         }));
         if (deleted.isEmpty()) {
             throw new IOException("the backups have no deletion of these keys in revisions " + revisions
                     + ": log --deletions lists all");
         }
-        log.read(span, scope, entry -> {
-            if (entry instanceof ChangeLogEntry.Edit edit)
-                deleted.follow(edit.kind(), edit.pair(), edit.object() != null);
+        log.edits(revisions.first(), revisions.last(), scope, edit -> {
+            deleted.follow(edit.kind(), edit.pair(), edit.object() != null);
         });
         return new ArchivedDeletion(revisions.first() - 1, deleted, deleted::over);
     }

@@ -4,7 +4,6 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.ChangeLog;
-import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.FlagValues;
@@ -60,16 +59,11 @@ final class BackupPrefixes {
     }
 
     private void readTail(ChangeLog changes, long last) throws IOException {
-        Target end = new Target.Latest();
-        long first = Math.max(changes.span(null, end).first(), last - TAIL_REVISIONS);
-        changes.read(
-                changes.span(new Target.Revision(first), end),
-                KeySelection.ALL.scope(KubernetesPrefixes.USUAL),
-                entry -> {
-                    if (!(entry instanceof ChangeLogEntry.Edit edit)) return;
-                    sawUsual |= edit.object() != null;
-                    sawObject |= PrefixSurvey.isObject(edit.pair().value());
-                });
+        long first = Math.max(changes.span(null, new Target.Latest()).first(), last - TAIL_REVISIONS);
+        changes.edits(first, last, KeySelection.ALL.scope(KubernetesPrefixes.USUAL), edit -> {
+            sawUsual |= edit.object() != null;
+            sawObject |= PrefixSurvey.isObject(edit.pair().value());
+        });
     }
 
     PrefixSurvey survey() {

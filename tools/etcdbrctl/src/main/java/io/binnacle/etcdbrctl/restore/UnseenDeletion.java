@@ -63,8 +63,8 @@ final class UnseenDeletion {
     }
 
     private ChangeLogEntry.Kind kind(Change change) {
-        if (change.delete()) return ChangeLogEntry.Kind.DELETED;
-        return isMarked(change.pair()) ? ChangeLogEntry.Kind.TERMINATING : ChangeLogEntry.Kind.UPDATED;
+        KeyValue pair = change.pair();
+        return ChangeLogEntry.Kind.of(change.delete(), pair, decoder.key(pair.key()));
     }
 
     /** Whether the cluster's history shows that there is none, so that no backup has to be fetched. */
