@@ -250,6 +250,11 @@ public final class Archive implements Closeable {
         return journals.areIgnored() ? List.of() : journals.of(listed.number()).check();
     }
 
+    /** Chooses the objects that restore a target, while none is known to be damaged. */
+    public Plan plan(Target target, long timeline) throws IOException {
+        return plan(target, timeline, Set.of());
+    }
+
     /**
      * Chooses the objects that restore a target.
      *

@@ -53,7 +53,7 @@ abstract class ArchiveCase {
     }
 
     Plan plan(long revision) throws IOException {
-        return archive.plan(new Target.Revision(revision), 0, Set.of());
+        return archive.plan(new Target.Revision(revision), 0);
     }
 
     void verify() throws IOException {

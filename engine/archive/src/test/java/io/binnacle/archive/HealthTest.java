@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -123,14 +122,14 @@ class HealthTest extends ArchiveCase {
         for (int day = 0; day < 10; day++) {
             history.pass(Duration.ofDays(1).toSeconds());
             history.base(archive, 10 + day);
-            archive.verified(archive.plan(new Target.Latest(), 2, Set.of()), "");
+            archive.verified(archive.plan(new Target.Latest(), 2), "");
             History.pruner(archive, NEWEST).prune();
         }
         assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
         assertThatThrownBy(this::restore)
                 .isInstanceOf(Unrestorable.class)
                 .hasMessageContainingAll("restore with --timeline 1", "accept --timeline 2");
-        assertThat(archive.plan(new Target.Latest(), 1, Set.of()).revision()).isEqualTo(9);
+        assertThat(archive.plan(new Target.Latest(), 1).revision()).isEqualTo(9);
         assertThatThrownBy(() -> new Consents(archive).accept(1, 0)).isInstanceOf(SettingsConflict.class);
         new Consents(archive).accept(3, 0xb);
         assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);

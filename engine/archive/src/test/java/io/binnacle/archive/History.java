@@ -29,7 +29,6 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +150,7 @@ public final class History implements InstantSource {
 
     /** The plan for the last revision. */
     public static Plan latest(Archive archive) throws IOException {
-        return archive.plan(new Target.Latest(), 0, Set.of());
+        return archive.plan(new Target.Latest(), 0);
     }
 
     /** Reads a plan's objects and asserts that they lead to its revision within one history. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PlanTest extends ArchiveCase {
 
     private Plan at(Instant time) throws IOException {
-        return archive.plan(new Target.Time(time), 0, Set.of());
+        return archive.plan(new Target.Time(time), 0);
     }
 
     @Test
@@ -151,7 +151,7 @@ class PlanTest extends ArchiveCase {
         assertThat(restore().revision()).isEqualTo(7);
         assertThat(plan(4).timeline()).isEqualTo(1);
         assertThat(plan(6).timeline()).isEqualTo(2);
-        assertThat(archive.plan(new Target.Latest(), 1, Set.of()).revision()).isEqualTo(9);
-        assertThatThrownBy(() -> archive.plan(new Target.Latest(), 3, Set.of())).hasMessageContaining("no timeline 3");
+        assertThat(archive.plan(new Target.Latest(), 1).revision()).isEqualTo(9);
+        assertThatThrownBy(() -> archive.plan(new Target.Latest(), 3)).hasMessageContaining("no timeline 3");
     }
 }

@@ -132,8 +132,7 @@ class PrunerTest extends ArchiveCase {
             history.base(archive, 1);
             verify();
             prune();
-            assertThat(archive.plan(new Target.Latest(), 1, Set.of()).revision())
-                    .isEqualTo(5);
+            assertThat(archive.plan(new Target.Latest(), 1).revision()).isEqualTo(5);
             history.pass(Duration.ofDays(1).toSeconds());
         }
         prune();

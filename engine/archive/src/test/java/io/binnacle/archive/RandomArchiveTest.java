@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,7 +119,7 @@ class RandomArchiveTest {
         }
 
         private void verify(Archive archive, long timeline) throws IOException {
-            Plan plan = archive.plan(new Target.Latest(), timeline, Set.of());
+            Plan plan = archive.plan(new Target.Latest(), timeline);
             try {
                 archive.pin(plan, Duration.ofDays(1));
                 pins.add(plan);
@@ -136,7 +135,7 @@ class RandomArchiveTest {
             assertThat(catalog.problems()).isEmpty();
             for (Timeline timeline : catalog.timelines()) {
                 if (timeline.origin().clusterId() != 0) {
-                    history.replay(fresh, fresh.plan(new Target.Latest(), timeline.id(), Set.of()));
+                    history.replay(fresh, fresh.plan(new Target.Latest(), timeline.id()));
                 }
             }
             List<Item> listed = catalog.items();

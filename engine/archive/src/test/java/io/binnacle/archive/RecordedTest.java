@@ -97,7 +97,7 @@ class RecordedTest {
 
     @Test
     void aRevisionThatNoDeltaHoldsComesFromInsideALaterBase() throws IOException {
-        Plan plan = open(bucket("limit-2")).plan(new Target.Revision(75), 0, Set.of());
+        Plan plan = open(bucket("limit-2")).plan(new Target.Revision(75), 0);
         assertThat(plan.rewinds()).isTrue();
         assertThat(plan.base().last()).isEqualTo(82);
         assertThat(plan.warnings()).singleElement().asString().contains("68-75");
@@ -113,7 +113,7 @@ class RecordedTest {
             }
             for (Map.Entry<Long, Long> end : times.entrySet()) {
                 Target time = new Target.Time(Instant.EPOCH.plusNanos(end.getValue()));
-                assertThat(archive.plan(time, 0, Set.of()).revision()).isEqualTo(end.getKey());
+                assertThat(archive.plan(time, 0).revision()).isEqualTo(end.getKey());
             }
         }
     }

@@ -61,7 +61,7 @@ class WindowTest extends ArchiveCase {
             run(1);
             assertThat(hoursKept()).isBetween(24L, 38L);
         }
-        assertThat(archive.plan(new Target.Time(history.now.minus(Duration.ofHours(24))), 0, Set.of())
+        assertThat(archive.plan(new Target.Time(history.now.minus(Duration.ofHours(24))), 0)
                         .revision())
                 .isEqualTo(revision - 48);
     }

@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -241,7 +240,7 @@ public final class Backups implements History {
             if (revision < span.from().last() || revision >= span.to().last()) continue;
             long further = Math.min(span.to().last(), revision + AHEAD_REVISIONS);
             try {
-                Plan longer = archive.plan(new Target.Revision(further), timeline.id(), Set.of());
+                Plan longer = archive.plan(new Target.Revision(further), timeline.id());
                 if (longer.base().equals(plan.base())) plan = longer;
             } catch (Unrestorable _) {
                 break; // an object after the moment is missing
@@ -259,7 +258,7 @@ public final class Backups implements History {
 
     private Plan plan(Timeline timeline, Target target) throws IOException {
         try {
-            return archive.plan(target, timeline.id(), Set.of());
+            return archive.plan(target, timeline.id());
         } catch (Unrestorable why) {
             throw new Problem(Problem.Kind.GONE, Log.describe(why));
         }

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Restores each new base, and on a schedule the newest state, in a scratch folder. One thread runs the step. */
@@ -86,7 +85,7 @@ final class Verifier implements Routine.Step {
     private String verify(Target target, Item base) throws IOException, InterruptedException {
         String failure;
         try {
-            Plan plan = context.archive().plan(target, base.timeline(), Set.of());
+            Plan plan = context.archive().plan(target, base.timeline());
             Verification.Result verdict =
                     new Verification(context.archive(), context.scratch(), context::progress).replay(plan);
             if (Thread.interrupted()) throw new InterruptedException(); // a closed file may have looked like damage

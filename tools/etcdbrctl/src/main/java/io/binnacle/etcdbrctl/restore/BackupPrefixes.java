@@ -16,7 +16,6 @@ import io.binnacle.toolkit.restore.Replayed;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Set;
 
 /** Learns Kubernetes' prefixes from backups, and selects a command's keys by them. Not thread-safe. */
 final class BackupPrefixes {
@@ -47,7 +46,7 @@ final class BackupPrefixes {
             readTail(ArchiveHistory.log(archive, timeline, directory.path()), timeline.last());
             if (sawUsual || !(sawObject || flags.given("namespace"))) return this;
             log.info("reading a full snapshot to learn Kubernetes' prefixes; --kubernetes-prefix spares that");
-            var plan = archive.plan(new Target.Latest(), timeline.id(), Set.of());
+            var plan = archive.plan(new Target.Latest(), timeline.id());
             try (Replayed past = ArchiveHistory.replay(archive, plan, directory.path(), (_, _) -> {}, log::warn)) {
                 learn(past);
             }

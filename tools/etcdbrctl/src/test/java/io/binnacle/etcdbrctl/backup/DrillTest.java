@@ -21,7 +21,6 @@ import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DrillTest extends WithWorld {
     /** Restores the newest backup of a site's cluster elsewhere, with read access only, and writes to it. */
     private ModelSite copy(ModelSite at) throws IOException, InterruptedException {
-        Plan plan = world.archive().seenBy(at.cluster.id).plan(new Target.Latest(), 0, Set.of());
+        Plan plan = world.archive().seenBy(at.cluster.id).plan(new Target.Latest(), 0);
         ModelSite copy = world.elsewhere(at.cluster.restored(world.issueId(plan), plan.revision(), plan.revision()));
         world.write(copy);
         return copy;
@@ -44,12 +43,12 @@ class DrillTest extends WithWorld {
 
     private void requirePlain(Archive archive, ModelSite at) throws IOException {
         assertThat(archive.health().faults()).isEmpty();
-        assertThat(world.restore(archive, archive.plan(new Target.Latest(), 0, Set.of())))
+        assertThat(world.restore(archive, archive.plan(new Target.Latest(), 0)))
                 .isEqualTo(at.cluster.keys(at.cluster.revision()));
     }
 
     private static void requireDoubt(Archive archive) throws IOException {
-        assertThatThrownBy(() -> archive.plan(new Target.Latest(), 0, Set.of()))
+        assertThatThrownBy(() -> archive.plan(new Target.Latest(), 0))
                 .hasMessageContainingAll("nothing shows which cluster", "backed up on model until 2030-", "--timeline");
         assertThat(archive.health().restorable()).isFalse();
     }
@@ -138,7 +137,7 @@ class DrillTest extends WithWorld {
         requireGreen(original);
         assertThat(inTrunk()).isEqualTo(recovered.cluster.id);
         requirePlain(world.archive(), recovered);
-        Plan earlier = world.archive().plan(new Target.Time(inBranch), 0, Set.of());
+        Plan earlier = world.archive().plan(new Target.Time(inBranch), 0);
         assertThat(world.restore(world.archive(), earlier)).isEqualTo(recovered.cluster.keys(revision));
     }
 
@@ -298,9 +297,7 @@ class DrillTest extends WithWorld {
         backUp(standby);
         accept(standby);
         backUp(standby);
-        assertThat(world.archive()
-                        .plan(new Target.Time(beforeTheLoss), 0, Set.of())
-                        .timeline())
+        assertThat(world.archive().plan(new Target.Time(beforeTheLoss), 0).timeline())
                 .isOne();
     }
 

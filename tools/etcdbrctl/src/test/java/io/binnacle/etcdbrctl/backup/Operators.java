@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -299,7 +298,7 @@ final class Operators {
         world.store.put(path, emptied ? new byte[0] : bytes);
         promises.lost(false);
         if (emptied) return;
-        for (Plan tried : List.of(plan, archive.plan(new Target.Base(plan.base().path()), plan.timeline(), Set.of()))) {
+        for (Plan tried : List.of(plan, archive.plan(new Target.Base(plan.base().path()), plan.timeline()))) {
             archive.verified(
                     tried,
                     new Verification(archive, world.temp, _ -> {}).replay(tried).failure());

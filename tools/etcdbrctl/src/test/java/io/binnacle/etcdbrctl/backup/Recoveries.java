@@ -190,7 +190,7 @@ final class Recoveries {
                 .filter(timeline -> timeline.origin().clusterId() == meant.id)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("production's backups are gone"));
-        Plan plan = archive.plan(new Target.Latest(), own.id(), Set.of());
+        Plan plan = archive.plan(new Target.Latest(), own.id());
         long start = random.nextBoolean() ? plan.revision() : ++bumps * BUMP;
         ModelCluster restored = meant.restored(world.issueId(plan), plan.revision(), start);
         if (random.nextInt(4) != 0) archive.restored(plan, start, restored.id);
@@ -255,7 +255,7 @@ final class Recoveries {
         }
         Timeline returned;
         try {
-            Plan plan = archive.plan(new Target.Latest(), 0, Set.of());
+            Plan plan = archive.plan(new Target.Latest(), 0);
             returned = Check.present(catalog.timeline(plan.timeline()));
         } catch (Unrestorable refused) {
             Promises.require(!archive.health(catalog).restorable(), "status is green, but a restore refuses");

@@ -128,7 +128,7 @@ final class RecordedBucketsTest {
         TreeSet<Long> revisions = new TreeSet<>();
         facts.path("hashKV").fieldNames().forEachRemaining(name -> revisions.add(Long.valueOf(name)));
         while (!revisions.isEmpty()) {
-            Plan plan = archive.plan(new Target.Revision(revisions.last()), 0, Set.of());
+            Plan plan = archive.plan(new Target.Revision(revisions.last()), 0);
             Set<Long> served = revisions.tailSet(Math.min(plan.base().last(), plan.revision()));
             try (Replayed past = replayer.exactly(plan)) {
                 for (long revision : served) site.assertHash(past.database(), revision, hashKv(facts, revision));

@@ -12,7 +12,6 @@ import io.binnacle.base.text.GoQuote;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Set;
 
 /** Searches a timeline backwards for a key's last change: in the deltas, and in a base where there are none. */
 final class LastChange {
@@ -43,8 +42,7 @@ final class LastChange {
             Item base = null;
             while (!bases.isEmpty() && bases.getLast().last() >= revision) base = bases.removeLast();
             if (base == null) break;
-            try (Replayed past =
-                    replayer.exactly(archive.plan(new Target.Base(base.path()), end.timeline(), Set.of()))) {
+            try (Replayed past = replayer.exactly(archive.plan(new Target.Base(base.path()), end.timeline()))) {
                 long compacted = past.database().facts().compactRevision();
                 if (compacted > revision) break;
                 long found = past.database().lastChange(revision, key::equals);

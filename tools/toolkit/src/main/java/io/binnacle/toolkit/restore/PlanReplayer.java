@@ -84,7 +84,7 @@ public final class PlanReplayer {
     public Plan locate(RestorePoint moment, Plan target) throws IOException {
         if (moment.beforeChangeOf().isEmpty()) return target;
         long changed = new LastChange(archive, this, moment.beforeChangeOf()).upTo(target);
-        return archive.plan(new Target.Revision(changed - 1), target.timeline(), Set.of());
+        return archive.plan(new Target.Revision(changed - 1), target.timeline());
     }
 
     /** Replays up to a moment, given the plan for its target. Other objects may stand in for damaged ones. */

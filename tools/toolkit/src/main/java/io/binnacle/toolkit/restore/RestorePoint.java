@@ -109,7 +109,7 @@ public record RestorePoint(Target target, long timeline, Bytes beforeChangeOf) {
 
     /** The plan that reaches the target, without regard to the key. */
     public Plan planTarget(Archive archive) throws IOException {
-        return archive.plan(target, timeline, Set.of());
+        return archive.plan(target, timeline);
     }
 
     /** The same, from a catalog that the caller has just got from the archive. */
