@@ -8,14 +8,12 @@ import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Store.Access;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Users and roles. */
-public record AccessRoute(Source source) implements Route.Answer {
-    @Override
+public record AccessRoute(Source source) {
     public Contract.Access answer(Query query) throws IOException {
         Access access = source.at(query.text("at")).store().access();
         List<Contract.User> users = new ArrayList<>();

@@ -8,7 +8,6 @@ import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.AuditFiles;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +15,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Who changed a key in one revision, by the members' audit logs. */
-public record AuthorRoute(List<Path> logs) implements Route.Answer {
+public record AuthorRoute(List<Path> logs) {
     /** The flag that names them. */
     public static final Flag FLAG = Flag.of(
             FlagType.STRINGS,
@@ -24,7 +23,6 @@ public record AuthorRoute(List<Path> logs) implements Route.Answer {
             "",
             "members' audit logs or their directories, which tell who deleted a key");
 
-    @Override
     public Contract.Authors answer(Query query) throws IOException {
         long revision = query.number("revision", 0, Long.MAX_VALUE);
         AuditSearch search = new AuditSearch(query.key("key"));

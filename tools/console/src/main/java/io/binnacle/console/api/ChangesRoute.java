@@ -10,7 +10,6 @@ import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Summaries;
 import io.binnacle.console.source.Summaries.Summary;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import io.binnacle.kubernetes.KubernetesKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,14 +18,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** The latest changes, newest first. On request they have summaries, and Kubernetes' routine is only counted. */
-public record ChangesRoute(Source source) implements Route.Answer {
+public record ChangesRoute(Source source) {
     /** How long one request reads values. The next one goes on from there. */
     private static final long READING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(300);
 
     /** The API server notes its compactions here. */
     private static final Bytes COMPACTOR = Bytes.utf8("compact_rev_key");
 
-    @Override
     public Contract.Changes answer(Query query) throws IOException {
         long last = source.revision(query.text("at"));
         long limit = query.number("limit", TreeRoute.PAGE, TreeRoute.PAGE_MAX);

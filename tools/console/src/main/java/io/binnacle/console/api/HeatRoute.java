@@ -6,7 +6,6 @@ import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,11 +17,10 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /** The latest changes, counted by prefix and by time. */
-public record HeatRoute(Source source) implements Route.Answer {
+public record HeatRoute(Source source) {
     private static final int COLUMNS_MAX = 60;
     private static final int ROWS_MAX = 24;
 
-    @Override
     public Contract.Heat answer(Query query) throws IOException {
         Bytes prefix = query.prefix("prefix");
         List<Edit> edits = source.edits(1, source.revision(query.text("at"))).stream()

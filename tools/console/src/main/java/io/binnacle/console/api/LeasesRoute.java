@@ -14,7 +14,6 @@ import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Stat;
 import io.binnacle.console.source.Store.Lease;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.LiveCluster;
@@ -30,7 +29,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The leases of a moment, with their keys. In the past, only those that have keys are known. */
-public record LeasesRoute(Source source) implements Route.Answer {
+public record LeasesRoute(Source source) {
     private static final int SHOWN_MAX = 500;
     private static final int COUNTED_MAX = 100_000;
     private static final int KEYS_MAX = 20;
@@ -40,7 +39,6 @@ public record LeasesRoute(Source source) implements Route.Answer {
         private long count;
     }
 
-    @Override
     public Contract.Leases answer(Query query) throws IOException {
         boolean present = query.text("at").isEmpty();
         RevisionView moment = source.at(query.text("at"));

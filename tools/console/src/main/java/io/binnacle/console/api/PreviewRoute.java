@@ -10,7 +10,6 @@ import io.binnacle.console.source.Origin;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.kubernetes.View;
@@ -24,13 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** The start of each value on a page of a folder. Values are decoded whole before they are cut, to find the secrets. */
-public record PreviewRoute(Source source) implements Route.Answer {
+public record PreviewRoute(Source source) {
     private static final int TEXT_POINTS_MAX = 160;
     private static final long READ_BYTES_MAX = 4 << 20;
     private static final long READ_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final Pattern SPACE = Pattern.compile("\\s+");
 
-    @Override
     public Previews answer(Query query) throws IOException {
         RevisionView moment = source.at(query.text("at"));
         Bytes prefix = query.prefix("prefix");

@@ -14,7 +14,6 @@ import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Stat;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import io.binnacle.mvcc.index.KeyRange;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One page of a folder. */
-public record TreeRoute(Source source) implements Route.Answer {
+public record TreeRoute(Source source) {
     static final int PAGE = 200;
     static final int PAGE_MAX = 1_000;
 
@@ -33,7 +32,6 @@ public record TreeRoute(Source source) implements Route.Answer {
 
     private static final long LISTING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(400);
 
-    @Override
     public Contract.Folder answer(Query query) throws IOException {
         RevisionView moment = source.at(query.text("at"));
         Bytes prefix = query.prefix("prefix");

@@ -9,7 +9,6 @@ import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Stat;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.mvcc.index.KeyRange;
@@ -22,7 +21,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What fills the store: live keys from the index, and their history from the changes since the last compaction. */
-public record UsageRoute(Source source) implements Route.Answer {
+public record UsageRoute(Source source) {
     private static final int SHARES_MAX = 100;
     private static final int KEYS_MAX = 20;
 
@@ -93,7 +92,6 @@ public record UsageRoute(Source source) implements Route.Answer {
         }
     }
 
-    @Override
     public Contract.Usage answer(Query query) throws IOException {
         Grouping grouping = new Grouping(
                 source.decoder(),

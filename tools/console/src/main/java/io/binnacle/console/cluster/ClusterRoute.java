@@ -17,7 +17,6 @@ import io.binnacle.console.source.Backups;
 import io.binnacle.console.source.SnapshotHash;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import io.binnacle.restore.DatabaseFacts;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,10 +29,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Is the cluster well: {@code binnacle doctor}'s checkup, and one sentence on it. */
-public record ClusterRoute(Source source, ClusterMonitor monitor, PastedFlags pasted) implements Route.Answer {
+public record ClusterRoute(Source source, ClusterMonitor monitor, PastedFlags pasted) {
     private static final int ACTIONS_MAX = 50;
 
-    @Override
     public Contract.Cluster answer(Query query) throws IOException {
         Backups backups = source.backups();
         Backups.Holdings holdings = backups == null ? null : backups.holdings();

@@ -10,7 +10,6 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.web.Query;
-import io.binnacle.console.web.Route;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,8 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Who keeps the members busy, by the counters that Binnacle has and etcd lacks. */
-public record LoadRoute(ClusterMonitor monitor) implements Route.Answer {
-    @Override
+public record LoadRoute(ClusterMonitor monitor) {
     public Contract.Load answer(Query query) throws IOException {
         FailoverClient connection = monitor.connection();
         List<Contract.MemberLoad> members = new ArrayList<>();
