@@ -45,7 +45,7 @@ public record BulkRoutes(Source source, Plans plans) {
     public Contract.Diff diff(Query query) throws IOException {
         Bytes key = query.key("key");
         Plans.Draft draft = draft(query, key);
-        try (OrderedPairs wanted = draft.wanted().open()) {
+        try (OrderedPairs wanted = draft.wanted().get()) {
             KeyValue to = wanted.next();
             return new DiffRoute(source)
                     .between(draft.past().get(key), to != null && to.key().equals(key) ? to : null, query);

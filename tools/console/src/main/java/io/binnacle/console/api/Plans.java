@@ -38,6 +38,7 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,17 +72,13 @@ public final class Plans implements Closeable {
         }
     }
 
-    /** Opens the keys as they should become. */
-    interface Wanted {
-        OrderedPairs open() throws IOException;
-    }
-
     /**
      * What to plan.
      *
      * @param subject for the log
      * @param deletes whether selected keys that are not wanted are deleted
      * @param past the moment that the wanted keys and their leases come from
+     * @param wanted opens the keys as they should become
      * @param rest names the keys that went in the same burst and are not selected; null if there are none
      * @param dangers why the plan needs force
      * @param original gives the key that a key is copied from, or that key itself
@@ -91,7 +88,7 @@ public final class Plans implements Closeable {
             KeySelection keys,
             boolean deletes,
             RevisionView past,
-            Wanted wanted,
+            IOSupplier<OrderedPairs> wanted,
             List<String> warnings,
             @Nullable String rest,
             List<String> dangers,
@@ -102,7 +99,7 @@ public final class Plans implements Closeable {
                 KeySelection keys,
                 boolean deletes,
                 RevisionView past,
-                Wanted wanted,
+                IOSupplier<OrderedPairs> wanted,
                 UnaryOperator<Bytes> original) {
             this(subject, keys, deletes, past, wanted, List.of(), null, List.of(), Reversal.NONE, original);
         }
@@ -227,7 +224,7 @@ public final class Plans implements Closeable {
     private void compare(Draft draft, UndoFilter filter, RevisionView live, PutBack writes) throws IOException {
         try (OrderedPairs now =
                         live.pairs(draft.keys.range(), draft.keys.filter().and(filter::see));
-                OrderedPairs then = draft.wanted.open()) {
+                OrderedPairs then = draft.wanted.get()) {
             writes.compare(now, then, filter::wants);
         } catch (PutBack.Incomplete incomplete) {
             throw new Problem(Problem.Kind.CONFLICT, incomplete.getMessage() + ": choose an earlier moment");

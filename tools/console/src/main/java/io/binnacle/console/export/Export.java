@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.IOConsumer;
 
 /** Writes a namespace or a prefix of one moment, and names what it leaves out. Secrets need {@code reveal}. */
 public final class Export {
@@ -64,11 +65,6 @@ public final class Export {
     /** A new quota refuses objects until it has been counted. */
     private static final List<String> LATE = List.of("pods", "resourcequotas");
 
-    /** Takes the file in parts. */
-    public interface Sink {
-        void write(String text) throws IOException;
-    }
-
     /** Takes each note, with its key as text and perhaps a reason. */
     public interface Listener {
         void noted(Note note, String subject) throws IOException;
@@ -77,7 +73,7 @@ public final class Export {
     private final Decoder decoder;
     private final RevisionView moment;
     private final Query query;
-    private final Sink sink;
+    private final IOConsumer<String> sink;
     private final Listener listener;
     private final Map<Note, Long> notes = new EnumMap<>(Note.class);
     private final List<String> warnings = new ArrayList<>();
@@ -86,8 +82,8 @@ public final class Export {
     private final List<Bytes> withheld = new ArrayList<>();
     private long count;
 
-    /** Finds the moment, and writes nothing yet. */
-    public Export(Source source, Query query, Sink sink, Listener listener) throws IOException {
+    /** Finds the moment, and writes nothing yet. The sink takes the file in parts. */
+    public Export(Source source, Query query, IOConsumer<String> sink, Listener listener) throws IOException {
         if (query.has("namespace") == query.has("prefix")) throw Problem.invalid("give either a namespace or a prefix");
         if (source.facts() != null && source.hash() == SnapshotHash.WRONG)
             throw new Problem(Problem.Kind.CONFLICT, SnapshotHash.WRONG.sentence());
@@ -107,16 +103,16 @@ public final class Export {
         StringBuilder text = new StringBuilder();
         Map<String, List<String>> named = new TreeMap<>();
         AtomicLong chars = new AtomicLong();
-        Sink meter = part -> {
+        IOConsumer<String> meter = part -> {
             if (chars.addAndGet(part.length()) > PAGE_CHARS_MAX)
                 throw Problem.invalid("this is too much for a page: use binnacle export");
         };
-        Sink file = part -> {
-            meter.write(part);
+        IOConsumer<String> file = part -> {
+            meter.accept(part);
             text.append(part);
         };
         Listener names = (note, subject) -> {
-            meter.write(subject);
+            meter.accept(subject);
             named.computeIfAbsent(note.heading(), _ -> new ArrayList<>()).add(subject);
         };
         ExportContract.Exported exported = new Export(source, query, file, names).write();
@@ -135,7 +131,7 @@ public final class Export {
             moment.each(Keys.under(query.prefix("prefix")), _ -> true, this::plain);
             if (count == 0 && notes.isEmpty())
                 throw Problem.missing("no key has that prefix at revision " + moment.revision());
-            sink.write(count == 0 ? "[]\n" : "\n]\n");
+            sink.accept(count == 0 ? "[]\n" : "\n]\n");
         }
         Map<String, Long> counts = new LinkedHashMap<>();
         notes.forEach((note, keys) -> counts.put(note.heading(), keys));
@@ -151,7 +147,7 @@ public final class Export {
             withhold(pair);
         } else {
             if (decoder.key(pair.key()) != null) note(Note.OF_KUBERNETES, pair);
-            sink.write((count++ == 0 ? "[\n  " : ",\n  ") + KeysJson.element(pair));
+            sink.accept((count++ == 0 ? "[\n  " : ",\n  ") + KeysJson.element(pair));
         }
     }
 
@@ -207,7 +203,7 @@ public final class Export {
                     && UNKNOWN_FIELD.matcher(yaml).find()) note(Note.NEWER, pair);
             if (yaml.chars().map(Export::bytesInJson).sum() > APPLY_BYTES_MAX) note(Note.LARGE, pair);
             noteObstacles(pair, key, object);
-            sink.write((count++ == 0 ? "" : "---\n") + yaml);
+            sink.accept((count++ == 0 ? "" : "---\n") + yaml);
         }
     }
 

@@ -230,8 +230,7 @@ public final class Backups implements History {
         Replay replay = replays.find(one -> one.store.oldest() <= revision && revision <= one.store.newest());
         if (replay != null) return replay.store;
         String what = "Restoring revision " + revision + " from the backups";
-        Jobs.Work<Replay> restoring = told -> replay(timeline, revision, told);
-        return replays.await(revision, what, Source.WAIT_NANOS, restoring).store;
+        return replays.await(revision, what, Source.WAIT_NANOS, told -> replay(timeline, revision, told)).store;
     }
 
     private Replay replay(Timeline timeline, long revision, ProgressMeter told) throws IOException {

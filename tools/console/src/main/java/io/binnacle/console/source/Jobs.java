@@ -13,13 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Computes slow results in the background, and caches the most recently used by key. Thread-safe. */
 final class Jobs<T> implements AutoCloseable {
-    interface Work<T> {
-        T run(ProgressMeter progress) throws IOException;
-    }
 
     private record Job<T>(ProgressMeter progress, CompletableFuture<T> result) {}
 
@@ -46,7 +44,7 @@ final class Jobs<T> implements AutoCloseable {
     }
 
     /** Starts the work unless it has been started, and waits for it. Work that failed is started again next time. */
-    T await(Object key, String what, long nanos, Work<T> work) throws IOException {
+    T await(Object key, String what, long nanos, IOFunction<ProgressMeter, T> work) throws IOException {
         Job<T> job = start(key, what, work);
         try {
             return job.result.get(nanos, TimeUnit.NANOSECONDS);
@@ -63,7 +61,7 @@ final class Jobs<T> implements AutoCloseable {
         }
     }
 
-    private synchronized Job<T> start(Object key, String what, Work<T> work) {
+    private synchronized Job<T> start(Object key, String what, IOFunction<ProgressMeter, T> work) {
         Job<T> job = jobs.get(key);
         if (job == null) {
             if (jobs.size() == countMax) drop(jobs.pollFirstEntry().getValue());
@@ -75,9 +73,9 @@ final class Jobs<T> implements AutoCloseable {
         return job;
     }
 
-    private void run(Job<T> job, Work<T> work) {
+    private void run(Job<T> job, IOFunction<ProgressMeter, T> work) {
         try {
-            T result = work.run(job.progress);
+            T result = work.apply(job.progress);
             if (!job.result.complete(result)) dispose.accept(result);
         } catch (IOException | RuntimeException failed) {
             job.result.completeExceptionally(failed);

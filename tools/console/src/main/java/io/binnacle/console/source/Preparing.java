@@ -2,6 +2,7 @@ package io.binnacle.console.source;
 
 import io.binnacle.console.source.ProgressMeter.Progress;
 import java.io.IOException;
+import org.apache.commons.io.function.IOSupplier;
 
 /** The answer needs work that goes on in the background. Asking again waits for more of it. */
 public final class Preparing extends IOException {
@@ -18,16 +19,11 @@ public final class Preparing extends IOException {
         return progress;
     }
 
-    /** Something that may not be prepared yet. */
-    public interface Question<T> {
-        T ask() throws IOException;
-    }
-
     /** Asks until the work in the background is done, or fails. */
-    public static <T> T await(Question<T> question) throws IOException {
+    public static <T> T await(IOSupplier<T> question) throws IOException {
         while (true) {
             try {
-                return question.ask();
+                return question.get();
             } catch (Preparing _) {
                 // the work is still running, and the next attempt waits for it again
             }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.commons.io.function.IOConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The keys at one revision. It belongs to one request. */
@@ -63,13 +64,8 @@ public final class RevisionView {
         return store.pairs(revision, range, keys);
     }
 
-    /** Takes keys with their values. */
-    public interface Visitor {
-        void accept(KeyValue pair) throws IOException;
-    }
-
     /** Visits all {@link #pairs}. */
-    public void each(KeyRange range, Predicate<Bytes> keys, Visitor visitor) throws IOException {
+    public void each(KeyRange range, Predicate<Bytes> keys, IOConsumer<KeyValue> visitor) throws IOException {
         try (OrderedPairs pairs = pairs(range, keys)) {
             for (KeyValue pair; (pair = pairs.next()) != null; ) visitor.accept(pair);
         }

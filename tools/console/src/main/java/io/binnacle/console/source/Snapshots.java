@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -211,7 +212,7 @@ public final class Snapshots implements History {
     }
 
     private FileStore store(Saved saved) throws IOException {
-        Jobs.Work<SnapshotFile> opening = told -> SnapshotFile.open(saved.entry(), scratch, told);
+        IOFunction<ProgressMeter, SnapshotFile> opening = told -> SnapshotFile.open(saved.entry(), scratch, told);
         return open.await(saved, "Opening " + saved.name(), Source.WAIT_NANOS, opening)
                 .store();
     }

@@ -5,8 +5,6 @@ import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoQuote;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -20,10 +18,6 @@ final class ItemText {
     static String text(String stored) {
         String quoted = GoQuote.quote(stored);
         return quoted.substring(1, quoted.length() - 1).replace("\\\"", "\"");
-    }
-
-    static String time(Instant time) {
-        return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     static String state(Catalog catalog, Item item) {

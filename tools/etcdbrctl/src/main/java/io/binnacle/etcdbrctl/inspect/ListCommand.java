@@ -17,6 +17,7 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.restore.ArchiveAction;
+import io.binnacle.etcdbrctl.restore.HistoryText;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.OutputFormat;
 import io.binnacle.toolkit.store.ArchiveFlags;
@@ -79,15 +80,16 @@ public final class ListCommand {
                         + "timeline " + origin.parent();
         out.line("Timeline " + timeline.id() + cluster + parent);
         String reason = origin.reason().equals(FIRST) ? "the first backup" : ItemText.text(origin.reason());
-        out.line("  began: " + ItemText.time(origin.time()) + " (" + reason + ")");
+        out.line("  began: " + HistoryText.time(origin.time()) + " (" + reason + ")");
         long bytes = timeline.items().stream().mapToLong(Item::storedBytes).sum();
         out.line("  bases: " + timeline.bases().size() + ", deltas: "
                 + timeline.deltas().size() + ", size: " + HumanBytes.format(bytes));
         for (Timeline.Span span : timeline.spans(item -> !catalog.missing(item))) {
             String until = span.from().equals(span.to())
                     ? ""
-                    : " to " + ItemText.time(span.to().time());
-            out.line("  restorable: " + span + " (" + ItemText.time(span.from().time()) + until + ")");
+                    : " to " + HistoryText.time(span.to().time());
+            out.line("  restorable: " + span + " ("
+                    + HistoryText.time(span.from().time()) + until + ")");
         }
         for (Timeline.Rewind rewind : timeline.rewinds(item -> !catalog.missing(item))) {
             out.line("  by revision only: " + rewind + " (the history inside "
@@ -110,7 +112,7 @@ public final class ListCommand {
                     out,
                     item.timeline(),
                     item.last(),
-                    ItemText.time(item.time()),
+                    HistoryText.time(item.time()),
                     HumanBytes.format(item.storedBytes()),
                     ItemText.state(catalog, item),
                     item.path());

@@ -15,6 +15,7 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.restore.ArchiveAction;
+import io.binnacle.etcdbrctl.restore.HistoryText;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.OutputFormat;
 import io.binnacle.toolkit.store.ArchiveFlags;
@@ -117,9 +118,9 @@ public final class PruneCommand {
         List<ObjectName> bases =
                 result.deleted().stream().filter(ObjectName::base).toList();
         out.line("Retention: " + result.retention() + ".");
-        for (ObjectName base : bases) out.line("delete  " + ItemText.time(base.created()) + "  " + base);
+        for (ObjectName base : bases) out.line("delete  " + HistoryText.time(base.created()) + "  " + base);
         for (Map.Entry<Item, String> base : kept) {
-            out.line("keep    " + ItemText.time(base.getKey().time()) + "  "
+            out.line("keep    " + HistoryText.time(base.getKey().time()) + "  "
                     + base.getKey().path() + "  " + base.getValue());
         }
         out.line((dryRun ? "Would delete " : "Deleted ") + HumanBytes.format(result.bytes()) + " (bases: "

@@ -5,21 +5,17 @@ import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.toolkit.cli.Log;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Locale;
 
 /** How the commands put a history into words and JSON. */
-final class HistoryText {
+public final class HistoryText {
     private HistoryText() {}
 
-    static String time(Instant time) {
+    public static String time(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 
     static String revisions(long first, long last) {
@@ -53,7 +49,7 @@ final class HistoryText {
         if (burst.group().type() == Burst.Type.WHOLE_NAMESPACE) {
             return "namespace " + name + " marked for deletion, and " + keys + " of it deleted";
         }
-        return burst.count() == 0 ? "marked for deletion" : keys + where + " " + word(burst.kind());
+        return burst.count() == 0 ? "marked for deletion" : keys + where + " " + ReportText.of(burst.kind());
     }
 
     static String sentence(ChangeLogEntry.Gap gap) {
@@ -70,7 +66,8 @@ final class HistoryText {
     }
 
     static JsonObject json(Burst burst) {
-        JsonObject json = new JsonObject().put("change", word(burst.kind())).put("count", burst.count());
+        JsonObject json =
+                new JsonObject().put("change", ReportText.of(burst.kind())).put("count", burst.count());
         String name = RawText.shown(burst.group().name());
         switch (burst.group().type()) {
             case ALL -> {}

@@ -13,6 +13,7 @@ import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -170,13 +171,13 @@ public final class LogCommand {
                         ? MILLIS.format(at.time())
                         : "<" + HistoryText.time(at.time().plusSeconds(1)),
                 Long.toString(at.revision()),
-                HistoryText.word(edit.kind()),
+                ReportText.of(edit.kind()),
                 DiffRows.text(edit.pair().key()));
     }
 
     private static JsonObject json(ChangeLogEntry.Edit edit) {
-        JsonObject json = HistoryText.put(DiffRows.json(edit.pair().key()), edit.at())
-                .put("change", HistoryText.word(edit.kind()));
+        JsonObject json =
+                HistoryText.put(DiffRows.json(edit.pair().key()), edit.at()).put("change", ReportText.of(edit.kind()));
         KubernetesKey object = edit.object();
         if (object != null) json.put("kind", RawText.shown(object.kind()));
         if (object != null && !object.namespace().isEmpty()) json.put("namespace", RawText.shown(object.namespace()));
@@ -197,7 +198,7 @@ public final class LogCommand {
         }
         summary.time("backedUpUntil", timeline.time());
         for (ChangeLogEntry.Kind kind : ChangeLogEntry.Kind.values())
-            summary.put(HistoryText.word(kind), counts.getOrDefault(kind, 0L));
+            summary.put(ReportText.of(kind), counts.getOrDefault(kind, 0L));
         List<Burst> largest = bursts.largest(extent, BURSTS_MAX);
         List<String> sentences = largest.stream().map(HistoryText::sentence).toList();
         summary.list(

@@ -15,7 +15,6 @@ import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.kubernetes.Decoder;
-import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Confirmation;
 import io.binnacle.toolkit.cli.Log;
@@ -293,8 +292,7 @@ public final class PutBackCommand {
     }
 
     private void write(LiveCluster cluster, Replayed past, PutBack writes) throws IOException, CommandFailure {
-        LeaseChanges known = past.leases(leases);
-        PutBack.Ttls ttls = lease -> known.ttl(lease, past.database()).orElse(leases.defaultTtlSeconds());
+        PutBack.Ttls ttls = lease -> past.leaseTtl(lease).orElse(leases.defaultTtlSeconds());
         long written;
         try {
             written = writes.write(cluster, ttls, (key, why) -> call.out().line(rows.skipped(key, why)));
