@@ -36,6 +36,16 @@ public class Caller implements AutoCloseable {
             assertThat(status).as(text).isEqualTo(200);
             return json();
         }
+
+        /** The number at this JSON pointer of a success. */
+        public long numberAt(String pointer) {
+            return ok().requiredAt(pointer).asLong();
+        }
+
+        /** The text at this JSON pointer of a success. */
+        public String textAt(String pointer) {
+            return ok().requiredAt(pointer).asText();
+        }
     }
 
     private final String url;
@@ -48,10 +58,7 @@ public class Caller implements AutoCloseable {
         this.http = http.version(HttpClient.Version.HTTP_1_1)
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .build();
-        session = exchange(posting("/api/session", Map.of("token", token())))
-                .ok()
-                .get("session")
-                .asText();
+        session = exchange(posting("/api/session", Map.of("token", token()))).textAt("/session");
     }
 
     private static JsonNode parse(String text) {

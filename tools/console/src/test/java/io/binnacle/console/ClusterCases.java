@@ -130,15 +130,10 @@ abstract class ClusterCases {
         long first = writer.put("/app/mode", "slow", lease);
         try (RunningConsole console = console("--allow-writes")) {
             console.tree();
-            assertThat(console.get("/api/key", "key", "/app/mode")
-                            .ok()
-                            .get("editable")
-                            .asText())
+            assertThat(console.get("/api/key", "key", "/app/mode").textAt("/editable"))
                     .isEqualTo("slow");
             long second = console.post("/api/put", Map.of("key", "/app/mode", "value", "fast", "modRevision", first))
-                    .ok()
-                    .get("revision")
-                    .asLong();
+                    .numberAt("/revision");
             for (String path : List.of("/api/put", "/api/delete")) {
                 assertThat(console.post(path, Map.of("key", "/app/mode", "value", "late", "modRevision", first))
                                 .status())

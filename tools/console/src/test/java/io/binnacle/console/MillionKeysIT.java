@@ -80,7 +80,7 @@ class MillionKeysIT {
             long usageMillis =
                     millis(() -> console.get("/api/usage", "by", "namespace").ok());
             long timelineMillis = millis(() -> console.get("/api/timeline").ok());
-            long recent = console.get("/api/moment").ok().get("revision").asLong() - 500;
+            long recent = console.get("/api/moment").numberAt("/revision") - 500;
             long pastMillis = millis(() -> console.tree("at", recent));
             assertThat(console.get("/api/search", "q", key(KEYS - 1), "in", "keys")
                             .text())

@@ -67,10 +67,7 @@ final class PlansTest extends WithMember {
             assertThat(console.get("/api/key", "key", "/c/a", "at", "24h ago").text())
                     .contains("monday", "snapshot");
             assertThat(console.get("/api/timeline").text()).contains("damaged.db is left out: its checksum is wrong");
-            assertThat(console.get("/api/compare", "from", monday)
-                            .ok()
-                            .get("removed")
-                            .asInt())
+            assertThat(console.get("/api/compare", "from", monday).numberAt("/removed"))
                     .isEqualTo(2);
             assertThat(console.get("/api/tree", "at", monday + 1).text()).contains("monday.gz ends at " + monday);
             String command = console.plan(Map.of("prefix", "/c/", "at", monday, "withoutKeys", "/c/early"))

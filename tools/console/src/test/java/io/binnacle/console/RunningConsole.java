@@ -50,13 +50,9 @@ public final class RunningConsole extends Caller {
 
     /** What it says when it refuses to start with these flags. */
     static String refusal(Object... flags) {
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        List<String> line = line(flags);
-        int exit = assertTimeoutPreemptively(
-                Duration.ofSeconds(60),
-                () -> Main.run(line, Console.detached(Map.of(), Path.of(""), new ByteArrayOutputStream(), err)));
-        assertThat(exit).isEqualTo(1);
-        return err.toString(UTF_8);
+        Object[] line = line(flags).toArray();
+        return assertTimeoutPreemptively(Duration.ofSeconds(60), () -> Run.of(line))
+                .refusal();
     }
 
     private static List<String> line(Object... flags) {

@@ -87,10 +87,7 @@ class SnapshotTest {
     }
 
     private static String text(String key, long revision) {
-        return console.get("/api/key", "key", key, "at", revision)
-                .ok()
-                .at("/value/text")
-                .asText();
+        return console.get("/api/key", "key", key, "at", revision).textAt("/value/text");
     }
 
     @Test
@@ -101,15 +98,9 @@ class SnapshotTest {
                 .filteredOn(burst -> burst.get("group").asText().equals("wholeNamespace"))
                 .singleElement()
                 .satisfies(burst -> assertThat(burst.toString()).contains("staging", "\"first\":954", "\"last\":1000"));
-        assertThat(console.get("/api/usage", "namespace", "staging", "at", 953)
-                        .ok()
-                        .get("keys")
-                        .asLong())
+        assertThat(console.get("/api/usage", "namespace", "staging", "at", 953).numberAt("/keys"))
                 .isEqualTo(15 + 1);
-        assertThat(console.get("/api/usage", "namespace", "staging")
-                        .ok()
-                        .get("keys")
-                        .asLong())
+        assertThat(console.get("/api/usage", "namespace", "staging").numberAt("/keys"))
                 .isZero();
         assertThat(console.get("/api/changes", "kind", "deleted", "prefix", "/registry/namespaces/")
                         .text())
@@ -119,9 +110,8 @@ class SnapshotTest {
     @Test
     void theRenewalsOfLeasesGiveRevisionsATime() {
         console.tree(); // a moment has no time until the changes are read
-        String time = console.get("/api/moment", "at", 953).ok().get("time").asText();
-        long revision =
-                console.get("/api/moment", "at", time).ok().get("revision").asLong();
+        String time = console.get("/api/moment", "at", 953).textAt("/time");
+        long revision = console.get("/api/moment", "at", time).numberAt("/revision");
         assertThat(revision).isBetween(853L, 953L);
         assertThat(console.get("/api/moment", "at", "2001-01-01T00:00:00Z").status())
                 .isEqualTo(410);
@@ -205,8 +195,7 @@ class SnapshotTest {
     void aFileHasLeasesButNoMembers() {
         assertThat(console.get("/api/leases").text()).contains("\"grantedSeconds\":15", "/registry/masterleases/");
         assertThat(console.get("/api/access").ok().get("enabled").asBoolean()).isFalse();
-        assertThat(console.get("/api/cluster").ok().at("/snapshot/revision").asLong())
-                .isEqualTo(1056);
+        assertThat(console.get("/api/cluster").numberAt("/snapshot/revision")).isEqualTo(1056);
         assertThat(console.get("/api/series").status()).isEqualTo(501);
         assertThat(console.post("/api/undo/plan", Map.of("namespace", "staging"))
                         .status())
