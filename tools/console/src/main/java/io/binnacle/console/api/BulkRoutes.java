@@ -96,8 +96,7 @@ public record BulkRoutes(Source source, Plans plans) {
         NavigableMap<Bytes, Bytes> all = file.pairs();
         if (all.isEmpty()) throw Problem.invalid("the file has no keys");
         for (Bytes key : all.keySet()) checkPlain(key);
-        var keys = new KeySelection(
-                new KeyRange(all.firstKey(), Keys.after(all.lastKey())), all::containsKey, Scope.Shape.RANGE);
+        KeySelection keys = UndoRoutes.selection(all.navigableKeySet());
         return new Plans.Draft(
                 "import",
                 keys,

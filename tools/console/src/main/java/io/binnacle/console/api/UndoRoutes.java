@@ -217,7 +217,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         return List.of("also gone, but outside the namespace and so not in this plan: " + String.join(", ", gone));
     }
 
-    private static KeySelection selection(NavigableSet<Bytes> keys) {
+    static KeySelection selection(NavigableSet<Bytes> keys) {
         return new KeySelection(new KeyRange(keys.first(), Keys.after(keys.last())), keys::contains, Scope.Shape.RANGE);
     }
 
