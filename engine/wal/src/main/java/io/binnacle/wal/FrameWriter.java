@@ -1,6 +1,7 @@
 package io.binnacle.wal;
 
 import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Crc32c;
 import java.nio.ByteBuffer;
@@ -59,7 +60,10 @@ final class FrameWriter {
 
     private void frame(long type, byte @Nullable [] data, int dataOffset, int dataLength) {
         long unsignedCrc = Integer.toUnsignedLong(crc);
-        int recordBytes = 2 + 1 + sizeOf(unsignedCrc) + (data == null ? 0 : 1 + sizeOf(dataLength) + dataLength);
+        int recordBytes = 2
+                + 1
+                + Wire.sizeOfVarint(unsignedCrc)
+                + (data == null ? 0 : 1 + Wire.sizeOfVarint(dataLength) + dataLength);
         int padding = -recordBytes & 7;
         reserve(8 + recordBytes + padding);
         long lengthField = recordBytes | (padding == 0 ? 0 : (0x80L | padding) << 56);
@@ -76,10 +80,6 @@ final class FrameWriter {
         }
         Arrays.fill(buffer, length, length + padding, (byte) 0);
         length += padding;
-    }
-
-    private static int sizeOf(long value) {
-        return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
     }
 
     private void varint(long value) {

@@ -203,9 +203,7 @@ public final class Wal implements AutoCloseable {
     public void snapshot(WalSnapshot snapshot) throws IOException {
         usable();
         Check.that(snapshot.index() == 0 || snapshot.confState() != null, "snapshot record has no membership");
-        scratch.reset();
-        snapshot.encode(scratch);
-        frames.record(RecordType.SNAPSHOT, scratch);
+        frames.record(RecordType.SNAPSHOT, snapshot.encoded());
         lastIndex = Math.max(lastIndex, snapshot.index());
         write();
         sync();

@@ -31,19 +31,11 @@ public record Compaction(long revision, boolean physical) {
         return new Compaction(revision, physical);
     }
 
-    public int encodedLength() {
-        return Wire.sizeUnlessZero(1, revision) + Wire.sizeUnlessFalse(2, physical);
-    }
-
     /** Writes the fields in ascending order, omitting zero values. */
-    public void encode(ProtoWriter to) {
+    public Bytes encoded() {
+        ProtoWriter to = new ProtoWriter();
         to.unlessZero(1, revision);
         to.unlessFalse(2, physical);
-    }
-
-    public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
-        encode(writer);
-        return writer.take();
+        return to.toBytes();
     }
 }

@@ -42,23 +42,12 @@ public record ConfChange(
         return new ConfChange(id, type, nodeId, context);
     }
 
-    public int encodedLength() {
-        return Wire.sizeUnlessZero(1, id)
-                + Wire.sizeOfVarintField(2, type)
-                + Wire.sizeOfVarintField(3, nodeId)
-                + (context == null ? 0 : Wire.sizeOfBytesField(4, context.length()));
-    }
-
-    public void encode(ProtoWriter to) {
+    public Bytes encoded() {
+        ProtoWriter to = new ProtoWriter();
         to.unlessZero(1, id);
         to.varintField(2, type);
         to.varintField(3, nodeId);
         if (context != null) to.bytesField(4, context);
-    }
-
-    public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
-        encode(writer);
-        return writer.take();
+        return to.toBytes();
     }
 }

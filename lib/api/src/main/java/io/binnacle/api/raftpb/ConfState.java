@@ -56,35 +56,13 @@ public record ConfState(
         return new ConfState(ids.get(0), ids.get(1), ids.get(2), ids.get(3), autoLeave, autoLeaveSet);
     }
 
-    public int encodedLength() {
-        return length(1, voters)
-                + length(2, learners)
-                + length(3, votersOutgoing)
-                + length(4, learnersNext)
-                + (autoLeaveSet ? 2 : 0);
-    }
-
-    public void encode(ProtoWriter to) {
-        write(to, 1, voters);
-        write(to, 2, learners);
-        write(to, 3, votersOutgoing);
-        write(to, 4, learnersNext);
-        if (autoLeaveSet) to.varintField(5, autoLeave ? 1 : 0);
-    }
-
     public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
-        encode(writer);
-        return writer.take();
-    }
-
-    private static int length(int field, List<Long> ids) {
-        int length = 0;
-        for (long id : ids) length += Wire.sizeOfVarintField(field, id);
-        return length;
-    }
-
-    private static void write(ProtoWriter to, int field, List<Long> ids) {
-        for (long id : ids) to.varintField(field, id);
+        ProtoWriter to = new ProtoWriter();
+        for (long id : voters) to.varintField(1, id);
+        for (long id : learners) to.varintField(2, id);
+        for (long id : votersOutgoing) to.varintField(3, id);
+        for (long id : learnersNext) to.varintField(4, id);
+        if (autoLeaveSet) to.varintField(5, autoLeave ? 1 : 0);
+        return to.toBytes();
     }
 }

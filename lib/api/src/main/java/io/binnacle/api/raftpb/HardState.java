@@ -35,10 +35,6 @@ public record HardState(long term, long vote, long commit) {
         return new HardState(term, vote, commit);
     }
 
-    public int encodedLength() {
-        return Wire.sizeOfVarintField(1, term) + Wire.sizeOfVarintField(2, vote) + Wire.sizeOfVarintField(3, commit);
-    }
-
     public void encode(ProtoWriter to) {
         to.varintField(1, term);
         to.varintField(2, vote);
@@ -46,8 +42,8 @@ public record HardState(long term, long vote, long commit) {
     }
 
     public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
+        ProtoWriter writer = new ProtoWriter();
         encode(writer);
-        return writer.take();
+        return writer.toBytes();
     }
 }

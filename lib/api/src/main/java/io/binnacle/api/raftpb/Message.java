@@ -139,7 +139,9 @@ public record Message(
                 + length(8, commit, holdsCommit());
         for (Entry entry : entries) length += Wire.sizeOfBytesField(7, entry.encodedLength());
         return length
-                + (snapshot == null ? 0 : Wire.sizeOfBytesField(9, snapshot.encodedLength()))
+                + (snapshot == null
+                        ? 0
+                        : Wire.sizeOfBytesField(9, snapshot.encoded().length()))
                 + Wire.sizeUnlessFalse(10, reject)
                 + length(11, rejectHint, holdsRejectHint())
                 + (context == null ? 0 : Wire.sizeOfBytesField(12, context.length()))
@@ -158,10 +160,7 @@ public record Message(
             entry.encode(writer);
         }
         write(writer, 8, commit, holdsCommit());
-        if (snapshot != null) {
-            writer.message(9, snapshot.encodedLength());
-            snapshot.encode(writer);
-        }
+        if (snapshot != null) writer.bytesField(9, snapshot.encoded());
         writer.unlessFalse(10, reject);
         write(writer, 11, rejectHint, holdsRejectHint());
         if (context != null) writer.bytesField(12, context);

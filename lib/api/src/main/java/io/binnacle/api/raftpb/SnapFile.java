@@ -32,19 +32,10 @@ public record SnapFile(int crc, @Nullable Bytes data) {
         return new SnapFile(crc, data);
     }
 
-    public int encodedLength() {
-        return Wire.sizeOfVarintField(1, Integer.toUnsignedLong(crc))
-                + (data == null ? 0 : Wire.sizeOfBytesField(2, data.length()));
-    }
-
-    public void encode(ProtoWriter to) {
+    public Bytes encoded() {
+        ProtoWriter to = new ProtoWriter();
         to.varintField(1, Integer.toUnsignedLong(crc));
         if (data != null) to.bytesField(2, data);
-    }
-
-    public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
-        encode(writer);
-        return writer.take();
+        return to.toBytes();
     }
 }

@@ -33,20 +33,10 @@ public record Snapshot(@Nullable Bytes data, SnapshotMetadata metadata) {
         return new Snapshot(data, SnapshotMetadata.decode(metadata));
     }
 
-    public int encodedLength() {
-        return (data == null ? 0 : Wire.sizeOfBytesField(1, data.length()))
-                + Wire.sizeOfBytesField(2, metadata.encodedLength());
-    }
-
-    public void encode(ProtoWriter to) {
-        if (data != null) to.bytesField(1, data);
-        to.message(2, metadata.encodedLength());
-        metadata.encode(to);
-    }
-
     public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
-        encode(writer);
-        return writer.take();
+        ProtoWriter to = new ProtoWriter();
+        if (data != null) to.bytesField(1, data);
+        to.bytesField(2, metadata.encoded());
+        return to.toBytes();
     }
 }

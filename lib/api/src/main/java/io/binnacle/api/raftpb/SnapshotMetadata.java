@@ -36,24 +36,11 @@ public record SnapshotMetadata(@Nullable ConfState confState, long index, long t
         return new SnapshotMetadata(confState == null ? null : ConfState.decode(confState), index, term);
     }
 
-    public int encodedLength() {
-        return (confState == null ? 0 : Wire.sizeOfBytesField(1, confState.encodedLength()))
-                + Wire.sizeOfVarintField(2, index)
-                + Wire.sizeOfVarintField(3, term);
-    }
-
-    public void encode(ProtoWriter to) {
-        if (confState != null) {
-            to.message(1, confState.encodedLength());
-            confState.encode(to);
-        }
+    public Bytes encoded() {
+        ProtoWriter to = new ProtoWriter();
+        if (confState != null) to.bytesField(1, confState.encoded());
         to.varintField(2, index);
         to.varintField(3, term);
-    }
-
-    public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
-        encode(writer);
-        return writer.take();
+        return to.toBytes();
     }
 }

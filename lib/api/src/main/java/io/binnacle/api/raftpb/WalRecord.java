@@ -36,21 +36,11 @@ public record WalRecord(long type, int crc, @Nullable Bytes data) {
         return new WalRecord(type, crc, data);
     }
 
-    public int encodedLength() {
-        return Wire.sizeOfVarintField(1, type)
-                + Wire.sizeOfVarintField(2, Integer.toUnsignedLong(crc))
-                + (data == null ? 0 : Wire.sizeOfBytesField(3, data.length()));
-    }
-
-    public void encode(ProtoWriter to) {
+    public Bytes encoded() {
+        ProtoWriter to = new ProtoWriter();
         to.varintField(1, type);
         to.varintField(2, Integer.toUnsignedLong(crc));
         if (data != null) to.bytesField(3, data);
-    }
-
-    public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
-        encode(writer);
-        return writer.take();
+        return to.toBytes();
     }
 }

@@ -36,24 +36,11 @@ public record WalSnapshot(long index, long term, @Nullable ConfState confState) 
         return new WalSnapshot(index, term, confState == null ? null : ConfState.decode(confState));
     }
 
-    public int encodedLength() {
-        return Wire.sizeOfVarintField(1, index)
-                + Wire.sizeOfVarintField(2, term)
-                + (confState == null ? 0 : Wire.sizeOfBytesField(3, confState.encodedLength()));
-    }
-
-    public void encode(ProtoWriter to) {
+    public Bytes encoded() {
+        ProtoWriter to = new ProtoWriter();
         to.varintField(1, index);
         to.varintField(2, term);
-        if (confState != null) {
-            to.message(3, confState.encodedLength());
-            confState.encode(to);
-        }
-    }
-
-    public Bytes encoded() {
-        ProtoWriter writer = new ProtoWriter(encodedLength());
-        encode(writer);
-        return writer.take();
+        if (confState != null) to.bytesField(3, confState.encoded());
+        return to.toBytes();
     }
 }

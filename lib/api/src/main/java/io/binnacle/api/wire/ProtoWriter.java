@@ -32,6 +32,11 @@ public final class ProtoWriter {
     /** The total bytes those prefixes need beyond the one reserved for each. */
     private int gapBytes;
 
+    /** For a message that is written too seldom for its length to be worth computing first. */
+    public ProtoWriter() {
+        this(64);
+    }
+
     public ProtoWriter(int capacityBytes) {
         array = new byte[capacityBytes];
     }

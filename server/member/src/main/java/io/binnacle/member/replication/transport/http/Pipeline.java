@@ -1,6 +1,5 @@
 package io.binnacle.member.replication.transport.http;
 
-import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
@@ -87,10 +86,7 @@ final class Pipeline {
         Post(Message message, HttpTarget target) {
             this.message = message;
             this.target = target;
-            var wire = RaftMessages.toWire(message);
-            ProtoWriter writer = new ProtoWriter(wire.encodedLength());
-            wire.encode(writer);
-            body = writer.take();
+            body = RaftMessages.toWire(message).encoded();
         }
 
         void open() {
