@@ -10,6 +10,7 @@ import io.binnacle.backend.MetaKeys;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Digests;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
 import io.binnacle.bolt.BoltFile;
@@ -22,7 +23,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -288,12 +288,7 @@ public final class Database implements Closeable {
 
     /** Writes what {@code etcdctl snapshot save} would: the database, then its SHA-256. */
     public void writeSnapshot(OutputStream out) throws IOException {
-        MessageDigest digest;
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
-        }
+        MessageDigest digest = Digests.sha256();
         BoltAccess.run(path, () -> {
             ByteBuffer piece = ByteBuffer.allocate(COPY_BYTES);
             for (long at = 0; at < state.lengthBytes(); at += piece.position()) {

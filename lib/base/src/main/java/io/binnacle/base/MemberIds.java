@@ -2,8 +2,6 @@ package io.binnacle.base;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -38,11 +36,6 @@ public final class MemberIds {
     }
 
     private static long firstEight(byte[] input) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(input))
-                    .getLong();
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this JDK has no SHA-1", missing);
-        }
+        return ByteBuffer.wrap(Digests.sha1().digest(input)).getLong();
     }
 }

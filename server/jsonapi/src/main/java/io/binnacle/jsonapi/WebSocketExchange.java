@@ -1,6 +1,7 @@
 package io.binnacle.jsonapi;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
@@ -8,8 +9,6 @@ import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Base64;
@@ -95,13 +94,8 @@ final class WebSocketExchange implements HttpExchange {
     }
 
     private static String acceptOf(String key) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-1").digest((key + ACCEPT_KEY).getBytes(StandardCharsets.ISO_8859_1));
-            return Base64.getEncoder().encodeToString(digest);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this JDK has no SHA-1", missing);
-        }
+        byte[] digest = Digests.sha1().digest((key + ACCEPT_KEY).getBytes(StandardCharsets.ISO_8859_1));
+        return Base64.getEncoder().encodeToString(digest);
     }
 
     /** Forwards two headers and the token, which a browser can send only in the subprotocol name or a cookie. */

@@ -1,6 +1,7 @@
 package io.binnacle.etcdutl;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;
@@ -12,7 +13,7 @@ import java.security.MessageDigest;
 final class LiveKeys {
     private static final int SUM_BYTES = 32;
 
-    private final MessageDigest digest = SnapshotFile.sha256();
+    private final MessageDigest digest = Digests.sha256();
     private final byte[] sum = new byte[SUM_BYTES];
     private final ByteBuffer numbers = ByteBuffer.wrap(sum);
     /**

@@ -1,5 +1,6 @@
 package io.binnacle.etcdutl;
 
+import io.binnacle.base.Digests;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.ProgressBar;
@@ -13,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.StringJoiner;
 
@@ -66,7 +66,7 @@ final class SnapshotFile implements AutoCloseable {
     /** Copies the database in bounded chunks and verifies its checksum. The copy is durable on return. */
     void copyTo(Disk disk, Path target, boolean skipSum, ProgressBar progress) throws IOException, CommandFailure {
         boolean compared = hasSum() && !skipSum;
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         try (DiskFile copy = disk.open(target, Disk.Open.CREATE_NEW);
                 DiskFile synced = disk.open(target, Disk.Open.WRITE); // one DiskFile must not sync and write at once
                 WriteBehind syncs = new WriteBehind(synced::datasync, WriteBehind.LARGE_STEP_BYTES);
@@ -115,14 +115,6 @@ final class SnapshotFile implements AutoCloseable {
         StringJoiner text = new StringJoiner(" ", "[", "]");
         for (byte b : sum) text.add(Integer.toString(b & 0xff));
         return text.toString();
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
-        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Digests;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.io.Offload;
@@ -20,7 +21,6 @@ import io.binnacle.rpc.Status;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ final class SnapshotCall implements CallReceiver {
     private final Call call;
     private final Offload offload;
     /** Used by one read at a time, off the loop. */
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Digests.sha256();
 
     private String version = "";
     private @Nullable SnapshotSource database;
@@ -185,13 +185,5 @@ final class SnapshotCall implements CallReceiver {
         database.close();
         database = null;
         services.member().counts().snapshots.observeNanos(call.loop().nanoTime() - heldNanos);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this JDK has no SHA-256", missing);
-        }
     }
 }
