@@ -71,17 +71,34 @@ public enum Signal {
 
     /** Makes this signal trigger JVM shutdown, as it would by default had it not been ignored. */
     private void endJvm() {
+        handleWith(type ->
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    Runtime.getRuntime().exit(128 + number);
+                    return null;
+                }));
+    }
+
+    /**
+     * Makes SIGINT and SIGTERM terminate the process immediately, as they would a native one, even without native
+     * calls. Otherwise the JVM waits a third of a second for threads blocked in reads, while a server still counts the
+     * departed client.
+     */
+    public static void endAtOnce() {
+        for (Signal signal : List.of(INTERRUPT, TERMINATED))
+            signal.handleWith(type -> type.getField("SIG_DFL").get(null));
+    }
+
+    private interface HandlerSource {
+        Object instanceOf(Class<?> handlerType) throws ReflectiveOperationException;
+    }
+
+    /** Uses reflection because the compiler warns about direct use, and Java has no other way to set a handler. */
+    private void handleWith(HandlerSource source) {
         try {
-            // Uses reflection, since direct use causes a compiler warning.
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            Object end = Proxy.newProxyInstance(
-                    handler.getClassLoader(), new Class<?>[] {handler}, (proxy, method, arguments) -> {
-                        Runtime.getRuntime().exit(128 + number);
-                        return null;
-                    });
-            signal.getMethod("handle", signal, handler)
-                    .invoke(null, signal.getConstructor(String.class).newInstance(name.substring(3)), end);
+            Object named = signal.getConstructor(String.class).newInstance(name.substring(3));
+            signal.getMethod("handle", signal, handler).invoke(null, named, source.instanceOf(handler));
         } catch (ReflectiveOperationException without) {
             throw new IllegalStateException("this JVM does not support signal handlers", without);
         }

@@ -1,8 +1,6 @@
 package io.binnacle.etcdctl;
 
 import io.binnacle.io.Signal;
-import java.lang.reflect.Method;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,28 +30,6 @@ final class Interrupts {
                 throw new IllegalStateException("failed to wait for the command to exit", e);
             }
         }));
-    }
-
-    /**
-     * Makes signals terminate the process immediately, as they would a native one. Otherwise the JVM waits a third of a
-     * second for threads blocked in reads, while the server still counts the departed client.
-     */
-    static void endAtOnce() {
-        try {
-            // Uses reflection because the compiler warns about direct use, and Java has no other way to restore default
-            // signal handling.
-            Class<?> signal = Class.forName("sun.misc.Signal");
-            Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            Method handle = signal.getMethod("handle", signal, handler);
-            for (String name : List.of("INT", "TERM")) {
-                handle.invoke(
-                        null,
-                        signal.getConstructor(String.class).newInstance(name),
-                        handler.getField("SIG_DFL").get(null));
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM does not support signal handlers", e);
-        }
     }
 
     /** Exits with the given code without running shutdown hooks. */

@@ -8,6 +8,7 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Program;
+import io.binnacle.io.Signal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class WatchCommand {
         }
         if (call.flags().bool("interactive")) {
             try (Session session = Session.open(call)) {
-                Interrupts.endAtOnce();
+                Signal.endAtOnce();
                 new WatchCommand(call, session).converse();
             }
             return;
@@ -41,7 +42,7 @@ final class WatchCommand {
         WatchCreateRequest request = words.request(call);
         try (Session session = Session.open(call);
                 Watcher watcher = Watcher.impatient(session.client(), request)) {
-            Interrupts.endAtOnce();
+            Signal.endAtOnce();
             deliver(watcher, new WatchPrinter(call, session.printer(), words.child()));
             throw CommandFailure.of(Exits.INTERRUPTED, "watch is canceled by the server");
         }
