@@ -47,16 +47,9 @@ public final class Completion {
     /** Prints the completions for the last word, then a directive for the script. */
     void complete(List<String> words, boolean descriptions, Console console) {
         String last = words.isEmpty() ? "" : words.getLast();
-        List<String> before = new ArrayList<>(words.isEmpty() ? words : words.subList(0, words.size() - 1));
-        Command command = root;
-        for (@Nullable Command next = root; next != null; ) {
-            command = next;
-            List<String> plain = FlagParser.withoutFlags(command, before);
-            next = plain.isEmpty() ? null : command.child(plain.getFirst());
-            if (next != null) before = FlagParser.without(command, before, plain.getFirst());
-        }
+        var before = FlagParser.resolve(root, words.isEmpty() ? words : words.subList(0, words.size() - 1));
         List<String> found = new ArrayList<>();
-        Directive directive = candidates(command, before, last, found);
+        Directive directive = candidates(before.command(), before.words(), last, found);
         for (String candidate : found) {
             int tab = candidate.indexOf('\t');
             console.out().line(descriptions || tab < 0 ? candidate : candidate.substring(0, tab));

@@ -17,22 +17,21 @@ public final class FlagParser {
     private final List<String> words;
     private int at;
 
-    FlagParser(Command command, List<String> words) {
+    private FlagParser(Command command, List<String> words) {
         this.command = command;
         this.words = words;
         this.values = new FlagValues(command);
     }
 
-    FlagValues values() {
-        return values;
+    /** Reads a command's own words, which are part of {@code line}. Stops at the first invalid argument. */
+    static Invocation parse(Command command, List<String> words, List<String> line, Console console)
+            throws CommandFailure {
+        FlagParser parser = new FlagParser(command, words);
+        parser.parse();
+        return new Invocation(command, parser.values, parser.positionals, line, console);
     }
 
-    List<String> positionals() {
-        return positionals;
-    }
-
-    /** Stops at the first invalid argument. */
-    void parse() throws CommandFailure {
+    private void parse() throws CommandFailure {
         while (at < words.size()) {
             String word = words.get(at++);
             if (word.length() < 2 || word.charAt(0) != '-') {
@@ -102,6 +101,15 @@ public final class FlagParser {
         }
     }
 
+    /** The command that a line names, and the words that remain without the names that lead to it. */
+    record Resolved(Command command, List<String> words) {}
+
+    static Resolved resolve(Command from, List<String> words) {
+        List<String> plain = withoutFlags(from, words);
+        Command child = plain.isEmpty() ? null : from.child(plain.getFirst());
+        return child == null ? new Resolved(from, words) : resolve(child, without(from, words, plain.getFirst()));
+    }
+
     /** The non-flag arguments, as far as they can be identified before the command is resolved. */
     static List<String> withoutFlags(Command command, List<String> words) {
         List<String> plain = new ArrayList<>();
@@ -120,7 +128,7 @@ public final class FlagParser {
     }
 
     /** The arguments with the first occurrence of this command name removed. */
-    static List<String> without(Command command, List<String> words, String name) {
+    private static List<String> without(Command command, List<String> words, String name) {
         List<String> rest = new ArrayList<>(words);
         for (int at = 0; at < rest.size(); at++) {
             String word = rest.get(at);

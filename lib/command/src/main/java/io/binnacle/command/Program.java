@@ -72,18 +72,12 @@ public final class Program {
             printManual(root, console);
             return 0;
         }
-        Command command = root;
-        List<String> words = line;
-        for (Command next = command; next != null; ) {
-            command = next;
-            List<String> plain = FlagParser.withoutFlags(command, words);
-            next = plain.isEmpty() ? null : command.child(plain.getFirst());
-            if (next != null) words = FlagParser.without(command, words, plain.getFirst());
-        }
-        List<String> plain = FlagParser.withoutFlags(command, words);
+        FlagParser.Resolved resolved = FlagParser.resolve(root, line);
+        Command command = resolved.command();
+        List<String> plain = FlagParser.withoutFlags(command, resolved.words());
         if (command == root && !plain.isEmpty()) return unknown(plain.getFirst(), console);
         try {
-            execute(command, words, line, console);
+            execute(FlagParser.parse(command, resolved.words(), line, console));
             return 0;
         } catch (CommandFailure e) {
             return failed(command, e, console);
@@ -100,23 +94,20 @@ public final class Program {
         for (Command child : command.listed()) printManual(child, console);
     }
 
-    private void execute(Command command, List<String> words, List<String> line, Console console)
-            throws CommandFailure, InterruptedException {
-        FlagParser parser = new FlagParser(command, words);
-        parser.parse();
+    private void execute(Invocation call) throws CommandFailure, InterruptedException {
+        Command command = call.command();
         Command.Action action = command.action();
-        if (parser.values().bool("help") || action == null) {
-            console.out().print(help.help(command));
+        if (call.flags().bool("help") || action == null) {
+            call.out().print(help.help(command));
             return;
         }
-        checkWords(command, parser.positionals());
-        List<String> absent = command.required().stream()
-                .filter(f -> !parser.values().given(f))
-                .toList();
+        checkWords(command, call.arguments());
+        List<String> absent =
+                command.required().stream().filter(f -> !call.flags().given(f)).toList();
         if (!absent.isEmpty()) {
             throw CommandFailure.grammar("required flag(s) \"" + String.join("\", \"", absent) + "\" not set");
         }
-        action.run(new Invocation(command, parser.values(), parser.positionals(), line, console));
+        action.run(call);
     }
 
     private static void checkWords(Command command, List<String> arguments) throws CommandFailure {
@@ -220,9 +211,7 @@ public final class Program {
      * @throws CommandFailure if a flag is invalid
      */
     public static Invocation parse(Command command, List<String> words, Console console) throws CommandFailure {
-        FlagParser parser = new FlagParser(command, words);
-        parser.parse();
-        return new Invocation(command, parser.values(), parser.positionals(), words, console);
+        return FlagParser.parse(command, words, words, console);
     }
 
     public String usage(Command command) {
