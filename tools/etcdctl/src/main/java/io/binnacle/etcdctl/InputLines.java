@@ -20,12 +20,17 @@ final class InputLines {
     @Nullable
     String next() {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
+        return read(in, line) ? RawText.of(line.toByteArray()) : null;
+    }
+
+    /** Copies a line without its terminator, and reads no further. Returns false if the input ended before one. */
+    static boolean read(InputStream in, ByteArrayOutputStream line) {
         try {
             for (int next = in.read(); next != '\n'; next = in.read()) {
-                if (next < 0) return null;
+                if (next < 0) return false;
                 line.write(next);
             }
-            return RawText.of(line.toByteArray());
+            return true;
         } catch (IOException e) {
             throw new UncheckedIOException("standard input", e);
         }

@@ -4,7 +4,6 @@ import io.binnacle.base.text.RawText;
 import io.binnacle.command.Console;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 
 /** Prompts for a password on the terminal without echoing it. */
 final class PasswordPrompt {
@@ -18,27 +17,15 @@ final class PasswordPrompt {
         if (terminal) Runtime.getRuntime().addShutdownHook(interrupted);
         try {
             console.out().print(prompt).flush();
-            return RawText.of(line(console)).strip();
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            InputLines.read(console.in(), line);
+            return RawText.of(line.toByteArray()).strip();
         } finally {
             if (terminal) {
                 Runtime.getRuntime().removeShutdownHook(interrupted);
                 echo(true);
             }
             console.out().print("\n").flush();
-        }
-    }
-
-    private static byte[] line(Console console) {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        try {
-            for (int next = console.in().read();
-                    next >= 0 && next != '\n';
-                    next = console.in().read()) {
-                line.write(next);
-            }
-            return line.toByteArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException("standard input", e);
         }
     }
 
