@@ -5,6 +5,11 @@ import java.util.Locale;
 
 /** A single-line progress bar on standard error, by default drawn only on a terminal. Not thread-safe. */
 public final class ProgressBar {
+    /** Hidden, since the help must match etcd's. */
+    public static final Flag FLAG = Flag.of(
+                    FlagType.STRING, "progress", "auto", "show progress on standard error (auto, always, never)")
+            .hide();
+
     private static final long REDRAW_NANOS = 100_000_000;
     private static final int WIDTH = 30;
 

@@ -7,6 +7,8 @@ import io.binnacle.command.Console;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
+import io.binnacle.command.ProgressBar;
+import io.binnacle.command.WriteOut;
 import java.util.List;
 
 /** etcdctl's global flags and their {@code ETCDCTL_…} variables, which other programs take too. */
@@ -57,15 +59,8 @@ public final class ConnectionFlags {
                     "password",
                     "password for authentication (if this option is used, --user option shouldn't include password)"),
             Flag.string("user", "username[:password] for authentication (prompt if password is not supplied)"),
-            Flag.of(
-                            FlagType.STRING,
-                            "write-out",
-                            "simple",
-                            "set the output format (fields, json, protobuf, simple, table)")
-                    .letter('w')
-                    .offering("fields", "json", "protobuf", "simple", "table"),
-            Flag.of(FlagType.STRING, "progress", "auto", "show progress on standard error (auto, always, never)")
-                    .hide());
+            WriteOut.FLAG,
+            ProgressBar.FLAG);
 
     private ConnectionFlags() {}
 

@@ -17,6 +17,7 @@ import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
@@ -36,11 +37,32 @@ final class EndpointCommands {
     /** Platform threads are used for up to this many endpoints. */
     private static final int SYSTEM_THREADS_MAX = 64;
 
+    private static final String[] STATUS_COLUMNS = {
+        "endpoint",
+        "id",
+        "version",
+        "storage version",
+        "db size",
+        "in use",
+        "percentage not in use",
+        "quota",
+        "is leader",
+        "is learner",
+        "raft term",
+        "raft index",
+        "raft applied index",
+        "errors",
+        "downgrade target version",
+        "downgrade enabled"
+    };
+
     private record Health(String endpoint, boolean healthy, String took, String error) {}
 
-    private record Status(String endpoint, StatusResponse reply) {}
+    private record Answer<R extends Message>(String endpoint, R reply) {}
 
-    private record Hash(String endpoint, HashKVResponse reply) {}
+    /** What the endpoints answered, and the failure of the last one that did not. */
+    private record Round<R extends Message>(
+            List<Answer<R>> answers, @Nullable RpcFailure failure) {}
 
     private EndpointCommands() {}
 
@@ -163,64 +185,47 @@ final class EndpointCommands {
                 all.forEach(one -> table.row(one.endpoint(), Boolean.toString(one.healthy()), one.took(), one.error()));
                 call.out().print(table.text());
             }
-            case PROTOBUF -> throw printer.unsupported();
+            case PROTOBUF -> throw printer.form().unsupported();
         }
     }
 
-    // ---- status
+    // ---- status and hashkv
+
+    /** Asks one endpoint after the other, and reports those that fail. */
+    private static <Q extends Message, R extends Message> Round<R> askEach(
+            Invocation call, Session.Settings settings, Method<Q, R> method, Q request, String what)
+            throws CommandFailure {
+        long nanos = call.flags().nanos("command-timeout");
+        List<Answer<R>> answers = new ArrayList<>();
+        @Nullable RpcFailure last = null;
+        for (String endpoint : endpoints(call, settings)) {
+            try (Client client = connect(call, settings, endpoint)) {
+                answers.add(new Answer<>(endpoint, client.unary(method, request, nanos)));
+            } catch (RpcFailure e) {
+                call.err().line("Failed to get the " + what + " of endpoint " + endpoint + " (" + e.text() + ")");
+                last = e;
+            }
+        }
+        return new Round<>(answers, last);
+    }
 
     static void status(Invocation call) throws CommandFailure {
         Session.Settings settings = Session.Settings.of(call, false);
-        long nanos = call.flags().nanos("command-timeout");
-        List<Status> all = new ArrayList<>();
-        boolean failed = false;
-        for (String endpoint : endpoints(call, settings)) {
-            try (Client client = connect(call, settings, endpoint)) {
-                all.add(new Status(endpoint, client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos)));
-            } catch (RpcFailure e) {
-                call.err().line("Failed to get the status of endpoint " + endpoint + " (" + e.text() + ")");
-                failed = true;
-            }
-        }
-        print(settings.printer(), all);
-        if (failed) throw CommandFailure.silent(Exits.ERROR);
+        var round = askEach(call, settings, Rpc.status(), StatusRequest.getDefaultInstance(), "status");
+        Printer printer = settings.printer();
+        printer.form()
+                .print(
+                        call.out(),
+                        STATUS_COLUMNS,
+                        round.answers().stream()
+                                .map(EndpointCommands::statusCells)
+                                .toList(),
+                        () -> json(round, "Status"),
+                        () -> round.answers().forEach(one -> statusFields(printer, one)));
+        if (round.failure() != null) throw CommandFailure.silent(Exits.ERROR);
     }
 
-    private static void print(Printer printer, List<Status> all) throws CommandFailure {
-        switch (printer.form()) {
-            case SIMPLE -> all.forEach(one -> printer.out().line(String.join(", ", cells(one))));
-            case TABLE -> {
-                TextTable table = new TextTable(
-                        "endpoint",
-                        "id",
-                        "version",
-                        "storage version",
-                        "db size",
-                        "in use",
-                        "percentage not in use",
-                        "quota",
-                        "is leader",
-                        "is learner",
-                        "raft term",
-                        "raft index",
-                        "raft applied index",
-                        "errors",
-                        "downgrade target version",
-                        "downgrade enabled");
-                all.forEach(one -> table.row(cells(one)));
-                printer.out().print(table.text());
-            }
-            case FIELDS -> all.forEach(one -> fields(printer, one));
-            case JSON ->
-                printer.out()
-                        .line(json(all.stream()
-                                .map(one -> json(one.endpoint(), "Status", one.reply()))
-                                .toList()));
-            case PROTOBUF -> throw printer.unsupported();
-        }
-    }
-
-    private static String[] cells(Status one) {
+    private static String[] statusCells(Answer<StatusResponse> one) {
         StatusResponse s = one.reply();
         long unused = s.getDbSize() == 0 ? 0 : 100 - s.getDbSizeInUse() * 100 / s.getDbSize();
         return new String[] {
@@ -243,7 +248,7 @@ final class EndpointCommands {
         };
     }
 
-    private static void fields(Printer printer, Status one) {
+    private static void statusFields(Printer printer, Answer<StatusResponse> one) {
         StatusResponse s = one.reply();
         printer.header(s.getHeader());
         printer.quoted("Version", s.getVersion());
@@ -262,56 +267,34 @@ final class EndpointCommands {
         printer.out().line("");
     }
 
-    // ---- hashkv
-
     static void hashkv(Invocation call) throws CommandFailure {
         Session.Settings settings = Session.Settings.of(call, false);
         HashKVRequest request = HashKVRequest.newBuilder()
                 .setRevision(call.flags().number("rev"))
                 .build();
-        List<Hash> all = new ArrayList<>();
-        @Nullable RpcFailure last = null;
-        for (String endpoint : endpoints(call, settings)) {
-            try (Client client = connect(call, settings, endpoint)) {
-                all.add(new Hash(
-                        endpoint,
-                        client.unary(Rpc.hashKv(), request, call.flags().nanos("command-timeout"))));
-            } catch (RpcFailure e) {
-                call.err().line("Failed to get the hash of endpoint " + endpoint + " (" + e.text() + ")");
-                last = e;
-            }
-        }
-        printHashes(settings.printer(), all);
-        if (last != null) throw last.exit(Exits.ERROR);
+        var round = askEach(call, settings, Rpc.hashKv(), request, "hash");
+        Printer printer = settings.printer();
+        printer.form()
+                .print(
+                        call.out(),
+                        new String[] {"endpoint", "hash", "hash revision"},
+                        round.answers().stream()
+                                .map(EndpointCommands::hashCells)
+                                .toList(),
+                        () -> json(round, "HashKV"),
+                        () -> round.answers().forEach(one -> hashFields(printer, one)));
+        if (round.failure() != null) throw round.failure().exit(Exits.ERROR);
     }
 
-    private static void printHashes(Printer printer, List<Hash> all) throws CommandFailure {
-        switch (printer.form()) {
-            case SIMPLE -> all.forEach(one -> printer.out().line(String.join(", ", cells(one))));
-            case TABLE -> {
-                TextTable table = new TextTable("endpoint", "hash", "hash revision");
-                all.forEach(one -> table.row(cells(one)));
-                printer.out().print(table.text());
-            }
-            case FIELDS -> {
-                for (Hash one : all) {
-                    printer.header(one.reply().getHeader());
-                    printer.quoted("Endpoint", one.endpoint());
-                    printer.field("Hash", Integer.toUnsignedString(one.reply().getHash()));
-                    printer.field("HashRevision", one.reply().getHashRevision());
-                    printer.out().line("");
-                }
-            }
-            case JSON ->
-                printer.out()
-                        .line(json(all.stream()
-                                .map(one -> json(one.endpoint(), "HashKV", one.reply()))
-                                .toList()));
-            case PROTOBUF -> throw printer.unsupported();
-        }
+    private static void hashFields(Printer printer, Answer<HashKVResponse> one) {
+        printer.header(one.reply().getHeader());
+        printer.quoted("Endpoint", one.endpoint());
+        printer.field("Hash", Integer.toUnsignedString(one.reply().getHash()));
+        printer.field("HashRevision", one.reply().getHashRevision());
+        printer.out().line("");
     }
 
-    private static String[] cells(Hash one) {
+    private static String[] hashCells(Answer<HashKVResponse> one) {
         return new String[] {
             one.endpoint(),
             Integer.toUnsignedString(one.reply().getHash()),
@@ -319,8 +302,10 @@ final class EndpointCommands {
         };
     }
 
-    private static JsonObject json(String endpoint, String field, Message reply) {
-        return new JsonObject().put("Endpoint", endpoint).encoded(field, JsonForm.of(reply));
+    private static String json(Round<?> round, String field) {
+        return json(round.answers().stream()
+                .map(one -> new JsonObject().put("Endpoint", one.endpoint()).encoded(field, JsonForm.of(one.reply())))
+                .toList());
     }
 
     private static String json(List<JsonObject> endpoints) {

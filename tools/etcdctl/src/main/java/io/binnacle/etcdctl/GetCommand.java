@@ -14,6 +14,7 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
+import io.binnacle.command.WriteOut;
 import java.util.List;
 import java.util.Locale;
 
@@ -29,11 +30,11 @@ final class GetCommand {
                     ? streamed(session, request, session.nanos())
                     : session.ask(Rpc.range(), request);
             Printer printer = session.printer();
-            if (flags.bool("count-only") && printer.form() != Printer.Form.FIELDS) {
+            if (flags.bool("count-only") && printer.form() != WriteOut.FIELDS) {
                 throw Exits.badArguments("--count-only is only for `--write-out=fields`");
             }
             if (flags.bool("print-value-only")) {
-                if (printer.form() != Printer.Form.SIMPLE) {
+                if (printer.form() != WriteOut.SIMPLE) {
                     throw Exits.badArguments("print-value-only is only for `--write-out=simple`");
                 }
                 reply.getKvsList().forEach(pair -> printer.raw(pair.getValue()));

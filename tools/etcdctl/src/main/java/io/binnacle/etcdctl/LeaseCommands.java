@@ -20,6 +20,7 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
+import io.binnacle.command.WriteOut;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,7 @@ final class LeaseCommands {
             LeaseRevokeResponse reply = session.client().unary(Rpc.leaseRevoke(), request, session.nanos());
             Printer printer = session.printer();
             // as in etcd: the lease is gone, and scripts see this exit code
-            if (printer.form() == Printer.Form.PROTOBUF) {
+            if (printer.form() == WriteOut.PROTOBUF) {
                 throw Exits.badFeature(
                         "marshal unsupported for type *clientv3.LeaseRevokeResponse (" + JsonForm.of(reply) + ")");
             }
@@ -173,7 +174,7 @@ final class LeaseCommands {
             while (true) { // until the lease is gone or a signal arrives
                 LeaseKeepAliveResponse reply = renewals.renew();
                 if (reply == null || reply.getTTL() <= 0) {
-                    if (session.printer().form() == Printer.Form.SIMPLE) {
+                    if (session.printer().form() == WriteOut.SIMPLE) {
                         call.out().line("lease " + Printer.leaseHex(id) + " expired or revoked.");
                     }
                     return;
@@ -216,7 +217,7 @@ final class LeaseCommands {
                                 .fieldsOf(json.toString())
                                 .toString());
             case PROTOBUF -> printer.out().write(header.toByteArray());
-            case TABLE -> throw printer.unsupported();
+            case TABLE -> throw printer.form().unsupported();
         }
     }
 

@@ -9,7 +9,6 @@ import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
-import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.etcd.Rpc;
@@ -17,6 +16,7 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.TextTable;
 import io.binnacle.command.UrlCheck;
+import io.binnacle.command.WriteOut;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -86,7 +86,7 @@ final class MemberCommands {
             var reply = session.ask(
                     Rpc.memberRemove(),
                     MemberRemoveRequest.newBuilder().setID(id).build());
-            changed(session, reply, reply.getHeader(), id, "removed from");
+            changed(session, reply, id, "removed from");
         }
     }
 
@@ -101,7 +101,7 @@ final class MemberCommands {
                             .setID(id)
                             .addAllPeerURLs(urls)
                             .build());
-            changed(session, reply, reply.getHeader(), id, "updated in");
+            changed(session, reply, id, "updated in");
         }
     }
 
@@ -111,13 +111,13 @@ final class MemberCommands {
             var reply = session.ask(
                     Rpc.memberPromote(),
                     MemberPromoteRequest.newBuilder().setID(id).build());
-            changed(session, reply, reply.getHeader(), id, "promoted in");
+            changed(session, reply, id, "promoted in");
         }
     }
 
-    private static void changed(Session session, Message reply, ResponseHeader header, long id, String what)
-            throws CommandFailure {
-        String done = "Member " + padded(id) + " " + what + " cluster " + padded(header.getClusterId());
+    private static void changed(Session session, Message reply, long id, String what) throws CommandFailure {
+        String done = "Member " + padded(id) + " " + what + " cluster "
+                + padded(Printer.headerOf(reply).getClusterId());
         print(session.printer(), reply, () -> session.call().out().line(done));
     }
 
@@ -179,7 +179,7 @@ final class MemberCommands {
 
     /** Only member responses support hexadecimal ids in JSON. */
     private static void print(Printer printer, Message reply, Runnable simple) throws CommandFailure {
-        if (printer.form() == Printer.Form.JSON && printer.hex()) {
+        if (printer.form() == WriteOut.JSON && printer.hex()) {
             printer.out().line(JsonForm.of(reply, true));
         } else {
             printer.print(reply, simple);

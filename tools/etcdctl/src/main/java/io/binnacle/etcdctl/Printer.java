@@ -13,6 +13,7 @@ import io.binnacle.base.text.GoQuote;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
+import io.binnacle.command.WriteOut;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -20,31 +21,10 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /** Prints responses in the requested format. Not thread-safe. */
-record Printer(Output out, Form form, boolean hex) {
-    /** The {@code -w} output formats. */
-    enum Form {
-        SIMPLE,
-        FIELDS,
-        JSON,
-        TABLE,
-        PROTOBUF
-    }
+record Printer(Output out, WriteOut form, boolean hex) {
 
     static Printer of(Invocation call) throws CommandFailure {
-        Form form = switch (call.flags().string("write-out")) {
-            case "simple" -> Form.SIMPLE;
-            case "fields" -> Form.FIELDS;
-            case "json" -> Form.JSON;
-            case "table" -> Form.TABLE;
-            case "protobuf" -> Form.PROTOBUF;
-            default -> throw Exits.badFeature("unsupported output format");
-        };
-        return new Printer(call.out(), form, call.flags().bool("hex"));
-    }
-
-    /** The failure for a format that the command does not support. */
-    CommandFailure unsupported() {
-        return Exits.badFeature(form.name().toLowerCase(Locale.ROOT) + " not supported as output format");
+        return new Printer(call.out(), WriteOut.of(call), call.flags().bool("hex"));
     }
 
     /** Prints a response that supports every format except table. */
@@ -57,7 +37,7 @@ record Printer(Output out, Form form, boolean hex) {
                 out.print("\n");
             }
             case PROTOBUF -> protobuf(reply);
-            case TABLE -> throw unsupported();
+            case TABLE -> throw form.unsupported();
         }
     }
 
@@ -85,7 +65,7 @@ record Printer(Output out, Form form, boolean hex) {
 
     /** Prints a response that supports neither the fields nor the table format. */
     void print(Message reply, Runnable simple) throws CommandFailure {
-        if (form == Form.FIELDS) throw unsupported();
+        if (form == WriteOut.FIELDS) throw form.unsupported();
         print(reply, simple, () -> {});
     }
 
@@ -94,7 +74,7 @@ record Printer(Output out, Form form, boolean hex) {
         print(reply, () -> out.line(simple), () -> header(headerOf(reply)));
     }
 
-    private static ResponseHeader headerOf(Message reply) {
+    static ResponseHeader headerOf(Message reply) {
         return (ResponseHeader) reply.getField(reply.getDescriptorForType().findFieldByName("header"));
     }
 

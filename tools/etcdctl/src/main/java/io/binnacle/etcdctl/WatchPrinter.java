@@ -72,7 +72,7 @@ final class WatchPrinter {
                         .clearCancelReason()
                         .clearFragment()
                         .build());
-            case TABLE -> throw printer.unsupported();
+            case TABLE -> throw printer.form().unsupported();
         }
     }
 

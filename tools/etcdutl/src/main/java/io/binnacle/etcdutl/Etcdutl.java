@@ -10,6 +10,8 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.NativeLine;
 import io.binnacle.command.Program;
 import io.binnacle.command.ProgramStyle;
+import io.binnacle.command.ProgressBar;
+import io.binnacle.command.WriteOut;
 import java.util.List;
 
 /** The etcdutl entry point and command table. */
@@ -40,19 +42,8 @@ public final class Etcdutl {
                                 "timeout",
                                 "10s",
                                 "time to wait to obtain a file lock on db file, 0 to block indefinitely"),
-                        Flag.of(
-                                        FlagType.STRING,
-                                        "write-out",
-                                        "simple",
-                                        "set the output format (fields, json, protobuf, simple, table)")
-                                .letter('w')
-                                .offering("fields", "json", "protobuf", "simple", "table"),
-                        Flag.of(
-                                        FlagType.STRING,
-                                        "progress",
-                                        "auto",
-                                        "show progress on standard error (auto, always, never)")
-                                .hide())
+                        WriteOut.FLAG,
+                        ProgressBar.FLAG)
                 .children(
                         new Command("defrag", "Defragments the storage of the etcd")
                                 .flags(Flag.string(

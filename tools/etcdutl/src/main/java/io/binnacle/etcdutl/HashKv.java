@@ -7,7 +7,7 @@ import io.binnacle.bolt.BoltException;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
-import io.binnacle.command.TextTable;
+import io.binnacle.command.WriteOut;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.mvcc.HashAnswer;
@@ -17,13 +17,14 @@ import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.MvccView;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** {@code hashkv}: computes from a file the hash that all members of a cluster agree on. */
 final class HashKv {
     private HashKv() {}
 
     static void run(Invocation call) throws CommandFailure, InterruptedException {
-        OutputFormat format = OutputFormat.of(call);
+        WriteOut format = WriteOut.of(call);
         String name = call.arguments().getFirst();
         Path path = Database.existing(call, name);
         // Opening the store waits for the lock indefinitely, so first open the file with a timeout.
@@ -61,27 +62,20 @@ final class HashKv {
         }
     }
 
-    private static void print(Output out, OutputFormat format, HashAnswer.Hash hash) throws CommandFailure {
+    private static void print(Output out, WriteOut format, HashAnswer.Hash hash) throws CommandFailure {
         String sum = Integer.toUnsignedString(hash.hash());
         String at = Long.toString(hash.hashRevision());
         String compacted = Long.toString(hash.compactRevision());
-        switch (format) {
-            case SIMPLE -> out.line(sum + ", " + at + ", " + compacted);
-            case JSON ->
-                out.line(new JsonObject()
+        format.print(
+                out,
+                new String[] {"hash", "hash revision", "compact revision"},
+                List.<String[]>of(new String[] {sum, at, compacted}),
+                () -> new JsonObject()
                         .encoded("hash", sum)
                         .put("hashRevision", hash.hashRevision())
-                        .put("compactRevision", hash.compactRevision())
-                        .toString());
-            case FIELDS ->
-                out.line("\"Hash\" : " + sum)
+                        .put("compactRevision", hash.compactRevision()),
+                () -> out.line("\"Hash\" : " + sum)
                         .line("\"Hash revision\" : " + at)
-                        .line("\"Compact revision\" : " + compacted);
-            case TABLE ->
-                out.print(new TextTable("hash", "hash revision", "compact revision")
-                        .row(sum, at, compacted)
-                        .text());
-            case PROTOBUF -> throw OutputFormat.noProtobuf();
-        }
+                        .line("\"Compact revision\" : " + compacted));
     }
 }

@@ -8,6 +8,7 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.ProgressBar;
+import io.binnacle.command.WriteOut;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.InitialCluster;
@@ -49,7 +50,7 @@ final class SnapshotRestore {
         if (call.arguments().size() != 1) {
             throw CommandFailure.of(BAD_ARGUMENTS, "snapshot restore requires exactly one argument");
         }
-        OutputFormat.of(call);
+        WriteOut.of(call);
         long bump = flags.number("bump-revision");
         if (bump != 0 != flags.bool("mark-compacted")) {
             throw CommandFailure.of(BAD_ARGUMENTS, "--mark-compacted required if --revision-bump > 0");

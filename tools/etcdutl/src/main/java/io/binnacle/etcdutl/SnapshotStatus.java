@@ -15,7 +15,7 @@ import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
-import io.binnacle.command.TextTable;
+import io.binnacle.command.WriteOut;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +46,7 @@ final class SnapshotStatus {
         if (call.arguments().size() != 1) {
             throw CommandFailure.of(BAD_ARGUMENTS, "snapshot status requires exactly one argument");
         }
-        OutputFormat format = OutputFormat.of(call);
+        WriteOut format = WriteOut.of(call);
         String name = call.arguments().getFirst();
         Path path = Database.existing(call, name);
         Status status = read(call, path, name);
@@ -158,33 +158,26 @@ final class SnapshotStatus {
         sum.update(bytes.array(), bytes.offset(), bytes.length());
     }
 
-    private static void print(Output out, OutputFormat format, Status s) throws CommandFailure {
+    private static void print(Output out, WriteOut format, Status s) throws CommandFailure {
         String hex = String.format(Locale.ROOT, "%x", s.hash());
         String number = Integer.toUnsignedString(s.hash());
         String[] row = {
             hex, Long.toString(s.revision()), Integer.toString(s.keys()), HumanBytes.format(s.size()), s.version()
         };
-        switch (format) {
-            case SIMPLE -> out.line(String.join(", ", row));
-            case JSON ->
-                out.line(new JsonObject()
+        format.print(
+                out,
+                new String[] {"hash", "revision", "total keys", "total size", "version"},
+                List.<String[]>of(row),
+                () -> new JsonObject()
                         .encoded("hash", number)
                         .put("revision", s.revision())
                         .put("totalKey", s.keys())
                         .put("totalSize", s.size())
-                        .put("version", s.version())
-                        .toString());
-            case FIELDS ->
-                out.line("\"Hash\" : " + number)
+                        .put("version", s.version()),
+                () -> out.line("\"Hash\" : " + number)
                         .line("\"Revision\" : " + s.revision())
                         .line("\"Keys\" : " + s.keys())
                         .line("\"Size\" : " + s.size())
-                        .line("\"Version\" : " + s.version());
-            case TABLE ->
-                out.print(new TextTable("hash", "revision", "total keys", "total size", "version")
-                        .row(row)
-                        .text());
-            case PROTOBUF -> throw OutputFormat.noProtobuf();
-        }
+                        .line("\"Version\" : " + s.version()));
     }
 }
