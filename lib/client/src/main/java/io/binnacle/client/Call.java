@@ -1,6 +1,7 @@
 package io.binnacle.client;
 
 import io.binnacle.base.Code;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,7 @@ public final class Call {
     /** To a slow reader the server sends each step in one burst, during which its other clients wait. */
     private static final int WINDOW_STEP_BYTES = 128 << 10;
 
-    private static final int PREFIX_BYTES = 5;
+    static final int PREFIX_BYTES = 5;
     private static final int BODY_BYTES_AT_ONCE = 1 << 20; // a declared length is trusted only as data arrives
 
     private final @Nullable Connection connection;
@@ -217,10 +218,7 @@ public final class Call {
     }
 
     private void begin() {
-        long length = ((prefix[1] & 0xffL) << 24)
-                | ((prefix[2] & 0xff) << 16)
-                | ((prefix[3] & 0xff) << 8)
-                | (prefix[4] & 0xff);
+        long length = Integer.toUnsignedLong(ByteBuffer.wrap(prefix).getInt(1));
         if (prefix[0] != 0) {
             end(new Status(Code.INTERNAL, "grpc: received a compressed message, but compression was not requested"));
         } else if (length > messageBytesMax) {

@@ -4,6 +4,7 @@ import io.binnacle.base.Code;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -194,13 +195,8 @@ final class Connection implements AutoCloseable {
 
     /** Sends a message, subject to the server's flow control windows. */
     void send(Call call, byte[] message, boolean last) throws InterruptedException {
-        byte[] before = {
-            0,
-            (byte) (message.length >>> 24),
-            (byte) (message.length >>> 16),
-            (byte) (message.length >>> 8),
-            (byte) message.length
-        };
+        byte[] before =
+                ByteBuffer.allocate(Call.PREFIX_BYTES).putInt(1, message.length).array();
         int at = -before.length; // negative offsets address the message prefix
         while (at < message.length) {
             int bytes = reserve(call, message.length - at);
@@ -415,8 +411,7 @@ final class Connection implements AutoCloseable {
             }
             block.write(reader.buffer(), reader.offset(), reader.length());
         }
-        byte[] bytes = block.toByteArray();
-        fields(stream, HeaderFields.decode(bytes, bytes.length), last);
+        fields(stream, HeaderFields.decode(block.toByteArray()), last);
     }
 
     private void fields(int stream, Map<String, String> fields, boolean last) {

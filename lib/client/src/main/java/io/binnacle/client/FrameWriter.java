@@ -1,6 +1,7 @@
 package io.binnacle.client;
 
 import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,12 +34,12 @@ final class FrameWriter {
 
     private static final int BUFFER_BYTES = 1 << 15;
 
-    private final OutputStream out;
+    private final DataOutputStream out;
     /** When the current socket write started; 0 if none is in progress. */
     private volatile long givenNanos;
 
     FrameWriter(OutputStream out) {
-        this.out = new BufferedOutputStream(new Timed(out), BUFFER_BYTES);
+        this.out = new DataOutputStream(new BufferedOutputStream(new Timed(out), BUFFER_BYTES));
     }
 
     private final class Timed extends FilterOutputStream {
@@ -65,9 +66,8 @@ final class FrameWriter {
         out.write(PREFACE);
         head(settings.length * 3, SETTINGS, 0, 0);
         for (int i = 0; i < settings.length; i += 2) {
-            out.write(settings[i] >>> 8);
-            out.write(settings[i]);
-            number(settings[i + 1]);
+            out.writeShort(settings[i]);
+            out.writeInt(settings[i + 1]);
         }
     }
 
@@ -80,7 +80,7 @@ final class FrameWriter {
     /** Writes and flushes a frame whose payload is a single number. */
     synchronized void numberFrame(int type, int stream, int value) throws IOException {
         head(4, type, 0, stream);
-        number(value);
+        out.writeInt(value);
         out.flush();
     }
 
@@ -104,18 +104,8 @@ final class FrameWriter {
     }
 
     private void head(int length, int type, int flags, int stream) throws IOException {
-        out.write(length >>> 16);
-        out.write(length >>> 8);
-        out.write(length);
-        out.write(type);
+        out.writeInt(length << 8 | type); // the length has 24 bits
         out.write(flags);
-        number(stream);
-    }
-
-    private void number(int value) throws IOException {
-        out.write(value >>> 24);
-        out.write(value >>> 16);
-        out.write(value >>> 8);
-        out.write(value);
+        out.writeInt(stream);
     }
 }

@@ -79,12 +79,10 @@ final class HeaderFields {
     private static final int NUMBER_BYTES_MAX = 5;
 
     private final byte[] block;
-    private final int end;
     private int at;
 
-    private HeaderFields(byte[] block, int end) {
+    private HeaderFields(byte[] block) {
         this.block = block;
-        this.end = end;
     }
 
     /** Appends a literal field without indexing. */
@@ -108,40 +106,33 @@ final class HeaderFields {
     }
 
     /** Decodes a header block. If a name repeats, the last value wins. */
-    static Map<String, String> decode(byte[] block, int length) throws Malformed {
-        HeaderFields fields = new HeaderFields(block, length);
+    static Map<String, String> decode(byte[] block) throws Malformed {
+        HeaderFields fields = new HeaderFields(block);
         Map<String, String> all = HashMap.newHashMap(8);
-        while (fields.at < length) fields.field(all);
+        while (fields.at < block.length) fields.field(all);
         return all;
     }
 
     private void field(Map<String, String> all) throws Malformed {
         int first = block[at];
         if ((first & 0x80) != 0) { // indexed
-            String entry = entry(number(0x7f));
-            int blank = entry.indexOf(' ');
-            all.put(blank < 0 ? entry : entry.substring(0, blank), blank < 0 ? "" : entry.substring(blank + 1));
+            String[] entry = entry(number(0x7f));
+            all.put(entry[0], entry.length > 1 ? entry[1] : "");
         } else if ((first & 0xe0) == 0x20) { // dynamic table size update
             if (number(0x1f) != 0) throw new Malformed("dynamic table is not allowed");
         } else { // literal: with indexing, without, or never indexed
             int index = number((first & 0x40) != 0 ? 0x3f : 0x0f);
-            String name;
-            if (index == 0) {
-                name = text();
-            } else {
-                String entry = entry(index);
-                int blank = entry.indexOf(' ');
-                name = blank < 0 ? entry : entry.substring(0, blank);
-            }
+            String name = index == 0 ? text() : entry(index)[0];
             all.put(name, text());
         }
     }
 
-    private static String entry(int index) throws Malformed {
+    /** The name and, if it has one, the value. */
+    private static String[] entry(int index) throws Malformed {
         if (index < 1 || index > TABLE.length) {
             throw new Malformed("header index " + index + " out of range for table size " + TABLE.length);
         }
-        return TABLE[index - 1];
+        return TABLE[index - 1].split(" ", 2);
     }
 
     /** A number that begins in the low bits of the next byte. */
@@ -149,7 +140,7 @@ final class HeaderFields {
         int value = block[at++] & mask;
         if (value < mask) return value;
         for (int i = 0; i < NUMBER_BYTES_MAX; i++) {
-            if (at >= end) throw new Malformed("truncated header field");
+            if (at >= block.length) throw new Malformed("truncated header field");
             int next = block[at++];
             value += (next & 0x7f) << (7 * i);
             if (next >= 0) {
@@ -161,10 +152,10 @@ final class HeaderFields {
     }
 
     private String text() throws Malformed {
-        if (at >= end) throw new Malformed("truncated header field");
+        if (at >= block.length) throw new Malformed("truncated header field");
         boolean huffman = (block[at] & HUFFMAN) != 0;
         int length = number(0x7f);
-        if (length > end - at) throw new Malformed("truncated header field");
+        if (length > block.length - at) throw new Malformed("truncated header field");
         int from = at;
         at += length;
         return huffman ? Huffman.decode(block, from, at) : new String(block, from, length, StandardCharsets.ISO_8859_1);

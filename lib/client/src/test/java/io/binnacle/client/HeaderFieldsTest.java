@@ -39,7 +39,7 @@ final class HeaderFieldsTest {
             encoder.encodeHeaders(1, headers, out);
             byte[] block = ByteBufUtil.getBytes(out);
 
-            assertThat(HeaderFields.decode(block, block.length))
+            assertThat(HeaderFields.decode(block))
                     .as("seed %d, round %d", seed, round)
                     .isEqualTo(fields);
         }
@@ -80,7 +80,7 @@ final class HeaderFieldsTest {
             byte[] block = new byte[random.nextInt(40)];
             random.nextBytes(block);
             try {
-                HeaderFields.decode(block, block.length);
+                HeaderFields.decode(block);
             } catch (Malformed e) {
                 refused++;
             }

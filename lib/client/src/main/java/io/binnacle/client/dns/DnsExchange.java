@@ -58,10 +58,7 @@ final class DnsExchange {
                     if (DnsResponse.answers(message, question)) return message;
                 }
             } catch (IOException silent) {
-                throw failure(
-                        "read udp " + address(socket.getLocalAddress(), socket.getLocalPort()) + "->" + address(),
-                        "read",
-                        silent);
+                throw readFailure("udp", socket.getLocalAddress(), socket.getLocalPort(), silent);
             }
         }
     }
@@ -86,10 +83,7 @@ final class DnsExchange {
                 message =
                         read(socket, Short.toUnsignedInt(ByteBuffer.wrap(length).getShort()), end);
             } catch (IOException silent) {
-                throw failure(
-                        "read tcp " + address(socket.getLocalAddress(), socket.getLocalPort()) + "->" + address(),
-                        "read",
-                        silent);
+                throw readFailure("tcp", socket.getLocalAddress(), socket.getLocalPort(), silent);
             }
         }
         if (!DnsResponse.answers(message, question)) throw new IOException("invalid DNS response");
@@ -125,6 +119,10 @@ final class DnsExchange {
     static String address(InetAddress host, int port) {
         String text = host.getHostAddress().replaceFirst("(^|:)0(:0)+(:|$)", "::");
         return (text.indexOf(':') >= 0 ? "[" + text + "]" : text) + ":" + port;
+    }
+
+    private IOException readFailure(String network, InetAddress local, int port, IOException why) {
+        return failure("read " + network + " " + address(local, port) + "->" + address(), "read", why);
     }
 
     private static IOException failure(String where, String step, IOException why) {
