@@ -8,7 +8,6 @@ import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.dns.ClientRecord;
 import io.binnacle.client.dns.LookupFailure;
-import io.binnacle.client.dns.SrvResolver;
 import io.binnacle.command.FlagValues;
 import io.binnacle.etcd.config.TlsFlags;
 import io.binnacle.etcd.flags.ConfigError;
@@ -253,20 +252,11 @@ final class ProxyProcess implements AutoCloseable {
     }
 
     private List<String> endpoints() throws StartError {
-        String domain = flags.string("discovery-srv");
-        if (!domain.isEmpty()) {
-            try {
-                List<ClientRecord> named = NamedMembers.find(
-                        SrvResolver.ofSystem(),
-                        domain,
-                        flags.string("discovery-srv-name"),
-                        flags.bool("insecure-discovery"));
-                if (!named.isEmpty()) {
-                    return named.stream().map(ClientRecord::url).toList();
-                }
-            } catch (LookupFailure unknown) {
-                throw new StartError(unknown.getMessage(), unknown);
-            }
+        try {
+            List<ClientRecord> named = NamedMembers.of(flags);
+            if (!named.isEmpty()) return named.stream().map(ClientRecord::url).toList();
+        } catch (LookupFailure unknown) {
+            throw new StartError(unknown.getMessage(), unknown);
         }
         List<String> given = flags.strings("endpoints").stream()
                 .filter(each -> !each.isEmpty())

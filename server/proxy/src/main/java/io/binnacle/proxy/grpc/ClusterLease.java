@@ -20,10 +20,8 @@ record ClusterLease(Upstream upstream, long id, long revision) {
     private static final String SERVICE = "/etcdserverpb.Lease/";
 
     static ClusterLease grant(Upstream upstream, long ttlSeconds) throws Refused, InterruptedException {
-        LeaseGrantRequest request =
-                LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
-        Bytes reply = upstream.ask(
-                SERVICE + "LeaseGrant", false, Bytes.of(request.toByteArray()), CallContext.self(ASK_SECONDS_MAX));
+        Bytes request = Upstream.encoded(LeaseGrantRequest.newBuilder().setTTL(ttlSeconds));
+        Bytes reply = upstream.ask(SERVICE + "LeaseGrant", false, request, CallContext.self(ASK_SECONDS_MAX));
         LeaseGrantResponse granted = Upstream.parsed(LeaseGrantResponse.parser(), reply);
         return new ClusterLease(upstream, granted.getID(), granted.getHeader().getRevision());
     }
@@ -43,8 +41,7 @@ record ClusterLease(Upstream upstream, long id, long revision) {
 
     /** Revokes the lease, deleting the attached keys. */
     void revoke() throws Refused, InterruptedException {
-        LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-        var unused = upstream.ask(
-                SERVICE + "LeaseRevoke", false, Bytes.of(request.toByteArray()), CallContext.self(REVOKE_SECONDS_MAX));
+        Bytes request = Upstream.encoded(LeaseRevokeRequest.newBuilder().setID(id));
+        var unused = upstream.ask(SERVICE + "LeaseRevoke", false, request, CallContext.self(REVOKE_SECONDS_MAX));
     }
 }

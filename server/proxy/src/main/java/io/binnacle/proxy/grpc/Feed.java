@@ -1,6 +1,5 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
@@ -166,8 +165,7 @@ final class Feed implements Runnable {
         try {
             for (Bytes message = call.take(); message != null; message = call.take()) {
                 heard = true;
-                WatchResponse response =
-                        WatchResponse.parser().parseFrom(message.array(), message.offset(), message.length());
+                WatchResponse response = Upstream.parsed(WatchResponse.parser(), message);
                 Bytes encoded = message;
                 if (!group.keys().isWhole()) {
                     response = group.keys().inner(response);
@@ -176,8 +174,8 @@ final class Feed implements Runnable {
                 if (!group.take(this, response, encoded) || !group.awaitClient(this)) return null;
             }
             return caller.gone() ? null : call.end();
-        } catch (InvalidProtocolBufferException malformed) {
-            return Refused.malformed(malformed).status();
+        } catch (Refused malformed) {
+            return malformed.status();
         } finally {
             call.cancel();
         }
@@ -185,10 +183,8 @@ final class Feed implements Runnable {
 
     private UpstreamCall upstreamCall() throws Refused, InterruptedException {
         UpstreamCall call = group.upstream().open(WATCH, caller);
-        WatchRequest request = WatchRequest.newBuilder()
-                .setCreateRequest(group.kind().range().toBuilder().setStartRevision(group.next(this)))
-                .build();
-        call.send(Bytes.of(request.toByteArray()), false);
+        var range = group.kind().range().toBuilder().setStartRevision(group.next(this));
+        call.send(Upstream.encoded(WatchRequest.newBuilder().setCreateRequest(range)), false);
         return call;
     }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.PutResponse;
@@ -17,6 +17,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Relays KV requests through the cache and the namespace, if there is one. A request is forwarded byte for byte unless
@@ -47,11 +48,6 @@ final class KvRelay {
         this.leasing = leasing;
     }
 
-    /** Translates a member's response to the client's namespace. */
-    private interface Inner {
-        MessageLite of(byte[] reply) throws InvalidProtocolBufferException;
-    }
-
     Bytes range(Bytes request, CallContext caller) throws Refused, InterruptedException {
         Range read = decoded(request, Range::decode);
         boolean shared = caller.anonymous(); // one user's results must not leak to others
@@ -64,15 +60,15 @@ final class KvRelay {
                 caller,
                 () -> inner(
                         newest.reply(() -> upstream.ask(SERVICE + "Range", true, outer, caller)),
-                        bytes -> keys.inner(RangeResponse.parseFrom(bytes))));
+                        RangeResponse.parser(),
+                        keys::inner));
         if (shared) cache.put(read, reply, writes);
         return reply;
     }
 
     Bytes put(Bytes request, CallContext caller) throws Refused, InterruptedException {
         Put put = decoded(request, Put::decode);
-        return write(
-                "Put", outer(request, put, put.key()), put, caller, bytes -> keys.inner(PutResponse.parseFrom(bytes)));
+        return write("Put", outer(request, put, put.key()), put, caller, PutResponse.parser(), keys::inner);
     }
 
     Bytes deleteRange(Bytes request, CallContext caller) throws Refused, InterruptedException {
@@ -82,7 +78,8 @@ final class KvRelay {
                 outer(request, deletion, deletion.key()),
                 deletion,
                 caller,
-                bytes -> keys.inner(DeleteRangeResponse.parseFrom(bytes)));
+                DeleteRangeResponse.parser(),
+                keys::inner);
     }
 
     Bytes txn(Bytes request, CallContext caller) throws Refused, InterruptedException {
@@ -91,16 +88,20 @@ final class KvRelay {
             throw new Refused(Code.INVALID_ARGUMENT, "etcdserver: too many operations in txn request");
         }
         Bytes outer = keys.isWhole() ? request : keys.outer(txn).encoded();
-        return write("Txn", outer, txn, caller, bytes -> keys.inner(TxnResponse.parseFrom(bytes)));
+        return write("Txn", outer, txn, caller, TxnResponse.parser(), keys::inner);
     }
 
-    private Bytes write(String method, Bytes outer, Op op, CallContext caller, Inner inner)
+    private <R extends MessageLite> Bytes write(
+            String method, Bytes outer, Op op, CallContext caller, Parser<R> parser, UnaryOperator<R> inner)
             throws Refused, InterruptedException {
         Set<WrittenSpan> written = WrittenSpan.of(op);
         forget(written);
         try {
             return leasing.write(
-                    op, written, caller, () -> inner(upstream.ask(SERVICE + method, false, outer, caller), inner));
+                    op,
+                    written,
+                    caller,
+                    () -> inner(upstream.ask(SERVICE + method, false, outer, caller), parser, inner));
         } finally {
             // a racing read may have been cached, and a failed write may have been applied
             forget(written);
@@ -116,9 +117,7 @@ final class KvRelay {
     }
 
     Bytes timeToLive(Bytes request, CallContext caller) throws Refused, InterruptedException {
-        return inner(
-                upstream.ask(TIME_TO_LIVE, true, request, caller),
-                bytes -> keys.inner(LeaseTimeToLiveResponse.parseFrom(bytes)));
+        return inner(upstream.ask(TIME_TO_LIVE, true, request, caller), LeaseTimeToLiveResponse.parser(), keys::inner);
     }
 
     private void forget(Set<WrittenSpan> written) {
@@ -132,13 +131,10 @@ final class KvRelay {
         return keys.outer(op).encoded();
     }
 
-    private Bytes inner(Bytes reply, Inner inner) throws Refused {
+    /** Translates a member's response to the client's namespace. */
+    private <R extends MessageLite> Bytes inner(Bytes reply, Parser<R> parser, UnaryOperator<R> inner) throws Refused {
         if (keys.isWhole()) return reply;
-        try {
-            return Bytes.of(inner.of(reply.toByteArray()).toByteArray());
-        } catch (InvalidProtocolBufferException malformed) {
-            throw Refused.malformed(malformed);
-        }
+        return Bytes.of(inner.apply(Upstream.parsed(parser, reply)).toByteArray());
     }
 
     private static <T> T decoded(Bytes request, Function<Bytes, T> decoder) throws Refused {

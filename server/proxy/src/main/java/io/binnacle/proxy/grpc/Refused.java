@@ -1,6 +1,5 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 
@@ -26,11 +25,6 @@ final class Refused extends Exception {
 
     Refused(Code code, String message) {
         this(new Status(code, message));
-    }
-
-    /** The member's response could not be parsed. */
-    static Refused malformed(InvalidProtocolBufferException why) {
-        return new Refused(Code.INTERNAL, "grpc: failed to unmarshal the received message: " + why.getMessage());
     }
 
     Status status() {

@@ -135,7 +135,8 @@ public final class Upstream implements AutoCloseable {
         try {
             return parser.parseFrom(reply.array(), reply.offset(), reply.length());
         } catch (InvalidProtocolBufferException malformed) {
-            throw Refused.malformed(malformed);
+            throw new Refused(
+                    Code.INTERNAL, "grpc: failed to unmarshal the received message: " + malformed.getMessage());
         }
     }
 

@@ -1,13 +1,12 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoWriter;
+import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Status;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 
 /** One watcher of a client. Guarded by its {@link WatchGroup}. */
 final class Watcher {
@@ -127,22 +126,16 @@ final class Watcher {
      */
     private Bytes labelled(Bytes encoded) {
         if (id == 0) return encoded;
-        try {
-            byte[] bytes = encoded.toByteArray();
-            CodedInputStream in = CodedInputStream.newInstance(bytes);
-            int header = 0;
-            if (in.readTag() == HEADER_TAG) {
-                in.skipRawBytes(in.readRawVarint32());
-                header = in.getTotalBytesRead();
-            }
-            int label = CodedOutputStream.computeInt64Size(ID_FIELD, id);
-            byte[] labelled = new byte[bytes.length + label];
-            System.arraycopy(bytes, 0, labelled, 0, header);
-            CodedOutputStream.newInstance(labelled, header, label).writeInt64(ID_FIELD, id);
-            System.arraycopy(bytes, header, labelled, header + label, bytes.length - header);
-            return Bytes.of(labelled);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("cannot re-encode a parsed response", impossible);
+        ProtoReader reader = new ProtoReader(encoded);
+        int header = 0;
+        if (reader.next() == HEADER_TAG) {
+            reader.skipBytes();
+            header = reader.position() - encoded.offset();
         }
+        ProtoWriter labelled = new ProtoWriter(encoded.length() + Wire.sizeOfVarintField(ID_FIELD, id));
+        labelled.raw(encoded.slice(0, header));
+        labelled.varintField(ID_FIELD, id);
+        labelled.raw(encoded.slice(header, encoded.length()));
+        return labelled.take();
     }
 }

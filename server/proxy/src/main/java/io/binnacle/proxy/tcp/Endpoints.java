@@ -46,12 +46,10 @@ final class Endpoints {
             (each.weight() > 0 ? weighted : weightless).add(each);
             sum += each.weight();
         }
-        if (weighted.isEmpty()) {
-            return weightless.isEmpty() ? null : weightless.get(Math.floorMod(turn++, weightless.size()));
-        }
-        if (!weightless.isEmpty() && random.nextInt(WEIGHTLESS_ONE_IN) == 0) {
+        if (!weightless.isEmpty() && (weighted.isEmpty() || random.nextInt(WEIGHTLESS_ONE_IN) == 0)) {
             return weightless.get(Math.floorMod(turn++, weightless.size()));
         }
+        if (weighted.isEmpty()) return null;
         int chosen = random.nextInt(sum);
         for (Endpoint each : weighted) {
             chosen -= each.weight();

@@ -3,7 +3,6 @@ package io.binnacle.proxy.tcp;
 import io.binnacle.base.metrics.Descriptors;
 import io.binnacle.client.dns.ClientRecord;
 import io.binnacle.client.dns.LookupFailure;
-import io.binnacle.client.dns.SrvResolver;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -111,23 +110,13 @@ public final class GatewayCommand {
     }
 
     private static List<Endpoint> endpoints(Invocation call) throws CommandFailure {
-        String domain = call.flags().string("discovery-srv");
-        if (!domain.isEmpty()) {
-            try {
-                List<ClientRecord> named = NamedMembers.find(
-                        SrvResolver.ofSystem(),
-                        domain,
-                        call.flags().string("discovery-srv-name"),
-                        call.flags().bool("insecure-discovery"));
-                if (!named.isEmpty()) {
-                    return named.stream()
-                            .map(each -> Endpoint.of(each.record()))
-                            .toList();
-                }
-            } catch (LookupFailure unknown) {
-                call.err().print(unknown.getMessage() + "\n");
-                throw CommandFailure.silent(1);
-            }
+        try {
+            List<ClientRecord> named = NamedMembers.of(call.flags());
+            if (!named.isEmpty())
+                return named.stream().map(each -> Endpoint.of(each.record())).toList();
+        } catch (LookupFailure unknown) {
+            call.err().print(unknown.getMessage() + "\n");
+            throw CommandFailure.silent(1);
         }
         List<Endpoint> endpoints = new ArrayList<>();
         for (String given : call.flags().strings("endpoints")) {

@@ -4,6 +4,8 @@ import io.binnacle.client.TcpDialer;
 import io.binnacle.client.dns.ClientRecord;
 import io.binnacle.client.dns.LookupFailure;
 import io.binnacle.client.dns.SrvRecords;
+import io.binnacle.client.dns.SrvResolver;
+import io.binnacle.command.FlagValues;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,14 @@ public final class NamedMembers {
 
     private NamedMembers() {}
 
+    /** The members that a proxy's discovery flags lead to; none without {@code --discovery-srv}. */
+    public static List<ClientRecord> of(FlagValues flags) throws LookupFailure {
+        String domain = flags.string("discovery-srv");
+        if (domain.isEmpty()) return List.of();
+        return find(
+                SrvResolver.ofSystem(), domain, flags.string("discovery-srv-name"), flags.bool("insecure-discovery"));
+    }
+
     /**
      * Looks up the members.
      *
@@ -26,7 +36,7 @@ public final class NamedMembers {
      * @param insecure whether to also accept members that are not listed as secure or are unreachable
      * @throws LookupFailure if neither service name resolves
      */
-    public static List<ClientRecord> find(SrvRecords records, String domain, String suffix, boolean insecure)
+    static List<ClientRecord> find(SrvRecords records, String domain, String suffix, boolean insecure)
             throws LookupFailure {
         List<ClientRecord> found = ClientRecord.find(records, domain, suffix);
         say("discovered cluster from SRV", domain, found);

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -128,11 +129,7 @@ final class TcpProxy implements AutoCloseable {
                 return connected(next);
             } catch (IOException refused) {
                 endpoints.deactivate(next);
-                LOG.atWarn()
-                        .addKeyValue("address", next.address())
-                        .addKeyValue("interval", GoDuration.format(retryNanos))
-                        .addKeyValue("error", reason(next, refused))
-                        .log("deactivated endpoint");
+                warnOfRefusal("deactivated endpoint", next, refused);
             }
         }
         return null;
@@ -142,9 +139,13 @@ final class TcpProxy implements AutoCloseable {
         return TcpDialer.dial(endpoint.host(), endpoint.port(), DIAL_MILLIS_MAX);
     }
 
-    private static String reason(Endpoint endpoint, IOException refused) {
-        return "dial tcp " + endpoint.address() + ": connect: "
-                + String.valueOf(refused.getMessage()).toLowerCase(java.util.Locale.ROOT);
+    private void warnOfRefusal(String message, Endpoint endpoint, IOException refused) {
+        String why = String.valueOf(refused.getMessage()).toLowerCase(Locale.ROOT);
+        LOG.atWarn()
+                .addKeyValue("address", endpoint.address())
+                .addKeyValue("interval", GoDuration.format(retryNanos))
+                .addKeyValue("error", "dial tcp " + endpoint.address() + ": connect: " + why)
+                .log(message);
     }
 
     /** Copies one direction until it ends. */
@@ -188,11 +189,7 @@ final class TcpProxy implements AutoCloseable {
             endpoints.activate(endpoint);
             LOG.atInfo().addKeyValue("address", endpoint.address()).log("activated");
         } catch (IOException refused) {
-            LOG.atWarn()
-                    .addKeyValue("address", endpoint.address())
-                    .addKeyValue("interval", GoDuration.format(retryNanos))
-                    .addKeyValue("error", reason(endpoint, refused))
-                    .log("failed to activate endpoint (stay inactive for another interval)");
+            warnOfRefusal("failed to activate endpoint (stay inactive for another interval)", endpoint, refused);
         }
     }
 }
