@@ -7,7 +7,7 @@ import io.binnacle.base.url.MemberUrl.Invalid;
  * Go's rules for the characters allowed in each URL component, literally or escaped ({@code %41}). Strings hold one
  * byte per character.
  */
-enum UrlPart {
+public enum UrlPart {
     /** A user name or password. */
     USER("$&+,;=", "$&+,;=!'()*:%@"),
     HOST("!$&'()*+,;=:[]<>\"", ""),
@@ -33,12 +33,15 @@ enum UrlPart {
     }
 
     /** Whether the text needs no further escaping. */
-    boolean admits(String text) {
-        return text.chars().allMatch(c -> isCommon(c) || admitted.indexOf(c) >= 0);
+    public boolean admits(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (!isCommon(text.charAt(at)) && admitted.indexOf(text.charAt(at)) < 0) return false;
+        }
+        return true;
     }
 
     /** Decodes the text to bytes. */
-    String decoded(String text) throws Invalid {
+    public String decoded(String text) throws Invalid {
         StringBuilder bytes = new StringBuilder(text.length());
         for (int at = 0; at < text.length(); at++) {
             char c = text.charAt(at);
@@ -71,7 +74,7 @@ enum UrlPart {
     }
 
     /** Escapes the bytes that require it. */
-    String encoded(String bytes) {
+    public String encoded(String bytes) {
         StringBuilder text = new StringBuilder(bytes.length());
         for (int at = 0; at < bytes.length(); at++) {
             char c = bytes.charAt(at);

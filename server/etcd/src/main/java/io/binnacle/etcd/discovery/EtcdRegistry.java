@@ -13,14 +13,13 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
-import io.binnacle.api.kv.Range;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.base.Bytes;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Status;
+import io.binnacle.client.etcd.KeyRanges;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -74,10 +73,8 @@ public final class EtcdRegistry implements Registry {
 
     @Override
     public Entries entries(String prefix) throws Unanswered, InterruptedException {
-        RangeResponse response = range(RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(prefix))
-                .setRangeEnd(end(prefix))
-                .build());
+        RangeResponse response =
+                range(KeyRanges.under(ByteString.copyFromUtf8(prefix)).build());
         return new Entries(
                 response.getKvsList().stream().map(EtcdRegistry::entry).toList(),
                 response.getHeader().getRevision());
@@ -104,7 +101,7 @@ public final class EtcdRegistry implements Registry {
                     WatchRequest.newBuilder()
                             .setCreateRequest(WatchCreateRequest.newBuilder()
                                     .setKey(ByteString.copyFromUtf8(prefix))
-                                    .setRangeEnd(end(prefix))
+                                    .setRangeEnd(KeyRanges.prefixEnd(ByteString.copyFromUtf8(prefix)))
                                     .setStartRevision(from))
                             .build()
                             .toByteArray(),
@@ -148,10 +145,6 @@ public final class EtcdRegistry implements Registry {
 
     private static Entry entry(KeyValue pair) {
         return new Entry(pair.getKey().toStringUtf8(), pair.getValue().toStringUtf8(), pair.getCreateRevision());
-    }
-
-    private static ByteString end(String prefix) {
-        return ByteString.copyFrom(Range.prefixEnd(Bytes.utf8(prefix)).toByteArray());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.binnacle.etcd.http;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.url.UrlPart;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
@@ -47,7 +48,7 @@ public final class PlainAnswers {
     /** Redirects the client to repeat the request at another path. */
     static void redirect(HttpExchange exchange, String path) {
         String query = exchange.query();
-        String location = HttpPaths.encoded(path) + (query == null ? "" : "?" + visible(query));
+        String location = UrlPart.PATH.encoded(path) + (query == null ? "" : "?" + visible(query));
         boolean get = exchange.method().equals("GET");
         Metadata fields = Metadata.of("Location", location);
         if (get || exchange.method().equals("HEAD")) {
