@@ -17,7 +17,6 @@ public record ConfChangeV2(
         List<ConfChangeSingle> changes,
         @Nullable Bytes context) implements MembershipChange {
 
-    /** The change that leaves a joint configuration. */
     public ConfChangeV2 {
         changes = List.copyOf(changes);
     }
