@@ -69,6 +69,7 @@ final class StandbyScenario {
             auditPods();
             for (int round = 1; round <= 2; round++) witness.check("compaction " + round, plane.hosts());
             for (Host asked : List.of(far, first)) awaitStatus(asked, "have agreed");
+            run(first, "binnacle status"); // it fails unless the cluster is healthy
         }
         takeOver();
     }
@@ -129,9 +130,12 @@ final class StandbyScenario {
         Waiting.patiently(
                 "the end of etcd", () -> first.run("pgrep -x etcd || true").isEmpty());
         awaitStatus(far, "was last current");
-        String recover = run(far, "{ binnacle doctor || [ $? = 3 ]; } | grep '^    binnacle recover'");
+        String recover =
+                run(far, "binnacle doctor >advice || code=$?; [ ${code:-0} = 3 ]; grep '^    binnacle recover' advice");
         killStandby();
-        System.out.print(far.run("runuser -u etcd -- " + recover + "systemctl start etcd"));
+        String recovered = far.run("runuser -u etcd -- " + recover + "systemctl start etcd");
+        Check.that(recovered.contains("Recovered"), recovered);
+        System.out.print(recovered);
         awaitStatus(far, "1 of 1");
         first.run("sed -i 's|--etcd-servers=.*|--etcd-servers=https://%s:2379|' %s/kube-apiserver.yaml"
                 .formatted(far.address(), Kubelet.MANIFESTS));
