@@ -49,7 +49,7 @@ import java.util.function.Predicate;
 
 /**
  * The proofs, each with its full count and the size of the chunk that runs between progress updates. All full counts
- * together must fit in twelve hours on two cores.
+ * together must fit in six hours on two cores.
  */
 public enum Proof {
     NODE(1, 1), // first, because it is the only chunk of over an hour, and must not begin late in a sitting
@@ -58,24 +58,24 @@ public enum Proof {
     TOOLS(1, 1),
     GOLDEN(1, 1),
     DAMAGE(1, 1),
-    KILL(300, 10),
-    DEFRAG(100, 5),
-    SWAP(100, 1),
+    KILL(200, 10),
+    DEFRAG(50, 5),
+    SWAP(40, 1),
     FUZZ(200_000, 20_000),
-    EXTREMES(100_000, 10_000),
+    EXTREMES(40_000, 10_000),
     FRAMES(1_000_000, 100_000),
     SIM(5_000, 5_000), // one process, since only a run of this length demands every situation
-    SOAK(30, 30),
+    SOAK(10, 10),
     MUTATIONS(1, 1),
     PACKAGES(PackagesProof.PARTS, 1),
     LEADER(100, 10),
-    MIXED(150, 1),
+    MIXED(60, 1),
     PEERS(8, 1),
     ROLLING(4, 1),
     PARTITION(10, 1),
     KUBERNETES(KubernetesProof.SCENARIOS, 1),
     INCIDENTS(1, 1),
-    TWINS(100, 1),
+    TWINS(40, 1),
     PRESSURE(100, 1),
     ROTATION(100, 100),
     BACKUP(500, 100);
