@@ -28,10 +28,14 @@ final class Endings {
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
     // disk failure, or a snapshot was received
     private static final String WITHOUT_DISK = "defragmentation ended early";
+    // a member near its quota gives up a snapshot rather than its writes
+    private static final String CROWDED_OUT =
+            "reading the database: the transfer was too slow: the pages that it held would have filled the quota";
     // a half-sent watch response cannot be completed; clients resume on a new stream
     private static final String OVERTAKEN = "mvcc: compacted while the events were being sent";
     private static final String NO_LEASE = "etcdserver: requested lease not found";
     private static final String REVOKE = "/etcdserverpb.Lease/LeaseRevoke";
+    private static final String SNAPSHOT = "/etcdserverpb.Maintenance/Snapshot";
     /** Methods for which these clients' requests are always valid, except when revoking a lease that is gone. */
     private static final Set<String> NEVER_REFUSED = Set.of(
             REVOKE,
@@ -39,7 +43,7 @@ final class Endings {
             "/etcdserverpb.Lease/LeaseKeepAlive",
             "/etcdserverpb.Lease/LeaseTimeToLive",
             "/etcdserverpb.Maintenance/Defragment",
-            "/etcdserverpb.Maintenance/Snapshot",
+            SNAPSHOT,
             "/etcdserverpb.Watch/Watch");
 
     private Endings() {}
@@ -58,6 +62,7 @@ final class Endings {
             case UNKNOWN ->
                 MOMENTARY.contains(status.message())
                         || status.message().startsWith(WITHOUT_DISK)
+                        || (path.equals(SNAPSHOT) && status.message().equals(CROWDED_OUT))
                         || path.startsWith("/v3"); // locks and elections use this code for every error
             case INTERNAL -> status.message().equals(OVERTAKEN);
             case DATA_LOSS -> world.isCorrupted();

@@ -51,6 +51,15 @@ class EndingsTest {
     }
 
     @Test
+    void aSnapshotMayGiveWayToTheQuotaButMustBeReadable() {
+        String crowdedOut = "the transfer was too slow: the pages that it held would have filled the quota";
+        assertThatCode(() -> ends("Maintenance/Snapshot", Code.UNKNOWN, "reading the database: " + crowdedOut))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> ends("Maintenance/Snapshot", Code.UNKNOWN, "reading the database: closed"))
+                .isInstanceOf(Violation.class);
+    }
+
+    @Test
     void aFounderIsNoLearner() {
         assertThatThrownBy(() -> ends(Code.FAILED_PRECONDITION, "etcdserver: rpc not supported for learner"))
                 .isInstanceOf(Violation.class);
