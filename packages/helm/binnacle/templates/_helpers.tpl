@@ -94,9 +94,14 @@ terminationMessagePolicy: FallbackToLogsOnError
 {{- end }}
 {{- end -}}
 
-{{/* What all pods share. The links of a Service called "etcd" would be ETCD_… variables. */}}
+{{/*
+What all pods share. A member reads its StatefulSet with the account. From the account's files, the backup knows its
+Kubernetes cluster and namespace, and so recognises a restore in place. The links of a Service called "etcd" would be
+ETCD_… variables.
+*/}}
 {{- define "binnacle.pod" -}}
 serviceAccountName: {{ include "binnacle.serviceAccount" . | quote }}
+automountServiceAccountToken: true
 enableServiceLinks: false
 {{- if .Values.podSecurityContext.enabled }}
 {{ include "binnacle.securityContext" (list . .Values.podSecurityContext) }}

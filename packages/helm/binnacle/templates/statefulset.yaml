@@ -30,7 +30,6 @@ spec:
       annotations: {{ toJson .Values.podAnnotations }}
     spec:
       {{- include "binnacle.pod" . | nindent 6 }}
-      automountServiceAccountToken: true
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       {{- with .Values.topologySpreadConstraints }}
       topologySpreadConstraints: {{ toJson . }}
