@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ final class DiskTrouble implements DiskFault.Plan {
     }
 
     private final SplittableRandom random;
+    private final BooleanSupplier calm;
     private final long usualSyncNanos;
     private boolean slow;
     /** How long every sync takes while the disk is slow; 0 if it is erratic instead. */
@@ -59,8 +61,10 @@ final class DiskTrouble implements DiskFault.Plan {
     private @Nullable BitFlip flipped;
     private @Nullable BitFlip unjudged;
 
-    DiskTrouble(SplittableRandom random) {
+    /** While {@code calm}, every received database fits, since the members must then recover within a bound. */
+    DiskTrouble(SplittableRandom random, BooleanSupplier calm) {
         this.random = random;
+        this.calm = calm;
         this.usualSyncNanos = random.nextBoolean() ? 0 : random.nextLong(USUAL_SYNC_NANOS_MAX);
     }
 
@@ -224,7 +228,6 @@ final class DiskTrouble implements DiskFault.Plan {
 
     @Override
     public @Nullable DiskFault of(DiskOperation operation) {
-
         DiskFault failure = cue == null && counted.test(operation) ? failure(operation.kind()) : null;
         if (cue != null && cue.test(operation)) cue = null;
         if (failure != null) {
@@ -233,7 +236,7 @@ final class DiskTrouble implements DiskFault.Plan {
             return failure;
         }
         if (operation.kind() == Kind.CREATE && receives(operation)) {
-            tooLarge = random.nextInt(8) == 0 ? operation.path() : null;
+            tooLarge = random.nextInt(8) == 0 && !calm.getAsBoolean() ? operation.path() : null;
         }
         if (operation.kind() == Kind.SYNC && operation.path().equals(tooLarge)) return new DiskFault.NoSpace();
         if (syncHangs && operation.kind() == Kind.SYNC) {

@@ -86,7 +86,7 @@ public final class Faults {
 
     /** Registers a host and its disk. */
     public void know(Host host) {
-        DiskTrouble trouble = new DiskTrouble(world.stream("disk-trouble-" + host.number()));
+        DiskTrouble trouble = new DiskTrouble(world.stream("disk-trouble-" + host.number()), this::isOver);
         troubles.put(host, trouble);
         host.disk().faults(trouble);
     }

@@ -3,12 +3,14 @@ package io.binnacle.sim.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Check;
+import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.PowerLost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DiskTroubleTest {
@@ -17,11 +19,25 @@ class DiskTroubleTest {
             new IllegalStateException("the log", new IOException("write /wal: No space left on device"));
     private final Throwable unsynced = new UncheckedIOException(new IOException("SYNC /wal: Input/output error"));
 
-    private final DiskTrouble trouble = new DiskTrouble(new SplittableRandom(1));
+    private boolean calm;
+    private final DiskTrouble trouble = new DiskTrouble(new SplittableRandom(1), () -> calm);
 
     private void strike(DiskOperation.Kind kind) {
         assertThat(trouble.of(new DiskOperation(1, kind, Path.of("/wal"), 0, 0)))
                 .isNotNull();
+    }
+
+    private boolean refusesReceivedDatabase() {
+        Path file = Path.of("/snap/tmp1");
+        var unused = trouble.of(new DiskOperation(1, DiskOperation.Kind.CREATE, file, 0, 0));
+        return trouble.of(new DiskOperation(2, DiskOperation.Kind.SYNC, file, 0, 0)) instanceof DiskFault.NoSpace;
+    }
+
+    @Test
+    void everyReceivedDatabaseFitsOnceTheFaultsAreOver() {
+        assertThat(IntStream.range(0, 100)).anyMatch(_ -> refusesReceivedDatabase());
+        calm = true;
+        assertThat(IntStream.range(0, 100)).noneMatch(_ -> refusesReceivedDatabase());
     }
 
     @Test
