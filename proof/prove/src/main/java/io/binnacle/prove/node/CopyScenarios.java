@@ -32,7 +32,7 @@ final class CopyScenarios {
 
             drill.set("backup.existingClaim=backups");
             drill.helm(1);
-            other.awaitLog("deployment/etcd-backup", "saved Full-");
+            other.awaitLog("deployment/etcd-backup", "saved binnacle/branches/2/Full-");
             drill.check("the drill backed up into the same store");
         }
         release.check("the original, after the drill");
