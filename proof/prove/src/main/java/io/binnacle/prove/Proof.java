@@ -26,7 +26,6 @@ import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
-import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.rotation.RotationProof;
 import io.binnacle.prove.swap.SwapProof;
 import io.binnacle.prove.transcript.Replayer;
@@ -37,13 +36,11 @@ import io.binnacle.prove.twins.TwinsProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -82,8 +79,6 @@ public enum Proof {
 
     private static final int DIFFERENCES_SHOWN_MAX = 20;
     private static final int PARTITIONED = 3;
-    /** Enough for all seeds of the simulator on a busy machine. */
-    private static final long COMMAND_MINUTES_MAX = 12 * 60;
     /** More seeds than the simulator can get through in a chunk of a soak run. */
     private static final long SEEDS_PER_SOAK_MINUTE = 1_000_000;
 
@@ -149,9 +144,10 @@ public enum Proof {
                             .run(seed % 2 == 0, seed % 4 < 2);
                 case EXTREMES -> new ExtremesProof(server, newer.server(), directory, seed).run(count);
                 case FRAMES -> new FramesProof(server, directory, seed).run(count);
-                case SIM -> command("bin/sim --quiet --keep-going --from " + seed + " --count " + count);
-                case SOAK -> command("bin/sim --quiet --soak " + count + " --from " + seed * SEEDS_PER_SOAK_MINUTE);
-                case MUTATIONS -> command("proof/sim/mutations/run --fresh " + seed * SEEDS_PER_SOAK_MINUTE);
+                case SIM -> CommandProof.run("bin/sim --quiet --keep-going --from " + seed + " --count " + count);
+                case SOAK ->
+                    CommandProof.run("bin/sim --quiet --soak " + count + " --from " + seed * SEEDS_PER_SOAK_MINUTE);
+                case MUTATIONS -> CommandProof.run("proof/sim/mutations/run --fresh " + seed * SEEDS_PER_SOAK_MINUTE);
                 case PACKAGES -> PackagesProof.run(directory, seed);
                 case LEADER -> RestartProofs.leaderKills(server, directory, count);
                 case MIXED -> mixed(server, seed, directory);
@@ -159,7 +155,7 @@ public enum Proof {
                 case ROLLING -> rolling(server, seed, directory);
                 case PARTITION -> partitions(newer, server, directory);
                 case KUBERNETES -> KubernetesProof.run(server, seed);
-                case NODE -> command("proof/node/run --seed " + seed);
+                case NODE -> CommandProof.run("proof/node/run --seed " + seed);
                 case INCIDENTS ->
                     IncidentsProof.run(IncidentsProof.rows(), List.of(server, newer.server()), newer, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);
@@ -170,25 +166,6 @@ public enum Proof {
             return Optional.of(String.valueOf(e.getMessage()));
         } finally {
             Directories.delete(directory);
-        }
-    }
-
-    /** Runs a command from this repository that prints its own progress and exits with 0 on success. */
-    private static Optional<String> command(String line) throws IOException {
-        List<String> command = new ArrayList<>(List.of(line.split(" ", -1)));
-        command.set(0, Repository.root().resolve(command.getFirst()).toString());
-        Process process = new ProcessBuilder(command).inheritIO().start();
-        try {
-            if (process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
-                return process.exitValue() == 0
-                        ? Optional.empty()
-                        : Optional.of(command + " ended with " + process.exitValue());
-            }
-            process.destroyForcibly();
-            return Optional.of(command + " did not end within " + COMMAND_MINUTES_MAX + " minutes");
-        } catch (InterruptedException interrupted) {
-            process.destroyForcibly();
-            throw Waiting.interrupted(interrupted);
         }
     }
 

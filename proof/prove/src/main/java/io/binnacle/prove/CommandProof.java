@@ -1,0 +1,52 @@
+package io.binnacle.prove;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+
+/** A proof that is a command of this repository, which prints its own progress and exits with 0 if it holds. */
+final class CommandProof {
+    /** Enough for all seeds of the simulator on a busy machine. */
+    private static final Duration RUN_MAX = Duration.ofHours(12);
+
+    /** A process that the command leaves behind may keep the output open. */
+    private static final Duration LAST_OUTPUT_MAX = Duration.ofSeconds(10);
+
+    /** How the node's proof, the simulator and the run of the mutations name what has failed. */
+    private static final Pattern FAILURE = Pattern.compile("^(\\w+: FAILED|violations in seeds .*|missed: .*)");
+
+    private CommandProof() {}
+
+    /** Returns what has failed, in words that name no path of this machine. */
+    static Optional<String> run(String line) throws IOException {
+        List<String> command = new ArrayList<>(List.of(line.split(" ", -1)));
+        command.set(0, Repository.root().resolve(command.getFirst()).toString());
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        List<String> failures = new CopyOnWriteArrayList<>();
+        Thread reader = Thread.ofVirtual()
+                .start(() -> process.inputReader(UTF_8).lines().forEach(printed -> {
+                    System.out.println(printed);
+                    FAILURE.matcher(printed).results().forEach(failure -> failures.add(failure.group()));
+                }));
+        try {
+            if (!process.waitFor(RUN_MAX)) return Optional.of(line + " did not end in " + RUN_MAX.toHours() + " hours");
+            var unused = reader.join(LAST_OUTPUT_MAX);
+        } catch (InterruptedException interrupted) {
+            throw Waiting.interrupted(interrupted);
+        } finally {
+            process.destroyForcibly();
+        }
+        if (process.exitValue() == 0) return Optional.empty();
+        return Optional.of(
+                failures.isEmpty() ? line + " ended with " + process.exitValue() : String.join("; ", failures));
+    }
+}
