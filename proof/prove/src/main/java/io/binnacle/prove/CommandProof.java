@@ -39,7 +39,7 @@ final class CommandProof {
                 }));
         try {
             if (!process.waitFor(RUN_MAX)) return Optional.of(line + " did not end in " + RUN_MAX.toHours() + " hours");
-            var unused = reader.join(LAST_OUTPUT_MAX);
+            var _ = reader.join(LAST_OUTPUT_MAX);
         } catch (InterruptedException interrupted) {
             throw Waiting.interrupted(interrupted);
         } finally {

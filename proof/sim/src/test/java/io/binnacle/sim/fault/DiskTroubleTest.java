@@ -29,7 +29,7 @@ class DiskTroubleTest {
 
     private boolean refusesReceivedDatabase() {
         Path file = Path.of("/snap/tmp1");
-        var unused = trouble.of(new DiskOperation(1, DiskOperation.Kind.CREATE, file, 0, 0));
+        var _ = trouble.of(new DiskOperation(1, DiskOperation.Kind.CREATE, file, 0, 0));
         return trouble.of(new DiskOperation(2, DiskOperation.Kind.SYNC, file, 0, 0)) instanceof DiskFault.NoSpace;
     }
 
