@@ -58,7 +58,10 @@ public final class KubernetesProof {
         command.addAll(List.of("sh", "-c", "mount -t tmpfs tmpfs /run && ip link set lo up && exec \"$@\"", "sh"));
         command.addAll(
                 Programs.java(Inside.class, scenario.name(), store.name(), directory.toString(), group.toString()));
-        if (!succeeds(command, group)) return Optional.of(scenario + " failed; the hosts' logs are in " + directory);
+        if (!succeeds(command, group)) {
+            System.out.println("the hosts' logs are in " + directory);
+            return Optional.of(scenario + " failed");
+        }
         Directories.delete(directory);
         return Optional.empty();
     }
