@@ -24,6 +24,9 @@ final class SlowReceivers {
     /** The pages may exceed the quota by this part of it. etcd stops all writes earlier, and we at a quarter. */
     private static final long EXCESS_PARTS = 16;
 
+    /** The autopilot lifts a NOSPACE alarm only once this part of the quota is free. */
+    private static final long ROOM_PARTS = 10;
+
     /** Half of the time for which a defragmentation waits for pinned pages. */
     private static final long DEFRAGMENT_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -64,12 +67,16 @@ final class SlowReceivers {
         return backend.defragmenting();
     }
 
-    /** Runs in each turn of the consensus agent. */
-    void look() {
+    /**
+     * Runs in each turn of the consensus agent.
+     *
+     * @param noSpace whether a NOSPACE alarm stops the writes
+     */
+    void look(boolean noSpace) {
         Pin oldest = pins.peek();
         if (oldest == null) return;
         long now = clock.nanoTime();
-        if (now - settledNanos >= 0 && isCrowded()) {
+        if (now - settledNanos >= 0 && isCrowded() && !(noSpace && isFull())) {
             settledNanos = now + SETTLE_NANOS;
             oldest.revoke("the pages that it held would have filled the quota");
         }
@@ -84,6 +91,11 @@ final class SlowReceivers {
         long excessMax = quotaBytes / EXCESS_PARTS;
         long taken = backend.sizeInUseBytes();
         return quotaBytes >= 0 && taken - quotaBytes > excessMax && taken - backend.usedBytes() > excessMax;
+    }
+
+    /** Whether the data alone keeps an alarm raised. Ending a transfer would then let no write through. */
+    private boolean isFull() {
+        return quotaBytes - backend.usedBytes() < quotaBytes / ROOM_PARTS;
     }
 
     /** Its monitor is never held during a read, which may wait for the disk. The last reader releases the pages. */

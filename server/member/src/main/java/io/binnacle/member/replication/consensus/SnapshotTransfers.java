@@ -124,7 +124,7 @@ final class SnapshotTransfers {
 
     int doWork() {
         if (open.get() > 0) term = raft.term();
-        receivers.look();
+        receivers.look(apply.published().alarms().noSpace());
         int work = 0;
         for (Prepared next = prepared.poll(); next != null; next = prepared.poll()) {
             send(next);

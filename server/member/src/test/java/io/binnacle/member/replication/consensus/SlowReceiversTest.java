@@ -3,9 +3,14 @@ package io.binnacle.member.replication.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
+import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.Compaction;
+import io.binnacle.api.kv.DeleteRange;
 import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.backend.Backend;
 import io.binnacle.backend.DefragmentJob;
+import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.transport.SnapshotSource;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,10 +32,16 @@ class SlowReceiversTest {
     private void rewrite(int keys) throws Exception {
         for (int key = 0; key < keys; key++) {
             sim.commit(Kind.PUT, SimMember.put("k" + key, "v".repeat(VALUE_BYTES)));
-            if (key % 5 == 4)
-                sim.commit(
-                        Kind.COMPACTION, new Compaction(member.published().kv().revision(), true).encoded());
+            if (key % 5 == 4) compact();
         }
+    }
+
+    private void compact() throws Exception {
+        sim.commit(Kind.COMPACTION, new Compaction(member.published().kv().revision(), true).encoded());
+    }
+
+    private static Bytes delete(String from, String to) {
+        return new DeleteRange(Bytes.utf8(from), Bytes.utf8(to), false).encoded();
     }
 
     private SnapshotSource lend(boolean learner) throws Exception {
@@ -53,6 +64,26 @@ class SlowReceiversTest {
         rewrite(keys);
         assertThatThrownBy(() -> read(database)).hasMessageContaining("would have filled the quota");
         assertThat(member.database().backend().openCheckpoints()).isZero();
+    }
+
+    /** An operator saves a snapshot of a full cluster, and a compaction that frees little falls into it. */
+    @Test
+    void aReceiverKeepsTheDatabaseWhileTheDataAloneStopsTheWrites() throws Exception {
+        Backend backend = member.database().backend();
+        for (int keys = 0; backend.usedBytes() < QUOTA_BYTES - QUOTA_BYTES / 50; keys++) {
+            sim.commit(Kind.PUT, SimMember.put(keys % 32 == 0 ? "history" : "k" + keys, "v".repeat(400)));
+        }
+        sim.alarm(AlarmAction.ACTIVATE, member.id(), AlarmType.NOSPACE);
+        SnapshotSource database = lend(false);
+        compact();
+        sim.run(() -> backend.sizeInUseBytes() > QUOTA_BYTES + QUOTA_BYTES / 8 || backend.openCheckpoints() == 0);
+        sim.commit(Kind.DELETE_RANGE, delete("history", ""));
+        read(database);
+
+        sim.commit(Kind.DELETE_RANGE, delete("k1", "k3"));
+        compact();
+        sim.run(() -> backend.openCheckpoints() == 0);
+        assertThatThrownBy(() -> read(database)).hasMessageContaining("would have filled the quota");
     }
 
     @Test
