@@ -23,11 +23,14 @@ record UpgradeRule(ClusterStatus status) {
         String builds = names.entrySet().stream()
                 .map(each -> each.getKey() + " on " + String.join(", ", each.getValue()))
                 .collect(Collectors.joining("; "));
+        boolean etcdRemains = status.members().stream()
+                .map(MemberStatus::sample)
+                .anyMatch(sample -> sample != null && sample.server() != Server.BINNACLE);
         return Optional.of(new HealthFinding(
                 ClusterHealth.HEALTHY,
                 "version",
                 "the members run different releases: " + builds + ". Finish the upgrade, one member at a time",
-                "binnacle check takeover"));
+                etcdRemains ? List.of("binnacle check takeover") : List.of()));
     }
 
     /**

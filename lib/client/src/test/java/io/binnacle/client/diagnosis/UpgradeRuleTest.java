@@ -9,6 +9,7 @@ import io.binnacle.client.diagnosis.MemberStatus.State;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -25,12 +26,13 @@ class UpgradeRuleTest {
     }
 
     private List<String> notes() {
+        return findings().map(HealthFinding::text).toList();
+    }
+
+    private Stream<HealthFinding> findings() {
         ClusterStatus status = new ClusterStatus(Instant.EPOCH, 7, true, members, List.of(), List.of(), List.of());
         assertThat(status.verdict()).isEqualTo(ClusterHealth.HEALTHY);
-        return status.findings().stream()
-                .filter(each -> each.check().equals("version"))
-                .map(HealthFinding::text)
-                .toList();
+        return status.findings().stream().filter(each -> each.check().equals("version"));
     }
 
     @Test
@@ -46,6 +48,16 @@ class UpgradeRuleTest {
             Binnacle 1.0.0 (commit aaaaaaa) on m4; Binnacle 1.0.0 (commit bbbbbbb) on m1, m2. \
             Finish the upgrade, one member at a time\
             """);
+    }
+
+    @Test
+    void theTakeOverIsCheckedOnlyWhileEtcdRemains() {
+        add(Role.VOTER, Server.BINNACLE, "3.7.5", OLD);
+        add(Role.VOTER, Server.BINNACLE, "3.7.5", NEW);
+        assertThat(findings().map(HealthFinding::cure)).containsExactly(List.of());
+
+        add(Role.VOTER, Server.ETCD, "3.7.5", null);
+        assertThat(findings().map(HealthFinding::cure)).containsExactly(List.of("binnacle check takeover"));
     }
 
     @Test
