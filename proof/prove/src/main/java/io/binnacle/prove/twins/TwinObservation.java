@@ -2,6 +2,7 @@ package io.binnacle.prove.twins;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What one site showed at one point of a script.
@@ -16,6 +17,18 @@ import java.util.Optional;
 record TwinObservation(
         String point, String failure, int lost, String stranger, Duration took, Duration slack, String logs) {
 
+    /** How an observation is worse than etcd's. */
+    record Violation(String text, boolean concernsData) {
+        /** A script goes on after a slow step, so the first violation could hide a later loss. */
+        static Optional<Violation> worst(Stream<Violation> found) {
+            return found.reduce((first, later) -> later.concernsData && !first.concernsData ? later : first);
+        }
+
+        Violation at(String site) {
+            return new Violation(site + ": " + text, concernsData);
+        }
+    }
+
     boolean isGood() {
         return failure.isEmpty() && lost == 0 && stranger.isEmpty();
     }
@@ -24,11 +37,11 @@ record TwinObservation(
      * Describes how this is worse than etcd's observation at the same point, or returns empty. A lost write or a
      * stranger counts even if etcd did not get that far.
      */
-    Optional<String> violation(Optional<TwinObservation> etcd) {
-        if (lost > 0 || !stranger.isEmpty()) return Optional.of(this + logs);
+    Optional<Violation> violation(Optional<TwinObservation> etcd) {
+        if (lost > 0 || !stranger.isEmpty()) return Optional.of(new Violation(this + logs, true));
         return etcd.filter(TwinObservation::isGood)
                 .filter(twin -> !isGood() || took.compareTo(twin.took.plus(slack)) > 0)
-                .map(twin -> this + ", but on etcd " + twin + logs);
+                .map(twin -> new Violation(this + ", but on etcd " + twin + logs, false));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.twins.TwinObservation.Violation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -60,9 +61,10 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
         List<TwinObservation> theirs = Check.present(played.remove(Site.ETCD)).join();
         TwinObservation start = theirs.getFirst();
         if (!start.isGood()) return Optional.of("etcd did not even start: " + start + start.logs());
-        return played.entrySet().stream()
-                .flatMap(each -> violation(each.getKey(), each.getValue().join(), theirs).stream())
-                .findFirst();
+        return Violation.worst(played.entrySet().stream()
+                        .flatMap(each ->
+                                violations(each.getKey(), each.getValue().join(), theirs)))
+                .map(Violation::text);
     }
 
     private List<Site> sites() {
@@ -80,7 +82,7 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
     }
 
     /** Beside a standby, a lost write counts only where etcd lost none, since the voters are etcd's. */
-    private Optional<String> violation(Site site, List<TwinObservation> ours, List<TwinObservation> theirs) {
+    private Stream<Violation> violations(Site site, List<TwinObservation> ours, List<TwinObservation> theirs) {
         long points = site == Site.STANDBY
                 ? theirs.stream().filter(TwinObservation::isGood).count()
                 : ours.size();
@@ -88,8 +90,7 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
                 .limit(points)
                 .mapToObj(at -> ours.get(at).violation(theirs.stream().skip(at).findFirst()))
                 .flatMap(Optional::stream)
-                .findFirst()
-                .map(text -> name(site) + ": " + text);
+                .map(violation -> violation.at(name(site)));
     }
 
     private static String end(List<TwinObservation> observations) {
