@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** A proof that is a command of this repository, which prints its own progress and exits with 0 if it holds. */
@@ -21,12 +22,21 @@ final class CommandProof {
     private static final Duration LAST_OUTPUT_MAX = Duration.ofSeconds(10);
 
     /** How the node's proof, the simulator and the run of the mutations name what has failed. */
-    private static final Pattern FAILURE = Pattern.compile("^(\\w+: FAILED|violations in seeds .*|missed: .*)");
+    private static final Pattern FAILURE =
+            Pattern.compile("[\\w ]+: FAILED: .*|the run proves too little.*|missed: .*");
+
+    /** One fault can fail every seed of the simulator. */
+    private static final int FAILURES_MAX = 10;
 
     private CommandProof() {}
 
-    /** Returns what has failed, in words that name no path of this machine. */
-    static Optional<String> run(String line) throws IOException {
+    /**
+     * Returns the first failure.
+     *
+     * @param failed is told of each failure as soon as it is printed, on another thread. The command goes on for up to
+     *     hours after one, and may be interrupted meanwhile
+     */
+    static Optional<String> run(String line, Consumer<String> failed) throws IOException {
         List<String> command = new ArrayList<>(List.of(line.split(" ", -1)));
         command.set(0, Repository.root().resolve(command.getFirst()).toString());
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -35,7 +45,10 @@ final class CommandProof {
         Thread reader = Thread.ofVirtual()
                 .start(() -> process.inputReader(UTF_8).lines().forEach(printed -> {
                     System.out.println(printed);
-                    FAILURE.matcher(printed).results().forEach(failure -> failures.add(failure.group()));
+                    if (failures.size() == FAILURES_MAX
+                            || !FAILURE.matcher(printed).matches()) return;
+                    failures.add(printed);
+                    failed.accept(printed);
                 }));
         try {
             if (!process.waitFor(RUN_MAX)) return Optional.of(line + " did not end in " + RUN_MAX.toHours() + " hours");
@@ -45,8 +58,7 @@ final class CommandProof {
         } finally {
             process.destroyForcibly();
         }
-        if (process.exitValue() == 0) return Optional.empty();
-        return Optional.of(
-                failures.isEmpty() ? line + " ended with " + process.exitValue() : String.join("; ", failures));
+        if (!failures.isEmpty()) return Optional.of(failures.getFirst());
+        return process.exitValue() == 0 ? Optional.empty() : Optional.of(line + " ended with " + process.exitValue());
     }
 }

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -126,6 +127,12 @@ public enum Proof {
 
     /** Runs one chunk. Returns a description of the failure, or empty on success. */
     public Optional<String> run(ServerCommand server, Path temp, long seed, int count) throws IOException {
+        return run(server, temp, seed, count, _ -> {});
+    }
+
+    /** The same. A chunk that goes on for long after a failure also tells {@code failed} of it at once. */
+    Optional<String> run(ServerCommand server, Path temp, long seed, int count, Consumer<String> failed)
+            throws IOException {
         RealEtcd newer = RealEtcd.v37().orElseThrow();
         Path directory = Files.createDirectory(temp.resolve(word() + seed));
         try {
@@ -144,10 +151,13 @@ public enum Proof {
                             .run(seed % 2 == 0, seed % 4 < 2);
                 case EXTREMES -> new ExtremesProof(server, newer.server(), directory, seed).run(count);
                 case FRAMES -> new FramesProof(server, directory, seed).run(count);
-                case SIM -> CommandProof.run("bin/sim --quiet --keep-going --from " + seed + " --count " + count);
+                case SIM ->
+                    CommandProof.run("bin/sim --quiet --keep-going --from " + seed + " --count " + count, failed);
                 case SOAK ->
-                    CommandProof.run("bin/sim --quiet --soak " + count + " --from " + seed * SEEDS_PER_SOAK_MINUTE);
-                case MUTATIONS -> CommandProof.run("proof/sim/mutations/run --fresh " + seed * SEEDS_PER_SOAK_MINUTE);
+                    CommandProof.run(
+                            "bin/sim --quiet --soak " + count + " --from " + seed * SEEDS_PER_SOAK_MINUTE, failed);
+                case MUTATIONS ->
+                    CommandProof.run("proof/sim/mutations/run --fresh " + seed * SEEDS_PER_SOAK_MINUTE, failed);
                 case PACKAGES -> PackagesProof.run(directory, seed);
                 case LEADER -> RestartProofs.leaderKills(server, directory, count);
                 case MIXED -> mixed(server, seed, directory);
@@ -155,7 +165,7 @@ public enum Proof {
                 case ROLLING -> rolling(server, seed, directory);
                 case PARTITION -> partitions(newer, server, directory);
                 case KUBERNETES -> KubernetesProof.run(server, seed);
-                case NODE -> CommandProof.run("proof/node/run --seed " + seed);
+                case NODE -> CommandProof.run("proof/node/run --seed " + seed, failed);
                 case INCIDENTS ->
                     IncidentsProof.run(IncidentsProof.rows(), List.of(server, newer.server()), newer, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);

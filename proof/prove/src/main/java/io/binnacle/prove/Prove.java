@@ -1,6 +1,7 @@
 package io.binnacle.prove;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.Release;
 import io.binnacle.prove.incidents.IncidentsProof;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Hardware;
@@ -11,6 +12,7 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.twins.TwinsProof;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 
 /**
  * The command behind {@code bin/prove}. Runs a proof at its full count, resuming where an earlier run of the same
@@ -177,6 +180,7 @@ public final class Prove {
             System.err.println("prove: cannot find the server or real etcd (run proof/interop/build)");
             System.exit(2);
         }
+        if (options.record && !options.proofs.stream().allMatch(options::playsSomeOf)) requireBuildOfHead();
         boolean proved = true;
         boolean fillsTable = options.record && options.proofs.size() > 1;
         if (fillsTable) {
@@ -207,6 +211,18 @@ public final class Prove {
                     : run(proof, server.orElseThrow(), options);
         }
         System.exit(proved ? 0 : 1);
+    }
+
+    /** A verdict is recorded under the checkout's commit, so the programs must have been built from that. */
+    private static void requireBuildOfHead() {
+        String built = Release.running().commit();
+        String changed = ToolRun.of("git", "status", "--porcelain", "-uno", "--", ":!" + PAGE)
+                .stdout();
+        if (changed.isBlank() && commit(built).equals(commit("HEAD"))) return;
+        System.err.println(
+                "prove: the programs were built from commit " + built + ", and the checkout has changed since."
+                        + " Commit and run mvn -DskipTests package, or add --no-record");
+        System.exit(2);
     }
 
     private static boolean playSome(Proof proof, ServerCommand server, Options options) throws IOException {
@@ -240,7 +256,6 @@ public final class Prove {
         ProofProgress progress = new ProofProgress(file);
         long started = System.nanoTime();
         boolean held = runParts(proof, server, options, progress, count, commit);
-        if (!options.resumes()) Files.deleteIfExists(file);
         int done = progress.done();
         String commits = held ? progress.commits() : commit;
         String verdict = held
@@ -251,6 +266,8 @@ public final class Prove {
             verdict = table.put(options.rowOf(proof), options.seed, count, done, commits);
             write(table);
         }
+        // Once a proof holds, running it again must repeat it.
+        if (!options.resumes() || (done == count && verdict.startsWith(RunTable.HOLDS))) Files.deleteIfExists(file);
         System.out.println(proof.word() + " on " + server.name() + ", " + commits + ", seeds from " + options.seed
                 + ": " + verdict + " (" + (System.nanoTime() - started) / 1_000_000_000 + " s)");
         return verdict.startsWith(RunTable.HOLDS);
@@ -272,16 +289,23 @@ public final class Prove {
     }
 
     /** Prints a part's failure, and keeps it in the page. */
-    private static void fail(Proof proof, ProofProgress.Part part, String wrong, Options options, String commit)
-            throws IOException {
+    private static void fail(Proof proof, ProofProgress.Part part, String wrong, Options options, String commit) {
         long seed = options.seed + part.from();
         System.out.println("FAILED --seed " + seed + ": " + wrong);
         System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s"
                 .formatted(proof.word(), seed, part.count(), options.toRepeat()));
+        keep(proof, seed, wrong, options, commit);
+    }
+
+    private static synchronized void keep(Proof proof, long seed, String wrong, Options options, String commit) {
         if (!options.record) return;
-        RunTable table = readTable(options);
-        table.addFailure(options.rowOf(proof), seed, commit, wrong);
-        write(table);
+        try {
+            RunTable table = readTable(options);
+            table.addFailure(options.rowOf(proof), seed, commit, wrong);
+            write(table);
+        } catch (IOException unwritten) {
+            throw new UncheckedIOException(unwritten);
+        }
     }
 
     /** Runs the missing parts, starting the next as soon as one ends. Returns whether all of them held. */
@@ -301,7 +325,8 @@ public final class Prove {
                     ProofProgress.Part part = parts.pop();
                     long seed = options.seed + part.from();
                     ServerCommand placed = options.placed(proof, server, seed);
-                    running.put(verdicts.submit(() -> proof.run(placed, temp, seed, part.count())), part);
+                    Consumer<String> failed = wrong -> keep(proof, seed, wrong, options, commit);
+                    running.put(verdicts.submit(() -> proof.run(placed, temp, seed, part.count(), failed)), part);
                 }
                 Future<Optional<String>> ended = verdicts.take();
                 ProofProgress.Part part = Check.present(running.remove(ended));

@@ -38,7 +38,7 @@ final class RunTable {
         }
 
         boolean isOpen() {
-            return cause.isEmpty() || cause.startsWith(OPEN);
+            return cause.isEmpty() || cause.regionMatches(true, 0, OPEN, 0, OPEN.length());
         }
 
         /** A failure of our server under further options also counts against the proof's plain row. */
@@ -89,7 +89,7 @@ final class RunTable {
         failures.forEach(this::refute);
     }
 
-    /** Keeps the beginning of a part's report, without the members' logs. */
+    /** Keeps the beginning of a part's report, without the members' logs. An open failure is listed once. */
     void addFailure(String proof, long seed, String onCommit, String report) {
         String text = report.strip()
                 .lines()
@@ -99,7 +99,7 @@ final class RunTable {
                 .replace('`', '\'');
         String what = "`" + (text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text) + "`";
         Failure failure = new Failure(proof, Long.toString(seed), onCommit, what, OPEN);
-        failures.add(failure);
+        if (!failures.contains(failure)) failures.add(failure);
         refute(failure); // the run may be ended before it gives a verdict, and an earlier one must not stand then
     }
 

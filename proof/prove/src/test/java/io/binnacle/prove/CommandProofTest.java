@@ -5,22 +5,43 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class CommandProofTest {
     @TempDir
     Path folder;
 
+    private final List<String> told = new CopyOnWriteArrayList<>();
+
     private Optional<String> run(String script) throws IOException {
-        return CommandProof.run("/bin/sh " + Files.writeString(folder.resolve("script"), script));
+        return run(script, told::add);
+    }
+
+    private Optional<String> run(String script, Consumer<String> failed) throws IOException {
+        return CommandProof.run("/bin/sh " + Files.writeString(folder.resolve("script"), script), failed);
     }
 
     @Test
-    void aFailureNamesThePartsThatFailed() throws IOException {
-        assertThat(run("echo 'stop: holds'; echo 'drill: FAILED: late'; echo 'violations in seeds [7]'; exit 1"))
-                .contains("drill: FAILED; violations in seeds [7]");
+    void eachFailureSaysWhatFailed() throws IOException {
+        assertThat(run("echo 'stop: holds'; echo 'drill: FAILED: late'; echo 'seed 7: FAILED: a write is"
+                        + " lost'; exit 1"))
+                .contains("drill: FAILED: late");
+        assertThat(told).containsExactly("drill: FAILED: late", "seed 7: FAILED: a write is lost");
+    }
+
+    @Test
+    @Timeout(30)
+    void aFailureIsToldWhileTheCommandStillRuns() throws IOException {
+        Path running = Files.createFile(folder.resolve("running"));
+        String script = "echo 'drill: FAILED: late'; while [ -e " + running + " ]; do sleep 0.01; done";
+        assertThat(run(script, _ -> assertThat(running.toFile().delete()).isTrue()))
+                .isPresent();
     }
 
     @Test

@@ -93,6 +93,21 @@ class RunTableTest {
     }
 
     @Test
+    void aFailureThatIsReportedTwiceHasOneRow() {
+        RunTable table = new RunTable(pageWithAFailure(), "aaa");
+        table.addFailure("kill", 11, "aaa", "round 3: 7 writes lost | `k`");
+
+        assertThat(table.page()).isEqualTo(pageWithAFailure());
+    }
+
+    @Test
+    void aCapitalLetterNamesNoCause() {
+        RunTable table = new RunTable(pageWithAFailure().replace("| not shown |", "| Not shown. |"), "aaa");
+
+        assertThat(table.put("kill", 1, 300, 300, "aaa")).startsWith("REFUTED");
+    }
+
+    @Test
     void aFailureThatWasEditedOutOfShapeIsNotDropped() {
         assertThatThrownBy(() -> new RunTable(pageWithAFailure().replace("| not shown |", "|"), "aaa"))
                 .hasMessageContainingAll("five cells", "7 writes lost");

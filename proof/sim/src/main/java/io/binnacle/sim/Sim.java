@@ -182,7 +182,7 @@ public final class Sim {
         }
         if (violation != null) {
             violated.add(report.seed());
-            System.out.println(violation.getMessage());
+            System.out.println("seed " + report.seed() + ": FAILED: " + violation.getMessage());
             if (violation.getCause() != null) violation.getCause().printStackTrace(System.out);
             System.out.println("reproduce: bin/sim " + report.seed() + (seconds == 0 ? "" : " --seconds " + seconds)
                     + (members < 0 ? "" : " --members " + members) + (endToEnd ? " --end-to-end" : ""));
