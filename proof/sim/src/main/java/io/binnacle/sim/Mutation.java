@@ -64,8 +64,9 @@ record Mutation(
         return name().startsWith("race-");
     }
 
-    /** Whether this process could load the classes that it changes. */
-    boolean isOnClassPath() {
+    /** Whether the simulator has the classes that it changes. The tools are on the class path only for their tests. */
+    boolean isSimulated() {
+        if (sources.stream().anyMatch(source -> source.startsWith("tools/"))) return false;
         return sources.stream()
                 .map(source -> source.replaceFirst(".*/src/main/java[0-9]*/(.*)[.]java", "$1.class"))
                 .allMatch(name -> ClassLoader.getSystemResource(name) != null);

@@ -76,7 +76,7 @@ public final class Mutations {
     }
 
     private boolean searchFinds(Mutation mutation, Path classes, long first) throws IOException {
-        if (mutation.isRace() || !mutation.isOnClassPath()) return false;
+        if (mutation.isRace() || !mutation.isSimulated()) return false;
         if (mutation.sources().stream().anyMatch(Search::drives)) {
             MutationAgent.swap(classes, true);
             beganSeconds = cpuSeconds();
