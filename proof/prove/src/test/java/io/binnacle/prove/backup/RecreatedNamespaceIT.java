@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -97,9 +99,12 @@ final class RecreatedNamespaceIT {
                 .contains("that you named");
         assertUnharmed("snapshot", living);
 
-        assertThat(folder.run("put-back", folder.flags(endpoints, "--namespace=shop", "--before-deletion", "-y"))
-                        .stderr())
-                .contains("that you named");
+        // The last step has deleted a ConfigMap, so two deletions may be meant.
+        String doubt = fromBackups("--before-deletion").stderr();
+        Matcher offer = Pattern.compile("--deletion ([0-9]+-[0-9]+) for .* 1 key deleted after")
+                .matcher(doubt);
+        assertThat(offer.find()).as(doubt).isTrue();
+        assertThat(fromBackups("--deletion=" + offer.group(1)).stderr()).contains("that you named");
         assertUnharmed("backups", living);
 
         String export = fromSnapshot("export", "--show-secrets", "--encryption-config=" + encryption)
@@ -160,6 +165,10 @@ final class RecreatedNamespaceIT {
     private ToolRun fromSnapshot(String command, String... flags) {
         var line = List.of(Repository.launcher("binnacle"), command, "--snapshot", snapshot, "--namespace=shop");
         return ToolRun.of(line, flags);
+    }
+
+    private ToolRun fromBackups(String deletion) {
+        return folder.run("put-back", folder.flags(endpoints, "--namespace=shop", deletion, "-y"));
     }
 
     private void undoInTheConsole() throws Exception {
