@@ -3,7 +3,9 @@ package io.binnacle.member.replication.consensus;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.io.Clock;
+import io.binnacle.member.replication.applyloop.ApplyLoop;
 import io.binnacle.member.replication.transport.SnapshotSource;
+import io.binnacle.member.state.commands.Quota;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Queue;
@@ -23,9 +25,6 @@ final class SlowReceivers {
 
     /** The pages may exceed the quota by this part of it. etcd stops all writes earlier, and we at a quarter. */
     private static final long EXCESS_PARTS = 16;
-
-    /** The autopilot lifts a NOSPACE alarm only once this part of the quota is free. */
-    private static final long ROOM_PARTS = 10;
 
     /** Half of the time for which a defragmentation waits for pinned pages. */
     private static final long DEFRAGMENT_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -67,16 +66,12 @@ final class SlowReceivers {
         return backend.defragmenting();
     }
 
-    /**
-     * Runs in each turn of the consensus agent.
-     *
-     * @param noSpace whether a NOSPACE alarm stops the writes
-     */
-    void look(boolean noSpace) {
+    /** Runs in each turn of the consensus agent. */
+    void look(ApplyLoop apply) {
         Pin oldest = pins.peek();
         if (oldest == null) return;
         long now = clock.nanoTime();
-        if (now - settledNanos >= 0 && isCrowded() && !(noSpace && isFull())) {
+        if (now - settledNanos >= 0 && isCrowded() && !isFull(apply)) {
             settledNanos = now + SETTLE_NANOS;
             oldest.revoke("the pages that it held would have filled the quota");
         }
@@ -93,9 +88,9 @@ final class SlowReceivers {
         return quotaBytes >= 0 && taken - quotaBytes > excessMax && taken - backend.usedBytes() > excessMax;
     }
 
-    /** Whether the data alone keeps an alarm raised. Ending a transfer would then let no write through. */
-    private boolean isFull() {
-        return quotaBytes - backend.usedBytes() < quotaBytes / ROOM_PARTS;
+    /** Whether an alarm stops the writes, and the data alone leaves little room. etcd finishes the transfer then. */
+    private boolean isFull(ApplyLoop apply) {
+        return apply.published().alarms().noSpace() && quotaBytes - backend.usedBytes() < Quota.roomBytes(quotaBytes);
     }
 
     /** Its monitor is never held during a read, which may wait for the disk. The last reader releases the pages. */

@@ -97,7 +97,6 @@ final class SnapshotTransfers {
 
     /** Runs on the apply agent, between entries. */
     private void pin(Message wanted) {
-
         if (health.isSuspect()
                 || !apply.databaseIsThere()) { // the latter: it is ahead of the index the snapshot would claim
             offer(new Prepared(wanted, null));
@@ -124,7 +123,7 @@ final class SnapshotTransfers {
 
     int doWork() {
         if (open.get() > 0) term = raft.term();
-        receivers.look(apply.published().alarms().noSpace());
+        receivers.look(apply);
         int work = 0;
         for (Prepared next = prepared.poll(); next != null; next = prepared.poll()) {
             send(next);

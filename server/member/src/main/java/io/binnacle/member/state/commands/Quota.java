@@ -37,6 +37,14 @@ public final class Quota {
                 && backend.sizeBytes() - limitBytes < limitBytes / APART_PARTS;
     }
 
+    /**
+     * The space that must be free before the autopilot lifts a NOSPACE alarm, so that it does not return at once.
+     * Less will do while the autopilot refuses the keys that filled the quota.
+     */
+    public static long roomBytes(long limitBytes) {
+        return limitBytes / 10;
+    }
+
     public static long costOf(Put put) {
         return PUT_OVERHEAD_BYTES + put.key().length() + put.value().length();
     }

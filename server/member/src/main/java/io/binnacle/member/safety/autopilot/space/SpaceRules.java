@@ -5,6 +5,7 @@ import static io.binnacle.base.text.HumanBytes.format;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.commands.Member;
+import io.binnacle.member.state.commands.Quota;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
@@ -184,7 +185,7 @@ final class SpaceRules {
 
     /** The room that a member needs before it clears an alarm: less if what filled it is refused. */
     static long roomBytes(Watermarks marks, List<Bytes> refused) {
-        return refused.isEmpty() ? marks.tenth() : marks.step();
+        return refused.isEmpty() ? Quota.roomBytes(marks.quotaBytes()) : marks.step();
     }
 
     private static @Nullable Step disarm(Observation seen) {
