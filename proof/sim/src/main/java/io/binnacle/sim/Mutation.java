@@ -64,12 +64,15 @@ record Mutation(
         return name().startsWith("race-");
     }
 
-    /** Whether the simulator has the classes that it changes. The tools are on the class path only for their tests. */
+    /** Whether the simulator's own jars have the classes that it changes. The rest of the class path is for tests. */
     boolean isSimulated() {
-        if (sources.stream().anyMatch(source -> source.startsWith("tools/"))) return false;
+        String ownJar =
+                Sim.class.getProtectionDomain().getCodeSource().getLocation().toString();
+        String ownJars = "jar:" + ownJar.substring(0, ownJar.lastIndexOf('/') + 1);
         return sources.stream()
                 .map(source -> source.replaceFirst(".*/src/main/java[0-9]*/(.*)[.]java", "$1.class"))
-                .allMatch(name -> ClassLoader.getSystemResource(name) != null);
+                .map(ClassLoader::getSystemResource)
+                .allMatch(found -> found != null && found.toString().startsWith(ownJars));
     }
 
     /** Writes the seed to try first into the patch. */
