@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -31,7 +31,7 @@ final class CommandProof {
     private CommandProof() {}
 
     /**
-     * Returns the first failure.
+     * Returns a failure that the command has not printed, such as a bare exit code.
      *
      * @param failed is told of each failure as soon as it is printed, on another thread. The command goes on for up to
      *     hours after one, and may be interrupted meanwhile
@@ -41,14 +41,13 @@ final class CommandProof {
         command.set(0, Repository.root().resolve(command.getFirst()).toString());
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
-        List<String> failures = new CopyOnWriteArrayList<>();
+        AtomicInteger failures = new AtomicInteger();
         Thread reader = Thread.ofVirtual()
                 .start(() -> process.inputReader(UTF_8).lines().forEach(printed -> {
                     System.out.println(printed);
-                    if (failures.size() == FAILURES_MAX
-                            || !FAILURE.matcher(printed).matches()) return;
-                    failures.add(printed);
-                    failed.accept(printed);
+                    if (FAILURE.matcher(printed).matches() && failures.incrementAndGet() <= FAILURES_MAX) {
+                        failed.accept(printed);
+                    }
                 }));
         try {
             if (!process.waitFor(RUN_MAX)) return Optional.of(line + " did not end in " + RUN_MAX.toHours() + " hours");
@@ -58,7 +57,7 @@ final class CommandProof {
         } finally {
             process.destroyForcibly();
         }
-        if (!failures.isEmpty()) return Optional.of(failures.getFirst());
-        return process.exitValue() == 0 ? Optional.empty() : Optional.of(line + " ended with " + process.exitValue());
+        if (process.exitValue() == 0 || failures.get() > 0) return Optional.empty();
+        return Optional.of(line + " ended with " + process.exitValue());
     }
 }

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -125,13 +126,25 @@ public enum Proof {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Runs one chunk. Returns a description of the failure, or empty on success. */
+    /** Runs one chunk. Returns a description of its first failure, or empty on success. */
     public Optional<String> run(ServerCommand server, Path temp, long seed, int count) throws IOException {
         return run(server, temp, seed, count, _ -> {});
     }
 
-    /** The same. A chunk that goes on for long after a failure also tells {@code failed} of it at once. */
+    /** The same, and tells {@code failed} of each failure once, as soon as it is known. */
     Optional<String> run(ServerCommand server, Path temp, long seed, int count, Consumer<String> failed)
+            throws IOException {
+        List<String> failures = new CopyOnWriteArrayList<>();
+        Consumer<String> tell = wrong -> {
+            failures.add(wrong);
+            failed.accept(wrong);
+        };
+        play(server, temp, seed, count, tell).ifPresent(tell);
+        return failures.stream().findFirst();
+    }
+
+    /** Returns the failure that has ended the chunk. Those that it goes on after are told to {@code failed}. */
+    private Optional<String> play(ServerCommand server, Path temp, long seed, int count, Consumer<String> failed)
             throws IOException {
         RealEtcd newer = RealEtcd.v37().orElseThrow();
         Path directory = Files.createDirectory(temp.resolve(word() + seed));

@@ -281,23 +281,13 @@ public final class Prove {
         Files.writeString(Repository.root().resolve(PAGE), table.page());
     }
 
-    /** A part that has thrown has failed too. */
-    private static Optional<String> wrong(Future<Optional<String>> ended) {
-        if (ended.state() == Future.State.SUCCESS) return ended.resultNow();
-        ended.exceptionNow().printStackTrace(System.out);
-        return Optional.of("it threw " + ended.exceptionNow());
-    }
-
     /** Prints a part's failure, and keeps it in the page. */
-    private static void fail(Proof proof, ProofProgress.Part part, String wrong, Options options, String commit) {
+    private static synchronized void fail(
+            Proof proof, ProofProgress.Part part, String wrong, Options options, String commit) {
         long seed = options.seed + part.from();
         System.out.println("FAILED --seed " + seed + ": " + wrong);
         System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s"
                 .formatted(proof.word(), seed, part.count(), options.toRepeat()));
-        keep(proof, seed, wrong, options, commit);
-    }
-
-    private static synchronized void keep(Proof proof, long seed, String wrong, Options options, String commit) {
         if (!options.record) return;
         try {
             RunTable table = readTable(options);
@@ -325,18 +315,21 @@ public final class Prove {
                     ProofProgress.Part part = parts.pop();
                     long seed = options.seed + part.from();
                     ServerCommand placed = options.placed(proof, server, seed);
-                    Consumer<String> failed = wrong -> keep(proof, seed, wrong, options, commit);
+                    Consumer<String> failed = wrong -> fail(proof, part, wrong, options, commit);
                     running.put(verdicts.submit(() -> proof.run(placed, temp, seed, part.count(), failed)), part);
                 }
                 Future<Optional<String>> ended = verdicts.take();
                 ProofProgress.Part part = Check.present(running.remove(ended));
-                Optional<String> wrong = wrong(ended);
-                if (wrong.isEmpty()) {
+                boolean threw = ended.state() != Future.State.SUCCESS;
+                if (threw) {
+                    ended.exceptionNow().printStackTrace(System.out);
+                    fail(proof, part, "it threw " + ended.exceptionNow(), options, commit);
+                }
+                if (!threw && ended.resultNow().isEmpty()) {
                     progress.add(part, commit);
                     System.out.println(proof.word() + " on " + server.name() + ": " + progress.done() + " of " + count);
                 } else {
                     held = false;
-                    fail(proof, part, wrong.orElseThrow(), options, commit);
                     if (!options.keepGoing) parts.clear();
                 }
                 if (options.isTimeUp()) parts.clear();

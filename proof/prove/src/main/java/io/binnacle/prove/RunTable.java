@@ -1,5 +1,7 @@
 package io.binnacle.prove;
 
+import io.binnacle.prove.process.Repository;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +30,8 @@ final class RunTable {
     private static final String FAILURES = FAILURES_START + " | seed | commit | what failed | cause |\n";
     private static final String OPEN = "not shown";
     private static final int TEXT_MAX = 240;
+    private static final String TEMPORARY_FOLDER =
+            Pattern.quote(Path.of(System.getProperty("java.io.tmpdir")) + "/") + "[\\w-]+";
 
     private record Failure(String proof, String seed, String commit, String what, String cause) {
         static Failure read(String row) {
@@ -89,17 +93,19 @@ final class RunTable {
         failures.forEach(this::refute);
     }
 
-    /** Keeps the beginning of a part's report, without the members' logs. An open failure is listed once. */
+    /** Keeps the beginning of a part's report, without the members' logs and this machine's folders. */
     void addFailure(String proof, long seed, String onCommit, String report) {
         String text = report.strip()
                 .lines()
                 .takeWhile(line -> !line.startsWith("---"))
                 .collect(Collectors.joining(" "))
+                .replace(Repository.root() + "/", "")
+                .replaceAll(TEMPORARY_FOLDER, "…")
                 .replace('|', '/')
                 .replace('`', '\'');
         String what = "`" + (text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text) + "`";
         Failure failure = new Failure(proof, Long.toString(seed), onCommit, what, OPEN);
-        if (!failures.contains(failure)) failures.add(failure);
+        failures.add(failure);
         refute(failure); // the run may be ended before it gives a verdict, and an earlier one must not stand then
     }
 

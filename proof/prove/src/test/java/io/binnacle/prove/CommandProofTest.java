@@ -28,10 +28,10 @@ class CommandProofTest {
     }
 
     @Test
-    void eachFailureSaysWhatFailed() throws IOException {
+    void eachFailureIsToldOnce() throws IOException {
         assertThat(run("echo 'stop: holds'; echo 'drill: FAILED: late'; echo 'seed 7: FAILED: a write is"
                         + " lost'; exit 1"))
-                .contains("drill: FAILED: late");
+                .isEmpty();
         assertThat(told).containsExactly("drill: FAILED: late", "seed 7: FAILED: a write is lost");
     }
 
@@ -40,8 +40,9 @@ class CommandProofTest {
     void aFailureIsToldWhileTheCommandStillRuns() throws IOException {
         Path running = Files.createFile(folder.resolve("running"));
         String script = "echo 'drill: FAILED: late'; while [ -e " + running + " ]; do sleep 0.01; done";
-        assertThat(run(script, _ -> assertThat(running.toFile().delete()).isTrue()))
-                .isPresent();
+        var _ = run(script, _ -> assertThat(running.toFile().delete()).isTrue());
+
+        assertThat(running).doesNotExist();
     }
 
     @Test

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.prove.process.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RunTableTest {
 
@@ -93,11 +95,21 @@ class RunTableTest {
     }
 
     @Test
-    void aFailureThatIsReportedTwiceHasOneRow() {
+    void aFailureThatHappensAgainGetsAnotherRow() {
         RunTable table = new RunTable(pageWithAFailure(), "aaa");
         table.addFailure("kill", 11, "aaa", "round 3: 7 writes lost | `k`");
 
-        assertThat(table.page()).isEqualTo(pageWithAFailure());
+        assertThat(table.page().lines().filter(line -> line.startsWith("| `kill` | 11 |")))
+                .hasSize(2);
+    }
+
+    @Test
+    void aFailureNamesNoFolderOfThisMachine(@TempDir Path temp) {
+        RunTable table = new RunTable(pageOfAaa(), "aaa");
+        table.addFailure(
+                "kill", 1, "aaa", Repository.root().resolve("bin/etcd") + " cannot open " + temp.resolve("db"));
+
+        assertThat(table.page()).contains("| `bin/etcd cannot open …/db` |");
     }
 
     @Test
