@@ -1,6 +1,7 @@
 """A member has 256 MiB. JSON clients on slow links read large lists, and then others send large puts.
 
-Each keeps reading or sending, so none may be closed. etcd needs more memory for this.
+Each keeps reading or sending, so none may be closed, even if the member is paused meanwhile, as by a limit on its CPU.
+etcd needs more memory for this.
 """
 
 import http.client
@@ -40,13 +41,18 @@ def all_are_served(path: str, body: Json, clients: int, slow_seconds: float) -> 
     text = json.dumps(body)
     request = f"POST {path} HTTP/1.1\r\nHost: a\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode()
     with ThreadPoolExecutor(clients) as pool:
-        served = sum(pool.map(is_served, [request] * clients, [time.monotonic() + slow_seconds] * clients))
+        answers = pool.map(is_served, [request] * clients, [time.monotonic() + slow_seconds] * clients)
+        time.sleep(2)
+        member.pause()
+        time.sleep(2.5)  # a client that takes nothing for 2 s has stalled
+        member.resume()
+        served = sum(answers)
     expect(served == clients, f"{served} of {clients} slow clients of {path} were served")
 
 
 member = sole(env=memory(256))
 for n in range(10):
     member.write(f"list{n}", "v" * 600_000, seconds=240)
-all_are_served("/v3/kv/range", {"key": b64("list"), "range_end": b64("lisu")}, clients=40, slow_seconds=6)
-all_are_served("/v3/kv/put", {"key": b64("k"), "value": b64("v" * 200_000)}, clients=300, slow_seconds=3)
+all_are_served("/v3/kv/range", {"key": b64("list"), "range_end": b64("lisu")}, clients=40, slow_seconds=8)
+all_are_served("/v3/kv/put", {"key": b64("k"), "value": b64("v" * 200_000)}, clients=300, slow_seconds=5)
 end(True, "all slow clients were served")

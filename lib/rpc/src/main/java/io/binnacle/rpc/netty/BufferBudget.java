@@ -48,7 +48,10 @@ public final class BufferBudget {
     private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     /** After this wait a large message takes some of the room for small ones, which could come for ever. */
     private static final long STARVED_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** A large connection counts as stalled once its client has taken nothing for this long. */
+    /**
+     * A large connection counts as stalled once its client has taken nothing for this long. Time in which its loop was
+     * late does not count, since no client can take anything from a member that is paused or short of CPU.
+     */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** Sending this much takes a loop about a millisecond. */
@@ -141,6 +144,7 @@ public final class BufferBudget {
         private final int requestBytesMax;
         private final boolean peer;
         private final Runnable evict;
+        private final Runnable watch;
         private volatile long bytes;
         /** The largest single increase since it became large. A response that is built whole arrives in one. */
         private volatile long stepBytes;
@@ -149,6 +153,8 @@ public final class BufferBudget {
 
         /** When it became large, or its client last took something. */
         private volatile long progressNanos;
+        /** When its loop is due to look at it. From then until the loop does, its client's time stands still. */
+        private volatile long lookNanos = nanoTime.getAsLong();
 
         private volatile boolean waits;
         private long ownExpectedBytes;
@@ -156,15 +162,33 @@ public final class BufferBudget {
 
         private long bytesWhenChosen; // guarded by the budget
 
-        /** {@code evict} runs at most once, on any loop. It must have the connection closed and released later. */
-        Account(int requestBytesMax, boolean peer, Runnable evict) {
+        /**
+         * Creates an account that holds nothing.
+         *
+         * @param evict runs at most once, on any loop. It must have the connection closed and released later
+         * @param watch runs when the account becomes large. While it is, its loop must keep calling {@link #looksIn}
+         */
+        Account(int requestBytesMax, boolean peer, Runnable evict, Runnable watch) {
             this.peer = peer;
             this.requestBytesMax = requestBytesMax;
             this.evict = evict;
+            this.watch = watch;
         }
 
         long bytes() {
             return bytes;
+        }
+
+        boolean isLarge() {
+            return bytes >= LARGE_BYTES;
+        }
+
+        /** Tells when the loop will look again, and forgives the client the time by which it is late now. */
+        void looksIn(long nanos) {
+            long now = nanoTime.getAsLong();
+            long progress = progressNanos;
+            progressNanos = progress + Math.clamp(now - lookNanos, 0, now - progress);
+            lookNanos = now + nanos;
         }
 
         /** Whether the connection is being closed, so that nothing more may be buffered for it. */
@@ -194,7 +218,7 @@ public final class BufferBudget {
             long heldMax = Math.max(heap.max() / 8, limit - own - (overdue ? 0 : MESSAGES_LEFT * messageBytes));
             if (held <= heldMax) return true;
             // Stalled clients would never make room, so they are closed. One that has paused a stream may read another.
-            boolean stalled = bytes >= LARGE_BYTES && isStalled(nanoTime.getAsLong());
+            boolean stalled = isLarge() && isStalled(nanoTime.getAsLong());
             return (overdue || !stalled) && held - stalledBytes() + (stalled ? bytes : 0) <= heldMax;
         }
 
@@ -236,12 +260,13 @@ public final class BufferBudget {
             if (isLarge && (!wasLarge || more > stepBytes)) stepBytes = more;
             if (isLarge && (!wasLarge || more < 0)) progressNanos = nanoTime.getAsLong();
             if (isLarge != wasLarge) setLarge(this, isLarge);
+            if (isLarge && !wasLarge) watch.run();
             if (more > 0 && after >= CHECKED_BYTES && heldBytes.sum() > heap.max()) makeRoom(this);
         }
 
         /** Call when the client takes or sends a part of a large message. */
         void progressed() {
-            if (bytes >= LARGE_BYTES) progressNanos = nanoTime.getAsLong();
+            if (isLarge()) progressNanos = nanoTime.getAsLong();
         }
 
         /** Call when the connection's handlers have let go of their buffers. */
@@ -258,7 +283,8 @@ public final class BufferBudget {
         }
 
         private boolean isStalled(long nowNanos) {
-            return !waits && nowNanos - progressNanos >= STALL_NANOS;
+            long lateNanos = Math.max(0, nowNanos - lookNanos); // read first, since looksIn writes it last
+            return !waits && nowNanos - lateNanos - progressNanos >= STALL_NANOS;
         }
 
         /** As much of what it holds as one request and its response can explain. */

@@ -40,7 +40,7 @@ final class WriteGate extends ChannelDuplexHandler {
 
     WriteGate(BufferBudget budget, int requestBytesMax, boolean peer) {
         this.budget = budget;
-        this.account = budget.new Account(requestBytesMax, peer, this::giveUp);
+        this.account = budget.new Account(requestBytesMax, peer, this::giveUp, this::watch);
         this.queued = new QueuedOutput(account);
     }
 
@@ -101,7 +101,6 @@ final class WriteGate extends ChannelDuplexHandler {
                 slow = true;
                 given = pending;
                 budget.inSockets(given);
-                watchSocket(ctx);
                 // An empty write completes once all earlier writes have. It bypasses TLS, which would turn it into a
                 // record.
                 ctx.pipeline()
@@ -117,20 +116,27 @@ final class WriteGate extends ChannelDuplexHandler {
         }
     }
 
+    /** Looks at the connection regularly while it is large. */
+    private void watch() {
+        if (watching || !account.isLarge()) return;
+        watching = true;
+        account.looksIn(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+        Check.present(context).executor().schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
     /**
      * A socket takes more only when a third of its buffer is free, which can take a slow client many seconds. So the
      * kernel is asked whether it is still sending.
      */
-    private void watchSocket(ChannelHandlerContext ctx) {
-        if (watching || !(ctx.channel() instanceof EpollSocketChannel socket)) return;
-        watching = true;
-        Runnable look = () -> {
-            watching = false;
-            if (!slow || !socket.isOpen()) return;
-            if (socket.tcpInfo().lastDataSent() < LOOK_MILLIS) account.progressed();
-            watchSocket(ctx);
-        };
-        ctx.executor().schedule(look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    private void look() {
+        watching = false;
+        if (slow
+                && Check.present(context).channel() instanceof EpollSocketChannel socket
+                && socket.isOpen()
+                && socket.tcpInfo().lastDataSent() < LOOK_MILLIS) {
+            account.progressed();
+        }
+        watch();
     }
 
     private static long pending(ChannelHandlerContext ctx) {

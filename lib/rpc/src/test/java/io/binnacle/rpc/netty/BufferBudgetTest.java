@@ -66,6 +66,7 @@ class BufferBudgetTest {
         AtomicLong nowNanos = new AtomicLong();
         BufferBudget timed = new BufferBudget(1, LIMIT_BYTES, nowNanos::get);
         BufferBudget.Account stalled = holding(timed, true, 100_000);
+        stalled.looksIn(TimeUnit.SECONDS.toNanos(3));
         nowNanos.set(TimeUnit.SECONDS.toNanos(3));
         for (int client = 0; client < 11; client++) holding(timed, false, 100_000);
         assertThat(stalled.closing()).isTrue();
@@ -99,11 +100,11 @@ class BufferBudgetTest {
     }
 
     private BufferBudget.Account open() {
-        return budget.new Account(0, false, evictions::incrementAndGet);
+        return budget.new Account(0, false, evictions::incrementAndGet, () -> {});
     }
 
     private BufferBudget.Account holding(BufferBudget in, boolean peer, long bytes) {
-        BufferBudget.Account account = in.new Account(0, peer, evictions::incrementAndGet);
+        BufferBudget.Account account = in.new Account(0, peer, evictions::incrementAndGet, () -> {});
         account.add(bytes);
         return account;
     }

@@ -24,8 +24,10 @@ class WriteGateTest {
     private static final int PIECE = 64 * 1024;
     private static final int ENTRY_BYTES = 100; // Netty's accounting overhead per buffer
     private static final long PLENTY = 1L << 40;
+    private static final int STEP_MILLIS = 100;
 
     private final List<BufferBudget.Eviction> evictions = new ArrayList<>();
+    private final List<SlowChannel> holders = new ArrayList<>();
     private long nowNanos;
     private final BufferBudget budget = new BufferBudget(PLENTY, 10_000_000, () -> nowNanos);
 
@@ -72,7 +74,7 @@ class WriteGateTest {
 
     @Test
     void aMessageThatIsProducedAsItIsReadKeepsItsRoomWhileItsQueueIsEmpty() {
-        BufferBudget.Account account = budget.new Account(0, false, () -> {});
+        BufferBudget.Account account = budget.new Account(0, false, () -> {}, () -> {});
         QueuedOutput output = new QueuedOutput(account);
         output.add(5 * PIECE);
         output.coming(1_000_000);
@@ -85,8 +87,8 @@ class WriteGateTest {
 
     @Test
     void expectedResponsesDelayOnlyOtherExpectedOnes() {
-        BufferBudget.Account writer = budget.new Account(0, false, () -> {});
-        BufferBudget.Account other = budget.new Account(0, false, () -> {});
+        BufferBudget.Account writer = budget.new Account(0, false, () -> {}, () -> {});
+        BufferBudget.Account other = budget.new Account(0, false, () -> {}, () -> {});
         writer.expects(8_000_000);
         nowNanos += 60_000_000_000L;
         assertThat(other.hasRoomToExpect(1_000_000, 0)).isFalse();
@@ -99,7 +101,7 @@ class WriteGateTest {
 
     @Test
     void expectedResponsesCloseNobody() {
-        BufferBudget.Account writer = budget.new Account(0, false, () -> {});
+        BufferBudget.Account writer = budget.new Account(0, false, () -> {}, () -> {});
         for (int write = 0; write < 100; write++) writer.expects(1_000_000);
         writer.add(100_000);
 
@@ -183,7 +185,7 @@ class WriteGateTest {
     void stalledConnectionsAreClosedBeforeALargerOneThatIsNew() {
         List<SlowChannel> stalled = new ArrayList<>();
         while (stalled.size() < 20) stalled.add(holding(1, 500_000));
-        nowNanos += TimeUnit.SECONDS.toNanos(3);
+        pass(3000);
         SlowChannel fresh = holding(3, 1_000_000);
 
         assertThat(fresh.staysOpen()).isTrue();
@@ -203,14 +205,29 @@ class WriteGateTest {
         SlowChannel slow = holding(7, 1_000_000);
         assertThat(hasRoom(other, 30_000_000, 1)).isFalse();
 
-        nowNanos += TimeUnit.SECONDS.toNanos(3);
+        pass(3000);
         assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
         assertThat(hasRoom(slow, 30_000_000, 1)).as("the stalled one itself").isFalse();
 
-        nowNanos += TimeUnit.SECONDS.toNanos(3);
+        pass(3000);
         slow.takes(1_000_000);
         assertThat(hasRoom(other, 30_000_000, 0)).isFalse();
         slow.takes(5_000_000);
+        assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
+    }
+
+    @Test
+    void aPauseOfTheLoopIsNoStallOfItsClient() {
+        SlowChannel other = new SlowChannel(budget);
+        holding(7, 1_000_000);
+        pause(60_000);
+        assertThat(hasRoom(other, 30_000_000, 0))
+                .as("before its loop runs again")
+                .isFalse();
+
+        pass(1500);
+        assertThat(hasRoom(other, 30_000_000, 0)).isFalse();
+        pass(STEP_MILLIS);
         assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
     }
 
@@ -234,7 +251,7 @@ class WriteGateTest {
     void aClientThatHasPausedOneStreamIsServedOnAnotherBesideStalledClients() {
         holding(7, 1_000_000);
         SlowChannel paused = holding(1, 300_000);
-        nowNanos += TimeUnit.SECONDS.toNanos(3);
+        pass(3000);
 
         assertThat(hasRoom(paused, 100_000, 0)).isFalse();
         assertThat(hasRoom(paused, 100_000, 1)).isTrue();
@@ -260,7 +277,23 @@ class WriteGateTest {
     /** A connection whose client reads none of these responses. */
     private SlowChannel holding(int responses, int bytes) {
         SlowChannel channel = new SlowChannel(budget);
+        channel.freezeTime();
+        holders.add(channel);
         for (int at = 0; at < responses; at++) channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[bytes]));
         return channel;
+    }
+
+    /** Lets time pass while the loops run. */
+    private void pass(int millis) {
+        for (int passed = 0; passed < millis; passed += STEP_MILLIS) {
+            pause(STEP_MILLIS);
+            holders.forEach(SlowChannel::runPendingTasks);
+        }
+    }
+
+    /** Lets time pass while no loop runs. */
+    private void pause(int millis) {
+        nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+        holders.forEach(channel -> channel.advanceTimeBy(millis, TimeUnit.MILLISECONDS));
     }
 }
