@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A proof that is a command of this repository, which prints its own progress and exits with 0 if it holds. */
 final class CommandProof {
@@ -31,7 +33,7 @@ final class CommandProof {
     private CommandProof() {}
 
     /**
-     * Returns a failure that the command has not printed, such as a bare exit code.
+     * Returns what is wrong beyond the failures that have been told, such as a bare exit code.
      *
      * @param failed is told of each failure as soon as it is printed, on another thread. The command goes on for up to
      *     hours after one, and may be interrupted meanwhile
@@ -42,7 +44,12 @@ final class CommandProof {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         AtomicInteger failures = new AtomicInteger();
+        AtomicReference<@Nullable RuntimeException> untold = new AtomicReference<>();
         Thread reader = Thread.ofVirtual()
+                .uncaughtExceptionHandler((_, thrown) -> {
+                    untold.set(new IllegalStateException("cannot report what " + line + " prints", thrown));
+                    process.destroy(); // or it would wait for ever on its full pipe
+                })
                 .start(() -> process.inputReader(UTF_8).lines().forEach(printed -> {
                     System.out.println(printed);
                     if (FAILURE.matcher(printed).matches() && failures.incrementAndGet() <= FAILURES_MAX) {
@@ -57,6 +64,10 @@ final class CommandProof {
         } finally {
             process.destroyForcibly();
         }
+        RuntimeException thrown = untold.get();
+        if (thrown != null) throw thrown;
+        int more = failures.get() - FAILURES_MAX;
+        if (more > 0) return Optional.of(more + " more failures, which only the output of " + line + " names");
         if (process.exitValue() == 0 || failures.get() > 0) return Optional.empty();
         return Optional.of(line + " ended with " + process.exitValue());
     }

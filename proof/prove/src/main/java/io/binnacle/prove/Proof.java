@@ -143,7 +143,7 @@ public enum Proof {
         return failures.stream().findFirst();
     }
 
-    /** Returns the failure that has ended the chunk. Those that it goes on after are told to {@code failed}. */
+    /** Returns the failure that has ended the chunk. Failures that do not end it go to {@code failed}. */
     private Optional<String> play(ServerCommand server, Path temp, long seed, int count, Consumer<String> failed)
             throws IOException {
         RealEtcd newer = RealEtcd.v37().orElseThrow();

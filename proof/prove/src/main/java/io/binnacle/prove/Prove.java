@@ -22,9 +22,11 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionService;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -62,6 +64,7 @@ public final class Prove {
 
     private static final String PAGE = "docs/proof.md";
     private static final int EXIT_SKIPPED = 77;
+    private static final Map<String, String> COMMITS = new ConcurrentHashMap<>();
 
     private Prove() {}
 
@@ -343,8 +346,13 @@ public final class Prove {
         }
     }
 
-    /** The newest commit up to this one that changes more than the page, so that results can be committed midway. */
+    /** The commit that a name meant when it was first asked for, since a later one has not been built. */
     private static String commit(String name) {
+        return COMMITS.computeIfAbsent(name, Prove::lastChange);
+    }
+
+    /** The newest commit up to this one that changes more than the page, so that results can be committed midway. */
+    private static String lastChange(String name) {
         ToolRun git = ToolRun.of("git", "rev-list", "-1", "--abbrev-commit", "--abbrev=12", name, "--", ":!" + PAGE);
         if (git.exit() != 0) throw new IllegalArgumentException("git finds no commit " + name + ": " + git.output());
         return git.output().strip();

@@ -31,7 +31,7 @@ final class RunTable {
     private static final String OPEN = "not shown";
     private static final int TEXT_MAX = 240;
     private static final String TEMPORARY_FOLDER =
-            Pattern.quote(Path.of(System.getProperty("java.io.tmpdir")) + "/") + "[\\w-]+";
+            "(?<![\\w/])" + Pattern.quote(Path.of(System.getProperty("java.io.tmpdir")) + "/") + "[\\w-]+";
 
     private record Failure(String proof, String seed, String commit, String what, String cause) {
         static Failure read(String row) {
@@ -126,6 +126,8 @@ final class RunTable {
                             open.stream().map(Failure::seed).distinct().collect(Collectors.joining(", ")),
                             held,
                             count);
+        } else if (held < count) { // its failure was given a cause, or was removed, while the run went on
+            verdict = "REFUTED: only %d of %d have held".formatted(held, count);
         }
         rows.put(proof, extent(seed, count) + verdict + (commits.equals(commit) ? "" : ", run on " + commits));
         return verdict;

@@ -1,6 +1,7 @@
 package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,23 @@ class CommandProofTest {
         var _ = run(script, _ -> assertThat(running.toFile().delete()).isTrue());
 
         assertThat(running).doesNotExist();
+    }
+
+    @Test
+    void failuresBeyondTheTenthAreCounted() throws IOException {
+        assertThat(run("for n in $(seq 13); do echo \"seed $n: FAILED: late\"; done; exit 1")
+                        .orElseThrow())
+                .startsWith("3 more failures");
+        assertThat(told).hasSize(10);
+    }
+
+    @Test
+    @Timeout(30)
+    void aFailureThatCannotBeToldEndsTheCommand() {
+        assertThatThrownBy(() -> run("exec yes 'drill: FAILED: late'", _ -> {
+                    throw new IllegalArgumentException("a row is out of shape");
+                }))
+                .hasRootCauseMessage("a row is out of shape");
     }
 
     @Test

@@ -113,6 +113,12 @@ class RunTableTest {
     }
 
     @Test
+    void aRunThatFailedDoesNotHoldEvenIfItsFailureIsGone() {
+        assertThat(new RunTable(pageOfAaa(), "aaa").put("kill", 1, 300, 290, "aaa"))
+                .isEqualTo("REFUTED: only 290 of 300 have held");
+    }
+
+    @Test
     void aCapitalLetterNamesNoCause() {
         RunTable table = new RunTable(pageWithAFailure().replace("| not shown |", "| Not shown. |"), "aaa");
 
