@@ -1,7 +1,7 @@
 """A member has 256 MiB. JSON clients on slow links read large lists, and then others send large puts.
 
-Each keeps reading or sending, so none may be closed, even if the member is paused meanwhile, as by a limit on its CPU.
-etcd needs more memory for this.
+Each keeps reading or sending, so none may be closed, even if the member is paused meanwhile. etcd needs more memory for
+this.
 """
 
 import http.client

@@ -49,8 +49,8 @@ public final class BufferBudget {
     /** After this wait a large message takes some of the room for small ones, which could come for ever. */
     private static final long STARVED_NANOS = TimeUnit.SECONDS.toNanos(10);
     /**
-     * A large connection counts as stalled once its client has taken nothing for this long. Time in which its loop was
-     * late does not count, since no client can take anything from a member that is paused or short of CPU.
+     * A large connection counts as stalled once its client has taken nothing for this long. The time by which its loop
+     * was late does not count, since no client can take anything from a member that is paused or short of CPU.
      */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -153,7 +153,7 @@ public final class BufferBudget {
 
         /** When it became large, or its client last took something. */
         private volatile long progressNanos;
-        /** When its loop is due to look at it. From then until the loop does, its client's time stands still. */
+        /** When its loop is due to look at it. A delay beyond this does not count against the client. */
         private volatile long lookNanos = nanoTime.getAsLong();
 
         private volatile boolean waits;
@@ -166,7 +166,7 @@ public final class BufferBudget {
          * Creates an account that holds nothing.
          *
          * @param evict runs at most once, on any loop. It must have the connection closed and released later
-         * @param watch runs when the account becomes large. While it is, its loop must keep calling {@link #looksIn}
+         * @param watch runs when the account becomes large. While it stays so, its loop must call {@link #looksIn}
          */
         Account(int requestBytesMax, boolean peer, Runnable evict, Runnable watch) {
             this.peer = peer;

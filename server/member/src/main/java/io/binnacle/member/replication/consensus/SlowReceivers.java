@@ -88,7 +88,7 @@ final class SlowReceivers {
         return quotaBytes >= 0 && taken - quotaBytes > excessMax && taken - backend.usedBytes() > excessMax;
     }
 
-    /** Whether an alarm stops the writes, and the data alone leaves little room. etcd finishes the transfer then. */
+    /** Whether an alarm stops the writes, and the data alone leaves little room. etcd lets the transfer finish then. */
     private boolean isFull(ApplyLoop apply) {
         return apply.published().alarms().noSpace() && quotaBytes - backend.usedBytes() < Quota.roomBytes(quotaBytes);
     }
