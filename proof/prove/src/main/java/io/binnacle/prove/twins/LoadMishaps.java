@@ -122,6 +122,7 @@ final class LoadMishaps {
                 "compaction",
                 "--physical",
                 Long.toString(host.awaitStatus().getHeader().getRevision()));
+        site.withStandby("the operator heeds the status again", TwinStandby::heedStatus);
         site.etcdctl(host, "defrag", "--cluster");
     }
 

@@ -266,7 +266,7 @@ final class TwinStandby implements AutoCloseable {
 
     /**
      * While etcd's leader sends its database, it reuses no page and cannot defragment. So the operator asks for the
-     * status before filling the store, and removes the standby if that is the advice.
+     * status before filling the store and before defragmenting it, and removes the standby if that is the advice.
      */
     void heedStatus() throws TwinSite.Failed {
         if (ToolRun.of(BINNACLE, "status", "--endpoints=" + voter().address())
