@@ -48,10 +48,7 @@ public final class BufferBudget {
     private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     /** After this wait a large message takes some of the room for small ones, which could come for ever. */
     private static final long STARVED_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /**
-     * A large connection counts as stalled once its client has taken nothing for this long. The time by which its loop
-     * was late does not count, since no client can take anything from a member that is paused or short of CPU.
-     */
+    /** A large connection has stalled once its client has taken nothing for this long, by its {@link LoopClock}. */
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** Sending this much takes a loop about a millisecond. */
@@ -134,7 +131,7 @@ public final class BufferBudget {
         if (now - stalledCountedNanos >= RECOUNT_NANOS) {
             stalledCountedNanos = now;
             stalledBytes = 0;
-            for (Account each : large) stalledBytes += each.isStalled(now) ? each.bytes : 0;
+            for (Account each : large) stalledBytes += each.isStalled() ? each.bytes : 0;
         }
         return stalledBytes;
     }
@@ -143,8 +140,8 @@ public final class BufferBudget {
     final class Account {
         private final int requestBytesMax;
         private final boolean peer;
+        private final LongSupplier loopNanos;
         private final Runnable evict;
-        private final Runnable watch;
         private volatile long bytes;
         /** The largest single increase since it became large. A response that is built whole arrives in one. */
         private volatile long stepBytes;
@@ -153,8 +150,6 @@ public final class BufferBudget {
 
         /** When it became large, or its client last took something. */
         private volatile long progressNanos;
-        /** When its loop is due to look at it. A delay beyond this does not count against the client. */
-        private volatile long lookNanos = nanoTime.getAsLong();
 
         private volatile boolean waits;
         private long ownExpectedBytes;
@@ -162,33 +157,16 @@ public final class BufferBudget {
 
         private long bytesWhenChosen; // guarded by the budget
 
-        /**
-         * Creates an account that holds nothing.
-         *
-         * @param evict runs at most once, on any loop. It must have the connection closed and released later
-         * @param watch runs when the account becomes large. While it stays so, its loop must call {@link #looksIn}
-         */
-        Account(int requestBytesMax, boolean peer, Runnable evict, Runnable watch) {
+        /** {@code evict} runs at most once, on any loop. It must have the connection closed and released later. */
+        Account(int requestBytesMax, boolean peer, LongSupplier loopNanos, Runnable evict) {
             this.peer = peer;
             this.requestBytesMax = requestBytesMax;
+            this.loopNanos = loopNanos;
             this.evict = evict;
-            this.watch = watch;
         }
 
         long bytes() {
             return bytes;
-        }
-
-        boolean isLarge() {
-            return bytes >= LARGE_BYTES;
-        }
-
-        /** Tells when the loop will look again, and forgives the client the time by which it is late now. */
-        void looksIn(long nanos) {
-            long now = nanoTime.getAsLong();
-            long progress = progressNanos;
-            progressNanos = progress + Math.clamp(now - lookNanos, 0, now - progress);
-            lookNanos = now + nanos;
         }
 
         /** Whether the connection is being closed, so that nothing more may be buffered for it. */
@@ -218,7 +196,7 @@ public final class BufferBudget {
             long heldMax = Math.max(heap.max() / 8, limit - own - (overdue ? 0 : MESSAGES_LEFT * messageBytes));
             if (held <= heldMax) return true;
             // Stalled clients would never make room, so they are closed. One that has paused a stream may read another.
-            boolean stalled = isLarge() && isStalled(nanoTime.getAsLong());
+            boolean stalled = bytes >= LARGE_BYTES && isStalled();
             return (overdue || !stalled) && held - stalledBytes() + (stalled ? bytes : 0) <= heldMax;
         }
 
@@ -258,15 +236,14 @@ public final class BufferBudget {
             boolean wasLarge = before >= LARGE_BYTES;
             boolean isLarge = after >= LARGE_BYTES;
             if (isLarge && (!wasLarge || more > stepBytes)) stepBytes = more;
-            if (isLarge && (!wasLarge || more < 0)) progressNanos = nanoTime.getAsLong();
+            if (isLarge && (!wasLarge || more < 0)) progressNanos = loopNanos.getAsLong();
             if (isLarge != wasLarge) setLarge(this, isLarge);
-            if (isLarge && !wasLarge) watch.run();
             if (more > 0 && after >= CHECKED_BYTES && heldBytes.sum() > heap.max()) makeRoom(this);
         }
 
         /** Call when the client takes or sends a part of a large message. */
         void progressed() {
-            if (isLarge()) progressNanos = nanoTime.getAsLong();
+            if (bytes >= LARGE_BYTES) progressNanos = loopNanos.getAsLong();
         }
 
         /** Call when the connection's handlers have let go of their buffers. */
@@ -274,7 +251,7 @@ public final class BufferBudget {
             synchronized (BufferBudget.this) {
                 closing = true;
                 closingBytes -= bytesWhenChosen;
-                if (isStalled(stalledCountedNanos)) stalledBytes = Math.max(0, stalledBytes - bytes);
+                if (isStalled()) stalledBytes = Math.max(0, stalledBytes - bytes);
                 bytesWhenChosen = 0;
                 heldBytes.add(-bytes);
                 bytes = 0;
@@ -282,9 +259,8 @@ public final class BufferBudget {
             }
         }
 
-        private boolean isStalled(long nowNanos) {
-            long lateNanos = Math.max(0, nowNanos - lookNanos); // read first, since looksIn writes it last
-            return !waits && nowNanos - lateNanos - progressNanos >= STALL_NANOS;
+        private boolean isStalled() {
+            return !waits && loopNanos.getAsLong() - progressNanos >= STALL_NANOS;
         }
 
         /** As much of what it holds as one request and its response can explain. */
@@ -347,12 +323,11 @@ public final class BufferBudget {
 
     private @Nullable Account victim() {
         boolean sheltered = peersKeepToTheirHalf();
-        long now = nanoTime.getAsLong();
         Account victim = null;
         long highest = 0;
         for (Account each : large) {
-            if (sheltered && each.peer && !each.isStalled(now)) continue;
-            long rank = each.bytes + (each.isStalled(now) ? Long.MAX_VALUE / 2 : 0);
+            if (sheltered && each.peer && !each.isStalled()) continue;
+            long rank = each.bytes + (each.isStalled() ? Long.MAX_VALUE / 2 : 0);
             if (each.closing || rank <= highest) continue;
             highest = rank;
             victim = each;

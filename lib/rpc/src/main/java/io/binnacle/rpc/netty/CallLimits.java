@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class CallLimits {
 
     private static final int RESETS_MAX = 200; // per window, as in Netty's own servers
+    /** Per window. A client that makes the loop late by its own flood must still be stopped. */
+    private static final int EXCUSED_MAX = 20_000;
+
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int ORPHANS_MAX = 100; // applies if concurrent calls are unlimited
 
@@ -18,18 +21,28 @@ final class CallLimits {
     private final AtomicInteger orphans = new AtomicInteger();
     private long windowStartNanos;
     private int resets;
+    private int excused;
 
     CallLimits(RpcConfig config) {
         this.config = config;
     }
 
-    /** Records a stream that was reset soon after it started, either by the client or because of a client error. */
-    void reset(long nowNanos) {
-        if (resets == 0 || nowNanos - windowStartNanos >= WINDOW_NANOS) {
+    /**
+     * Records a stream that was reset soon after it was read, either by the client or because of a client error.
+     *
+     * @param inBacklog whether the call may have timed out unread, during a pause of the server
+     */
+    void reset(long nowNanos, boolean inBacklog) {
+        if (resets + excused == 0 || nowNanos - windowStartNanos >= WINDOW_NANOS) {
             windowStartNanos = nowNanos;
             resets = 0;
+            excused = 0;
         }
-        resets++;
+        if (inBacklog && excused < EXCUSED_MAX) {
+            excused++;
+        } else {
+            resets++;
+        }
     }
 
     /** Whether there were too many resets in a short time. */

@@ -35,7 +35,7 @@ final class Connections {
     private final List<MethodTable> tables;
     private final @Nullable HttpHandler http;
     private final RpcServer.@Nullable Encryption encryption;
-    private final Map<Channel, Long> open = new ConcurrentHashMap<>(); // with the time of acceptance
+    private final Map<Channel, Long> open = new ConcurrentHashMap<>(); // accepted then, by its loop's clock
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private final List<Channel> listeners = new ArrayList<>(); // guarded by this
     private boolean sweeps; // guarded by this
@@ -97,8 +97,8 @@ final class Connections {
 
     private synchronized void sweep() {
         sweeps = false;
-        long now = System.nanoTime();
         for (Channel channel : limits.closesIdle() ? open.keySet() : spare.sweep()) {
+            long now = loops.of(channel.eventLoop()).clock().nanos();
             long ageNanos = now - open.getOrDefault(channel, now);
             if (ageNanos < GRACE_NANOS) continue;
             boolean overdue = !limits.closesIdle() && ageNanos > PROBE_NANOS_MAX;
@@ -133,7 +133,7 @@ final class Connections {
             return;
         }
         NettyLoop loop = loops.of(channel.eventLoop());
-        open.put(channel, loop.nanoTime());
+        open.put(channel, loop.clock().nanos());
         HeadTimer timer = new HeadTimer(channel, config.headReadNanos());
         channel.closeFuture().addListener((ChannelFutureListener) unused -> {
             timer.stop();
@@ -146,7 +146,8 @@ final class Connections {
         RpcServer.Encryption tls = encryption;
         if (tls != null) tls.encrypt(pipeline);
         ReadGate gate = new ReadGate(sizes);
-        WriteGate writes = new WriteGate(loops.buffers(), config.receiveBytesMax(), limits.peers());
+        WriteGate writes =
+                new WriteGate(loops.buffers(), config.receiveBytesMax(), limits.peers(), loop.clock()::nanos);
         pipeline.addLast(writes);
         pipeline.addLast(gate);
         pipeline.addLast(new ProtocolSniffer(timer, new PartialInput(writes), () -> shedding, (ctx, protocol) -> {

@@ -68,7 +68,11 @@ final class GrpcFrames extends Http2FrameAdapter {
         ServedStream call = stream == null ? null : connection.call(stream);
         if (stream == null || stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) return; // already responded
         if (call == null || !call.hadTime()) {
-            connection.limits().reset(connection.loop().nanoTime());
+            connection
+                    .limits()
+                    .reset(
+                            connection.loop().nanoTime(),
+                            connection.loop().clock().readsBacklog());
         }
     }
 

@@ -30,6 +30,7 @@ final class NettyLoop implements Loop {
 
     private final int index;
     private final EventLoop eventLoop;
+    private final LoopClock clock;
     private final Consumer<Throwable> failures;
     private final MpscUnboundedVarHandleArrayQueue<Runnable> tasks = new MpscUnboundedVarHandleArrayQueue<>(CHUNK);
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -51,10 +52,15 @@ final class NettyLoop implements Loop {
         void flushNow();
     }
 
-    NettyLoop(int index, EventLoop eventLoop, Consumer<Throwable> failures) {
+    NettyLoop(int index, EventLoop eventLoop, LoopClock clock, Consumer<Throwable> failures) {
         this.index = index;
         this.eventLoop = eventLoop;
+        this.clock = clock;
         this.failures = failures;
+    }
+
+    LoopClock clock() {
+        return clock;
     }
 
     EventLoop eventLoop() {

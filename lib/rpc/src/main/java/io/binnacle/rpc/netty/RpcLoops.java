@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import jdk.net.ExtendedSocketOptions;
 
 /**
@@ -69,15 +70,17 @@ public final class RpcLoops implements AutoCloseable {
         // Only used in channel ids, which we never read. If it is unset, Netty scans all network interfaces for one and
         // logs a warning if it finds none.
         if (System.getProperty(MACHINE_ID) == null) System.setProperty(MACHINE_ID, "02:00:00:00:00:00");
-        return start(Epoll.isAvailable(), count, threadName, failures);
+        return start(Epoll.isAvailable(), count, threadName, System::nanoTime, failures);
     }
 
     /** Starts loops on the JDK's sockets. Loads no native library and sets no system property. */
     public static RpcLoops startPureJava(int count, String threadName, Consumer<Throwable> failures) {
-        return start(false, count, threadName, failures);
+        return start(false, count, threadName, System::nanoTime, failures);
     }
 
-    private static RpcLoops start(boolean epoll, int count, String threadName, Consumer<Throwable> failures) {
+    /** {@code nanoTime} drives only the {@link LoopClock}s. */
+    static RpcLoops start(
+            boolean epoll, int count, String threadName, LongSupplier nanoTime, Consumer<Throwable> failures) {
         Check.that(count >= 1, "at least one event loop is required");
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         MultiThreadIoEventLoopGroup group =
@@ -85,7 +88,9 @@ public final class RpcLoops implements AutoCloseable {
         BufferBudget buffers = BufferBudget.ofProcess();
         List<NettyLoop> loops = new ArrayList<>();
         for (EventExecutor executor : group) {
-            loops.add(new NettyLoop(loops.size(), (EventLoop) executor, failures));
+            LoopClock clock = new LoopClock(nanoTime);
+            var unused = executor.scheduleWithFixedDelay(clock::tick, 0, LoopClock.TICK_NANOS, TimeUnit.NANOSECONDS);
+            loops.add(new NettyLoop(loops.size(), (EventLoop) executor, clock, failures));
         }
         return new RpcLoops(epoll, group, List.copyOf(loops), buffers);
     }

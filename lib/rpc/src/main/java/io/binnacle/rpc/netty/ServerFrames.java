@@ -69,7 +69,7 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
     public ChannelFuture writeRstStream(
             ChannelHandlerContext ctx, int streamId, long errorCode, ChannelPromise promise) {
         boolean late = errorCode == Http2Error.STREAM_CLOSED.code() && connection.stream(streamId) == null;
-        if (MISTAKES.contains(errorCode) && !late) limits.reset(System.nanoTime());
+        if (MISTAKES.contains(errorCode) && !late) limits.reset(System.nanoTime(), false);
         return super.writeRstStream(ctx, streamId, errorCode, promise);
     }
 

@@ -12,6 +12,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +39,9 @@ final class WriteGate extends ChannelDuplexHandler {
 
     private record Held(ByteBuf bytes, ChannelPromise promise) {}
 
-    WriteGate(BufferBudget budget, int requestBytesMax, boolean peer) {
+    WriteGate(BufferBudget budget, int requestBytesMax, boolean peer, LongSupplier loopNanos) {
         this.budget = budget;
-        this.account = budget.new Account(requestBytesMax, peer, this::giveUp, this::watch);
+        this.account = budget.new Account(requestBytesMax, peer, loopNanos, this::giveUp);
         this.queued = new QueuedOutput(account);
     }
 
@@ -101,6 +102,7 @@ final class WriteGate extends ChannelDuplexHandler {
                 slow = true;
                 given = pending;
                 budget.inSockets(given);
+                watchSocket(ctx);
                 // An empty write completes once all earlier writes have. It bypasses TLS, which would turn it into a
                 // record.
                 ctx.pipeline()
@@ -116,27 +118,20 @@ final class WriteGate extends ChannelDuplexHandler {
         }
     }
 
-    /** Looks at the connection regularly while it is large. */
-    private void watch() {
-        if (watching || !account.isLarge()) return;
-        watching = true;
-        account.looksIn(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
-        Check.present(context).executor().schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
     /**
      * A socket takes more only when a third of its buffer is free, which can take a slow client many seconds. So the
      * kernel is asked whether it is still sending.
      */
-    private void look() {
-        watching = false;
-        if (slow
-                && Check.present(context).channel() instanceof EpollSocketChannel socket
-                && socket.isOpen()
-                && socket.tcpInfo().lastDataSent() < LOOK_MILLIS) {
-            account.progressed();
-        }
-        watch();
+    private void watchSocket(ChannelHandlerContext ctx) {
+        if (watching || !(ctx.channel() instanceof EpollSocketChannel socket)) return;
+        watching = true;
+        Runnable look = () -> {
+            watching = false;
+            if (!slow || !socket.isOpen()) return;
+            if (socket.tcpInfo().lastDataSent() < LOOK_MILLIS) account.progressed();
+            watchSocket(ctx);
+        };
+        ctx.executor().schedule(look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private static long pending(ChannelHandlerContext ctx) {

@@ -23,6 +23,7 @@ class BufferBudgetTest {
     private static final int STEP_BYTES_MAX = 50_000;
     private static final long LIMIT_BYTES = 1_000_000;
 
+    private final AtomicLong nowNanos = new AtomicLong();
     private final BufferBudget budget = new BufferBudget(1, LIMIT_BYTES, System::nanoTime);
     private final AtomicInteger evictions = new AtomicInteger();
 
@@ -63,10 +64,8 @@ class BufferBudgetTest {
 
     @Test
     void aPeerIsClosedIfItStallsOrIfPeersHoldMoreThanHalf() {
-        AtomicLong nowNanos = new AtomicLong();
         BufferBudget timed = new BufferBudget(1, LIMIT_BYTES, nowNanos::get);
         BufferBudget.Account stalled = holding(timed, true, 100_000);
-        stalled.looksIn(TimeUnit.SECONDS.toNanos(3));
         nowNanos.set(TimeUnit.SECONDS.toNanos(3));
         for (int client = 0; client < 11; client++) holding(timed, false, 100_000);
         assertThat(stalled.closing()).isTrue();
@@ -100,11 +99,11 @@ class BufferBudgetTest {
     }
 
     private BufferBudget.Account open() {
-        return budget.new Account(0, false, evictions::incrementAndGet, () -> {});
+        return budget.new Account(0, false, () -> 0, evictions::incrementAndGet);
     }
 
     private BufferBudget.Account holding(BufferBudget in, boolean peer, long bytes) {
-        BufferBudget.Account account = in.new Account(0, peer, evictions::incrementAndGet, () -> {});
+        BufferBudget.Account account = in.new Account(0, peer, nowNanos::get, evictions::incrementAndGet);
         account.add(bytes);
         return account;
     }

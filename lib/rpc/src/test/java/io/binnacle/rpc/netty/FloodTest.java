@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +25,11 @@ class FloodTest {
 
     private static final int REFUSED_STREAM = 7;
 
+    /** It stands still, so that a busy machine makes no pause. */
+    private final AtomicLong loopNanos = new AtomicLong();
+
     @AutoClose
-    private final TestServer server = new TestServer();
+    private final TestServer server = new TestServer(loopNanos::get);
 
     @Test
     void aClientThatCancelsAtOnceTimeAndAgainIsToldToGoAndItsOpenCallsEndWell() throws IOException {
@@ -39,6 +43,22 @@ class FloodTest {
 
         client.complete(1, 3);
         assertThat(client.next()).isNull();
+    }
+
+    @Test
+    void callsThatTimedOutDuringAPauseOfTheServerAreExcusedUpToALimit() throws IOException {
+        RawClient client = server.serve(ECHO, NEVER).client();
+        loopNanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
+        int stream = 1;
+        for (int at = 0; at < 20_200; at++, stream += 2) {
+            client.begin(stream, "/test.Test/Never");
+            client.cancel(stream);
+        }
+        client.expectEcho(stream, 3);
+
+        client.begin(stream + 2, "/test.Test/Never");
+        client.cancel(stream + 2);
+        assertSentAway(client);
     }
 
     @Test

@@ -154,7 +154,7 @@ class PacedRequestsTest {
     @Test
     void aWaitingRequestThatFindsTheBuffersNearlyFullIsRefusedAfterTheWindowsAreNarrowed() throws IOException {
         BufferBudget budget = server.loops.buffers();
-        BufferBudget.Account others = budget.new Account(0, false, () -> {}, () -> {});
+        BufferBudget.Account others = budget.new Account(0, false, System::nanoTime, () -> {});
         others.add(budget.heap().max() / 5 * 4);
         RawClient client = server.client();
         client.call(1, PACED, 10_000);

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -171,6 +172,29 @@ class ServerLimitsTest {
         assertThat(silent.getInputStream().read()).isEqualTo(-1);
         send(busy, "x");
         expectAnswer(busy);
+    }
+
+    @Test
+    void aPauseOfTheServerUsesUpNoTimeOfAHandshake() throws IOException {
+        AtomicLong loopNanos = new AtomicLong();
+        AtomicLong readings = new AtomicLong();
+        TestServer paused = server.own(new TestServer(() -> {
+            readings.incrementAndGet();
+            return loopNanos.get();
+        }));
+        paused.serve(paused.builder()
+                .limits(new ServerLimits(connections, true, callBytes))
+                .http(ServerLimitsTest::handle));
+        List<Socket> silent = new ArrayList<>();
+        while (silent.size() < connections.max()) silent.add(connect(paused.port(), ""));
+        await(() -> paused.running().connectionCount() == silent.size());
+
+        loopNanos.addAndGet(TimeUnit.SECONDS.toNanos(60));
+        long enough = readings.get() + 10L * silent.size(); // each sweep reads the clock once for each connection
+        await(() -> readings.get() > enough || connections.hasRoom());
+
+        send(silent.getFirst(), GET);
+        expectAnswer(silent.getFirst());
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.binnacle.rpc.Status;
 import io.binnacle.rpc.TlsSettings;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -28,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** An event loop for servers on free loopback ports. It records the exceptions that their services throw. */
@@ -39,9 +41,18 @@ public final class TestServer implements AutoCloseable {
     static final RpcMethod NEVER = unary("Never", (call, message) -> {});
 
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    final RpcLoops loops = RpcLoops.start(1, "test-loop", failures::add);
+    final RpcLoops loops;
     private final List<AutoCloseable> opened = new ArrayList<>();
     private @Nullable RpcServer newest;
+
+    public TestServer() {
+        this(System::nanoTime);
+    }
+
+    /** {@code nanoTime} drives the {@link LoopClock}. */
+    TestServer(LongSupplier nanoTime) {
+        loops = RpcLoops.start(Epoll.isAvailable(), 1, "test-loop", nanoTime, failures::add);
+    }
 
     public TestServer serve(RpcMethod... methods) {
         return serve(RpcConfig.defaults(), methods);

@@ -24,7 +24,7 @@ class UnfinishedInputTest {
     private static final byte[] FIELD = RawClient.block("name", "v".repeat(1000));
 
     private final BufferBudget budget = new BufferBudget(2 * 3L * FIELD.length, Long.MAX_VALUE / 2, () -> 0);
-    private final WriteGate gate = new WriteGate(budget, 0, false);
+    private final WriteGate gate = new WriteGate(budget, 0, false, () -> 0);
     private final EmbeddedChannel channel = new EmbeddedChannel(gate);
 
     @ParameterizedTest

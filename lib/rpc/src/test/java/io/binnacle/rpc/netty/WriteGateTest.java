@@ -24,11 +24,10 @@ class WriteGateTest {
     private static final int PIECE = 64 * 1024;
     private static final int ENTRY_BYTES = 100; // Netty's accounting overhead per buffer
     private static final long PLENTY = 1L << 40;
-    private static final int STEP_MILLIS = 100;
 
     private final List<BufferBudget.Eviction> evictions = new ArrayList<>();
-    private final List<SlowChannel> holders = new ArrayList<>();
     private long nowNanos;
+    private long pausedNanos;
     private final BufferBudget budget = new BufferBudget(PLENTY, 10_000_000, () -> nowNanos);
 
     WriteGateTest() {
@@ -36,12 +35,12 @@ class WriteGateTest {
     }
 
     /** A channel whose socket accepts only as many bytes as the test allows. */
-    private static final class SlowChannel extends EmbeddedChannel {
+    private final class SlowChannel extends EmbeddedChannel {
         private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
         private int room;
 
         SlowChannel(BufferBudget budget) {
-            super(new WriteGate(budget, 0, false));
+            super(new WriteGate(budget, 0, false, () -> nowNanos - pausedNanos));
         }
 
         @Override
@@ -74,7 +73,7 @@ class WriteGateTest {
 
     @Test
     void aMessageThatIsProducedAsItIsReadKeepsItsRoomWhileItsQueueIsEmpty() {
-        BufferBudget.Account account = budget.new Account(0, false, () -> {}, () -> {});
+        BufferBudget.Account account = budget.new Account(0, false, () -> nowNanos, () -> {});
         QueuedOutput output = new QueuedOutput(account);
         output.add(5 * PIECE);
         output.coming(1_000_000);
@@ -87,8 +86,8 @@ class WriteGateTest {
 
     @Test
     void expectedResponsesDelayOnlyOtherExpectedOnes() {
-        BufferBudget.Account writer = budget.new Account(0, false, () -> {}, () -> {});
-        BufferBudget.Account other = budget.new Account(0, false, () -> {}, () -> {});
+        BufferBudget.Account writer = budget.new Account(0, false, () -> nowNanos, () -> {});
+        BufferBudget.Account other = budget.new Account(0, false, () -> nowNanos, () -> {});
         writer.expects(8_000_000);
         nowNanos += 60_000_000_000L;
         assertThat(other.hasRoomToExpect(1_000_000, 0)).isFalse();
@@ -101,7 +100,7 @@ class WriteGateTest {
 
     @Test
     void expectedResponsesCloseNobody() {
-        BufferBudget.Account writer = budget.new Account(0, false, () -> {}, () -> {});
+        BufferBudget.Account writer = budget.new Account(0, false, () -> nowNanos, () -> {});
         for (int write = 0; write < 100; write++) writer.expects(1_000_000);
         writer.add(100_000);
 
@@ -173,7 +172,7 @@ class WriteGateTest {
     @Test
     void aRequestThatArrivesInPiecesCountsAsOneMessage() {
         SlowChannel almostAll = holding(10, 1_000_000);
-        WriteGate gate = new WriteGate(budget, 20_000_000, false);
+        WriteGate gate = new WriteGate(budget, 20_000_000, false, () -> nowNanos);
         EmbeddedChannel uploading = new EmbeddedChannel(gate);
         for (int piece = 0; piece < 200; piece++) gate.account().add(100_000);
         uploading.runPendingTasks();
@@ -185,7 +184,7 @@ class WriteGateTest {
     void stalledConnectionsAreClosedBeforeALargerOneThatIsNew() {
         List<SlowChannel> stalled = new ArrayList<>();
         while (stalled.size() < 20) stalled.add(holding(1, 500_000));
-        pass(3000);
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
         SlowChannel fresh = holding(3, 1_000_000);
 
         assertThat(fresh.staysOpen()).isTrue();
@@ -205,11 +204,11 @@ class WriteGateTest {
         SlowChannel slow = holding(7, 1_000_000);
         assertThat(hasRoom(other, 30_000_000, 1)).isFalse();
 
-        pass(3000);
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
         assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
         assertThat(hasRoom(slow, 30_000_000, 1)).as("the stalled one itself").isFalse();
 
-        pass(3000);
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
         slow.takes(1_000_000);
         assertThat(hasRoom(other, 30_000_000, 0)).isFalse();
         slow.takes(5_000_000);
@@ -220,14 +219,11 @@ class WriteGateTest {
     void aPauseOfTheLoopIsNoStallOfItsClient() {
         SlowChannel other = new SlowChannel(budget);
         holding(7, 1_000_000);
-        pause(60_000);
-        assertThat(hasRoom(other, 30_000_000, 0))
-                .as("before its loop runs again")
-                .isFalse();
-
-        pass(1500);
+        pausedNanos = TimeUnit.SECONDS.toNanos(60);
+        nowNanos += pausedNanos + TimeUnit.MILLISECONDS.toNanos(1900);
         assertThat(hasRoom(other, 30_000_000, 0)).isFalse();
-        pass(STEP_MILLIS);
+
+        nowNanos += TimeUnit.MILLISECONDS.toNanos(100);
         assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
     }
 
@@ -251,7 +247,7 @@ class WriteGateTest {
     void aClientThatHasPausedOneStreamIsServedOnAnotherBesideStalledClients() {
         holding(7, 1_000_000);
         SlowChannel paused = holding(1, 300_000);
-        pass(3000);
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
 
         assertThat(hasRoom(paused, 100_000, 0)).isFalse();
         assertThat(hasRoom(paused, 100_000, 1)).isTrue();
@@ -277,23 +273,7 @@ class WriteGateTest {
     /** A connection whose client reads none of these responses. */
     private SlowChannel holding(int responses, int bytes) {
         SlowChannel channel = new SlowChannel(budget);
-        channel.freezeTime();
-        holders.add(channel);
         for (int at = 0; at < responses; at++) channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[bytes]));
         return channel;
-    }
-
-    /** Lets time pass while the loops run. */
-    private void pass(int millis) {
-        for (int passed = 0; passed < millis; passed += STEP_MILLIS) {
-            pause(STEP_MILLIS);
-            holders.forEach(SlowChannel::runPendingTasks);
-        }
-    }
-
-    /** Lets time pass while no loop runs. */
-    private void pause(int millis) {
-        nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
-        holders.forEach(channel -> channel.advanceTimeBy(millis, TimeUnit.MILLISECONDS));
     }
 }
