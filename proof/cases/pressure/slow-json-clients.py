@@ -7,6 +7,7 @@ this.
 import http.client
 import json
 import socket
+import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
@@ -15,8 +16,9 @@ from harness import Json, b64, end, expect, memory, sole
 STEP_BYTES = 16_000
 
 
-def is_served(request: bytes, slow_until: float) -> bool:
+def is_served(request: bytes, slow_until: float, steps: threading.Semaphore) -> bool:
     def pace() -> None:
+        steps.release()
         if time.monotonic() < slow_until:
             time.sleep(0.125)
 
@@ -40,9 +42,12 @@ def is_served(request: bytes, slow_until: float) -> bool:
 def all_are_served(path: str, body: Json, clients: int, slow_seconds: float) -> None:
     text = json.dumps(body)
     request = f"POST {path} HTTP/1.1\r\nHost: a\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode()
+    slow_until = time.monotonic() + slow_seconds
+    steps = threading.Semaphore(0)
     with ThreadPoolExecutor(clients) as pool:
-        answers = pool.map(is_served, [request] * clients, [time.monotonic() + slow_seconds] * clients)
-        time.sleep(2)
+        answers = pool.map(lambda _: is_served(request, slow_until, steps), range(clients))
+        for _ in range(3 * clients):  # a small request takes one step, so responses are under way by then
+            expect(steps.acquire(timeout=120), f"the clients of {path} made no progress")
         member.pause()
         time.sleep(2.5)  # a client that takes nothing for 2 s has stalled
         member.resume()
