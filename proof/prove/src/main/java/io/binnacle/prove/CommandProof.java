@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** A proof that is a command of this repository, which prints its own progress and exits with 0 if it holds. */
 final class CommandProof {
@@ -44,28 +44,25 @@ final class CommandProof {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
         AtomicInteger failures = new AtomicInteger();
-        AtomicReference<@Nullable RuntimeException> untold = new AtomicReference<>();
-        Thread reader = Thread.ofVirtual()
-                .uncaughtExceptionHandler((_, thrown) -> {
-                    untold.set(new IllegalStateException("cannot report what " + line + " prints", thrown));
-                    process.destroy(); // or it would wait for ever on its full pipe
-                })
-                .start(() -> process.inputReader(UTF_8).lines().forEach(printed -> {
-                    System.out.println(printed);
-                    if (FAILURE.matcher(printed).matches() && failures.incrementAndGet() <= FAILURES_MAX) {
-                        failed.accept(printed);
-                    }
-                }));
+        Runnable read = () -> process.inputReader(UTF_8).lines().forEach(printed -> {
+            System.out.println(printed);
+            if (FAILURE.matcher(printed).matches() && failures.incrementAndGet() <= FAILURES_MAX) {
+                failed.accept(printed);
+            }
+        });
+        CompletableFuture<Void> reading = CompletableFuture.runAsync(read, Thread::startVirtualThread)
+                .whenComplete((_, thrown) -> {
+                    if (thrown != null) process.destroy(); // or it would wait for ever on its full pipe
+                });
         try {
             if (!process.waitFor(RUN_MAX)) return Optional.of(line + " did not end in " + RUN_MAX.toHours() + " hours");
-            var _ = reader.join(LAST_OUTPUT_MAX);
+            reading.completeOnTimeout(null, LAST_OUTPUT_MAX.toSeconds(), TimeUnit.SECONDS)
+                    .join();
         } catch (InterruptedException interrupted) {
             throw Waiting.interrupted(interrupted);
         } finally {
             process.destroyForcibly();
         }
-        RuntimeException thrown = untold.get();
-        if (thrown != null) throw thrown;
         int more = failures.get() - FAILURES_MAX;
         if (more > 0) return Optional.of(more + " more failures, which only the output of " + line + " names");
         if (process.exitValue() == 0 || failures.get() > 0) return Optional.empty();

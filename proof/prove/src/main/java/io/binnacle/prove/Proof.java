@@ -127,23 +127,36 @@ public enum Proof {
     }
 
     /** Runs one chunk. Returns a description of its first failure, or empty on success. */
-    public Optional<String> run(ServerCommand server, Path temp, long seed, int count) throws IOException {
+    public Optional<String> run(ServerCommand server, Path temp, long seed, int count) {
         return run(server, temp, seed, count, _ -> {});
     }
 
     /** The same, and tells {@code failed} of each failure once, as soon as it is known. */
-    Optional<String> run(ServerCommand server, Path temp, long seed, int count, Consumer<String> failed)
-            throws IOException {
+    Optional<String> run(ServerCommand server, Path temp, long seed, int count, Consumer<String> failed) {
+        return judge(tell -> play(server, temp, seed, count, tell), failed);
+    }
+
+    interface Chunk {
+        /** Returns the failure that has ended the chunk. Failures that do not end it go to {@code failed}. */
+        Optional<String> play(Consumer<String> failed) throws IOException;
+    }
+
+    /** A chunk has failed if it tells of a failure, returns one, or throws. */
+    static Optional<String> judge(Chunk chunk, Consumer<String> failed) {
         List<String> failures = new CopyOnWriteArrayList<>();
         Consumer<String> tell = wrong -> {
             failures.add(wrong);
             failed.accept(wrong);
         };
-        play(server, temp, seed, count, tell).ifPresent(tell);
+        try {
+            chunk.play(tell).ifPresent(tell);
+        } catch (IOException | RuntimeException | Error thrown) {
+            thrown.printStackTrace(System.out);
+            tell.accept("it threw " + thrown);
+        }
         return failures.stream().findFirst();
     }
 
-    /** Returns the failure that has ended the chunk. Failures that do not end it go to {@code failed}. */
     private Optional<String> play(ServerCommand server, Path temp, long seed, int count, Consumer<String> failed)
             throws IOException {
         RealEtcd newer = RealEtcd.v37().orElseThrow();

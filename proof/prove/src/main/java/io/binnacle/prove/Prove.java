@@ -22,11 +22,10 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionService;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -64,11 +63,15 @@ public final class Prove {
 
     private static final String PAGE = "docs/proof.md";
     private static final int EXIT_SKIPPED = 77;
-    private static final Map<String, String> COMMITS = new ConcurrentHashMap<>();
 
     private Prove() {}
 
-    /** The command-line options. A count of 0 means each proof's default. */
+    /**
+     * The command-line options. A count of 0 means each proof's default.
+     *
+     * @param commit the checkout's at the start, since a later one has not been built
+     * @param resumed the commit that {@code --resume} names
+     */
     private record Options(
             List<Proof> proofs,
             String server,
@@ -80,8 +83,13 @@ public final class Prove {
             int parallel,
             OptionalInt processors,
             boolean keepGoing,
-            String begunOn,
+            String commit,
+            Optional<String> resumed,
             Instant until) {
+        String begunOn() {
+            return resumed.orElse(commit);
+        }
+
         int countOf(Proof proof) {
             return count == 0 ? proof.fullCount() : count;
         }
@@ -103,7 +111,7 @@ public final class Prove {
 
         /** Whether the run continues an earlier one, and a later one may continue it. */
         boolean resumes() {
-            return record || part != Integer.MAX_VALUE || !begunOn.equals("HEAD") || !until.equals(Instant.MAX);
+            return record || part != Integer.MAX_VALUE || resumed.isPresent() || !until.equals(Instant.MAX);
         }
 
         /** The server on the hardware of the part with this seed. */
@@ -133,7 +141,7 @@ public final class Prove {
             int parallel = 1;
             OptionalInt processors = OptionalInt.empty();
             boolean keepGoing = false;
-            String begunOn = "HEAD";
+            Optional<String> resumed = Optional.empty();
             Instant until = Instant.MAX;
             while (!words.isEmpty()) {
                 String word = words.pop();
@@ -147,7 +155,7 @@ public final class Prove {
                     case "--processors" -> processors = OptionalInt.of(Integer.parseInt(value(words)));
                     case "--minutes" -> until = Instant.now().plus(Duration.ofMinutes(Integer.parseInt(value(words))));
                     case "--keep-going" -> keepGoing = true;
-                    case "--resume" -> begunOn = value(words);
+                    case "--resume" -> resumed = Optional.of(lastChange(value(words)));
                     case "--no-record" -> record = false;
                     default -> {
                         if (proofs.size() == 1) throw usage(); // a second name would replace the first
@@ -162,7 +170,19 @@ public final class Prove {
             List<String> known = twins ? TwinsProof.mishaps() : IncidentsProof.rows();
             if (!known.containsAll(rows) || (server.equals("standby") && !twins)) throw usage();
             return new Options(
-                    proofs, server, rows, record, seed, count, part, parallel, processors, keepGoing, begunOn, until);
+                    proofs,
+                    server,
+                    rows,
+                    record,
+                    seed,
+                    count,
+                    part,
+                    parallel,
+                    processors,
+                    keepGoing,
+                    lastChange("HEAD"),
+                    resumed,
+                    until);
         }
     }
 
@@ -183,12 +203,12 @@ public final class Prove {
             System.err.println("prove: cannot find the server or real etcd (run proof/interop/build)");
             System.exit(2);
         }
-        if (options.record && !options.proofs.stream().allMatch(options::playsSomeOf)) requireBuildOfHead();
+        if (options.record && !options.proofs.stream().allMatch(options::playsSomeOf)) requireBuildOf(options.commit);
         boolean proved = true;
         boolean fillsTable = options.record && options.proofs.size() > 1;
         if (fillsTable) {
             RunTable table = readTable(options);
-            table.moveTo(commit(options.begunOn));
+            table.moveTo(options.begunOn());
             write(table);
         }
         for (Proof proof : options.proofs) {
@@ -217,11 +237,11 @@ public final class Prove {
     }
 
     /** A verdict is recorded under the checkout's commit, so the programs must have been built from that. */
-    private static void requireBuildOfHead() {
+    private static void requireBuildOf(String commit) {
         String built = Release.running().commit();
         String changed = ToolRun.of("git", "status", "--porcelain", "-uno", "--", ":!" + PAGE)
                 .stdout();
-        if (changed.isBlank() && commit(built).equals(commit("HEAD"))) return;
+        if (changed.isBlank() && lastChange(built).equals(commit)) return;
         System.err.println(
                 "prove: the programs were built from commit " + built + ", and the checkout has changed since."
                         + " Commit and run mvn -DskipTests package, or add --no-record");
@@ -245,10 +265,9 @@ public final class Prove {
     }
 
     private static boolean run(Proof proof, ServerCommand server, Options options) throws IOException {
-        String commit = commit("HEAD");
         int count = options.countOf(proof);
-        String name = "%s-%s-%d-%d"
-                .formatted(options.rowOf(proof).replace(" ", ""), commit(options.begunOn), options.seed, count);
+        String name =
+                "%s-%s-%d-%d".formatted(options.rowOf(proof).replace(" ", ""), options.begunOn(), options.seed, count);
         Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/progress"));
         // A run that keeps no failures must not count towards a row.
         if (!options.record)
@@ -258,9 +277,9 @@ public final class Prove {
         Path file = folder.resolve(name);
         ProofProgress progress = new ProofProgress(file);
         long started = System.nanoTime();
-        boolean held = runParts(proof, server, options, progress, count, commit);
+        boolean held = runParts(proof, server, options, progress, count);
         int done = progress.done();
-        String commits = held ? progress.commits() : commit;
+        String commits = held ? progress.commits() : options.commit;
         String verdict = held
                 ? RunTable.HOLDS + (done < count ? " so far, " + done + " of " + count : "")
                 : "REFUTED after " + done;
@@ -277,7 +296,7 @@ public final class Prove {
     }
 
     private static RunTable readTable(Options options) throws IOException {
-        return new RunTable(Files.readString(Repository.root().resolve(PAGE)), commit(options.begunOn));
+        return new RunTable(Files.readString(Repository.root().resolve(PAGE)), options.begunOn());
     }
 
     private static void write(RunTable table) throws IOException {
@@ -285,8 +304,7 @@ public final class Prove {
     }
 
     /** Prints a part's failure, and keeps it in the page. */
-    private static synchronized void fail(
-            Proof proof, ProofProgress.Part part, String wrong, Options options, String commit) {
+    private static synchronized void fail(Proof proof, ProofProgress.Part part, String wrong, Options options) {
         long seed = options.seed + part.from();
         System.out.println("FAILED --seed " + seed + ": " + wrong);
         System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s"
@@ -294,7 +312,7 @@ public final class Prove {
         if (!options.record) return;
         try {
             RunTable table = readTable(options);
-            table.addFailure(options.rowOf(proof), seed, commit, wrong);
+            table.addFailure(options.rowOf(proof), seed, options.commit, wrong);
             write(table);
         } catch (IOException unwritten) {
             throw new UncheckedIOException(unwritten);
@@ -303,8 +321,7 @@ public final class Prove {
 
     /** Runs the missing parts, starting the next as soon as one ends. Returns whether all of them held. */
     private static boolean runParts(
-            Proof proof, ServerCommand server, Options options, ProofProgress progress, int count, String commit)
-            throws IOException {
+            Proof proof, ServerCommand server, Options options, ProofProgress progress, int count) throws IOException {
         int wanted = Math.min(count - progress.done(), options.part);
         Deque<ProofProgress.Part> parts =
                 progress.missing(wanted, Math.min(proof.chunk(), Math.ceilDiv(wanted, options.parallel)));
@@ -318,18 +335,13 @@ public final class Prove {
                     ProofProgress.Part part = parts.pop();
                     long seed = options.seed + part.from();
                     ServerCommand placed = options.placed(proof, server, seed);
-                    Consumer<String> failed = wrong -> fail(proof, part, wrong, options, commit);
+                    Consumer<String> failed = wrong -> fail(proof, part, wrong, options);
                     running.put(verdicts.submit(() -> proof.run(placed, temp, seed, part.count(), failed)), part);
                 }
                 Future<Optional<String>> ended = verdicts.take();
                 ProofProgress.Part part = Check.present(running.remove(ended));
-                boolean threw = ended.state() != Future.State.SUCCESS;
-                if (threw) {
-                    ended.exceptionNow().printStackTrace(System.out);
-                    fail(proof, part, "it threw " + ended.exceptionNow(), options, commit);
-                }
-                if (!threw && ended.resultNow().isEmpty()) {
-                    progress.add(part, commit);
+                if (ended.get().isEmpty()) {
+                    progress.add(part, options.commit);
                     System.out.println(proof.word() + " on " + server.name() + ": " + progress.done() + " of " + count);
                 } else {
                     held = false;
@@ -338,17 +350,14 @@ public final class Prove {
                 if (options.isTimeUp()) parts.clear();
             }
             return held;
+        } catch (ExecutionException e) {
+            throw new IOException("cannot record a failure", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
             Directories.delete(temp);
         }
-    }
-
-    /** The commit that a name meant when it was first asked for, since a later one has not been built. */
-    private static String commit(String name) {
-        return COMMITS.computeIfAbsent(name, Prove::lastChange);
     }
 
     /** The newest commit up to this one that changes more than the page, so that results can be committed midway. */

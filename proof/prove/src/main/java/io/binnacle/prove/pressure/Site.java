@@ -105,7 +105,7 @@ final class Site implements AutoCloseable {
                     .toList();
             lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size())
                     .forEach(line ->
-                            text.append("\n    ").append(each.name).append(": ").append(line));
+                            text.append("\n--- ").append(each.name).append(": ").append(line));
         }
         return text.toString();
     }

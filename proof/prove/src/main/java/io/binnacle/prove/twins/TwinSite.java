@@ -244,10 +244,9 @@ final class TwinSite implements AutoCloseable {
             return false;
         });
         String claim = Path.of(tool).getFileName() + " " + words[0];
-        observeSince(
-                began.get(),
-                done ? claim : claim + " (" + runs.getLast().stderr().strip() + ")",
-                done);
+        // The tools print their error last, after the log of their client.
+        String error = runs.getLast().stderr().strip().replaceFirst("(?s).*\\n", "");
+        observeSince(began.get(), done ? claim : claim + " (" + error + ")", done);
         return runs.getLast().stdout();
     }
 
