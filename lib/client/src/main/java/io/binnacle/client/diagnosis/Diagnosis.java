@@ -58,13 +58,20 @@ final class Diagnosis {
         Optional<HealthFinding> takeover = new StandbyRules(status).takeover();
         if (takeover.isPresent()) {
             findings.add(takeover.orElseThrow());
-        } else if (!any(State.UNCHECKED) && (any(State.LEADERLESS) || any(State.STALLED))) {
+        } else if (!any(State.UNCHECKED) && any(State.LEADERLESS)) {
             add(
                     ClusterHealth.CRITICAL,
                     "quorum",
                     "no quorum: no member that answers can commit a write. Bring back a majority of the voters."
                             + " Only if they are lost for good, recover from a survivor's directory",
                     "binnacle recover --data-dir=DIRECTORY");
+        } else if (!any(State.UNCHECKED) && any(State.STALLED)) {
+            // A leader without a quorum steps down within two election timeouts, so this is no case for recovery yet.
+            add(
+                    ClusterHealth.CRITICAL,
+                    "quorum",
+                    "no quorum in time: the members that answer have a leader, but committed no write. Check their"
+                            + " load and disks, and try again with a longer --command-timeout");
         } else if (status.gaps().stream().noneMatch(gap -> gap.check().equals("quorum"))) {
             add(ClusterHealth.UNKNOWN, "quorum", "no voter could be checked");
         }

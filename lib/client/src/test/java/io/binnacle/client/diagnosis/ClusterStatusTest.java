@@ -65,6 +65,17 @@ class ClusterStatusTest {
     }
 
     @Test
+    void recoveryIsAdvisedOnlyOnceAMemberHasLostItsLeader() {
+        MemberStatus slow = voter(1, State.STALLED, sample(1, 9, 9));
+        MemberStatus leaderless = voter(2, State.LEADERLESS, sample(0, 9, 9));
+
+        assertThat(cluster(slow).findings().toString())
+                .contains("--command-timeout")
+                .doesNotContain("recover");
+        assertThat(cluster(slow, leaderless).findings().toString()).contains("binnacle recover");
+    }
+
+    @Test
     void theLongestLogNamesTheLeaderAndMeasuresTheLag() {
         MemberStatus deposed = voter(1, State.STALLED, sample(1, 100, 90));
         MemberStatus follower = voter(3, State.HEALTHY, sample(2, 6000, 1000));
