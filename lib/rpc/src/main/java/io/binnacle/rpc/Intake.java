@@ -12,12 +12,18 @@ import org.jspecify.annotations.Nullable;
  * transport reads more than its beginning, and waits in its client until then. Turns are given as long as the requests
  * that are arriving and those that the service {@linkplain #hold holds} leave room. What a waiting request holds never
  * counts against that room, so waiting requests cannot block each other. Requests that arrive slowly have a lane of
- * their own, so that they keep no others out. Thread-safe.
+ * their own, so that they keep no others out. A <em>modest</em> request, such as most objects of Kubernetes, passes a
+ * full lane as long as modest ones hold little of it. Thread-safe.
  */
 public final class Intake {
 
     /** A beginning of this length shows how fast a client sends. It fits the first window of HTTP/2. */
     public static final int SAMPLE_BYTES = 48_000;
+
+    /** A request of up to this length is modest. It fits a frame of HTTP/2. */
+    private static final int MODEST_BYTES = 16_000;
+    /** Modest requests may overdraw a lane by this part of it, for which the heap has room to spare. */
+    private static final int MODEST_PARTS = 8;
 
     /** A request that takes longer is slow. One of which nothing comes for as long loses its turn. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -43,11 +49,11 @@ public final class Intake {
 
     /** Counts a large request until {@link #release}. That must follow in a bounded time, whatever the client does. */
     public void hold(int requestBytes) {
-        quick.bytes.take(requestBytes);
+        quick.take(requestBytes);
     }
 
     public void release(int requestBytes) {
-        quick.bytes.give(requestBytes);
+        quick.give(requestBytes);
     }
 
     /**
@@ -56,6 +62,9 @@ public final class Intake {
      */
     private static final class Lane {
         final Allowance bytes;
+        /** The part of {@link #bytes} that modest requests hold. */
+        private final Allowance modest;
+
         private volatile boolean anyWaits;
 
         // Guarded by this.
@@ -69,6 +78,23 @@ public final class Intake {
         Lane(long bytesMax) {
             bytes = new Allowance(bytesMax);
             bytes.onFreed(this::advance);
+            modest = new Allowance(Math.ceilDiv(bytesMax, MODEST_PARTS));
+            modest.onFreed(this::advance);
+        }
+
+        void take(int requestBytes) {
+            if (requestBytes <= MODEST_BYTES) modest.take(requestBytes);
+            bytes.take(requestBytes);
+        }
+
+        void give(int requestBytes) {
+            bytes.give(requestBytes);
+            if (requestBytes <= MODEST_BYTES) modest.give(requestBytes);
+        }
+
+        /** Slow requests that finish together overdraw the quick lane for seconds, in which it gives no other turn. */
+        boolean letsPass(Turn turn) {
+            return turn.requestBytes <= MODEST_BYTES && modest.hasRoom();
         }
 
         boolean isOpen() {
@@ -77,8 +103,8 @@ public final class Intake {
 
         /** Returns false if the turn has to wait. */
         synchronized boolean enter(Turn turn) {
-            if (isOpen()) {
-                bytes.take(turn.requestBytes);
+            if (isOpen() || letsPass(turn)) {
+                take(turn.requestBytes);
                 return true;
             }
             turn.dueBytes = shareBytes + turn.requestBytes;
@@ -89,7 +115,7 @@ public final class Intake {
         }
 
         synchronized void leave(Turn turn) {
-            if (!withdraw(turn)) bytes.give(turn.requestBytes);
+            if (!withdraw(turn)) give(turn.requestBytes);
         }
 
         /** Returns false if the turn does not wait, having been given. */
@@ -101,10 +127,10 @@ public final class Intake {
         }
 
         private synchronized void advance() {
-            while (!waiting.isEmpty() && bytes.hasRoom()) {
+            while (!waiting.isEmpty() && (bytes.hasRoom() || letsPass(waiting.getFirst()))) {
                 Turn next = waiting.removeFirst();
                 shareBytes += Math.ceilDiv(next.requestBytes, waiting.size() + 1);
-                bytes.take(next.requestBytes);
+                take(next.requestBytes);
                 next.loop.execute(next::given);
             }
             anyWaits = !waiting.isEmpty();
@@ -186,6 +212,11 @@ public final class Intake {
             keptBytes = bytes;
         }
 
+        /** Whether the request is modest, and need not wait behind any other. */
+        public boolean mayPass() {
+            return lane.letsPass(this);
+        }
+
         /** Whether the request may be read now. If not, it waits. */
         public boolean begin() {
             open = true;
@@ -212,7 +243,7 @@ public final class Intake {
         public void resume() {
             open = true;
             lane = slow;
-            slow.bytes.take(requestBytes);
+            slow.take(requestBytes);
             run();
         }
 
@@ -247,7 +278,7 @@ public final class Intake {
             }
             // A pausable request that is still here had no room to wait in. Others must then wait for it.
             if (lane == quick && silentNanos <= SLOW_NANOS / 2 && (!pausable || slow.isOpen())) {
-                slow.bytes.take(requestBytes);
+                slow.take(requestBytes);
                 quick.leave(this);
                 lane = slow;
             }

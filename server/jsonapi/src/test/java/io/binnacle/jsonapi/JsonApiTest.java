@@ -190,7 +190,7 @@ class JsonApiTest {
                 .toList();
         JsonApi gateway = new JsonApi(paced, RpcObserver.NONE, 1, 10_000, 0);
         String large = "{}" + " ".repeat(4998);
-        intake.hold(4000);
+        intake.hold(4000); // which also leaves no room for a modest request to pass
 
         post(gateway, "/v3/kv/put", large, "Content-Length: 5000").leave();
         post(gateway, "/v3/kv/put", large, "Content-Length: 5000");

@@ -8,7 +8,7 @@ import java.util.SequencedSet;
 
 /**
  * The requests of one HTTP/2 connection that need a turn of an {@link Intake}. Only the oldest asks for one, so that
- * connections get equal shares. The others stay in the client as far as the protocol allows:
+ * connections get equal shares, but a modest one may pass. The others stay in the client as far as the protocol allows:
  *
  * <ul>
  *   <li>A stream's window is not refilled before its turn.
@@ -135,9 +135,10 @@ final class Uploads {
         }
 
         private void queue() {
+            if (!sampling.remove(this)) return; // queued by the end of a request that has passed
             if (heldBytes < bytes && turn.provesSlow(heldBytes)) turn.changeLane();
-            sampling.remove(this);
             waiting.add(this);
+            if (turn.mayPass() && turn.begin()) read();
         }
 
         private boolean ask() {

@@ -66,6 +66,10 @@ class PacedRequestsTest {
         return server.loops.buffers().heap().used();
     }
 
+    private void fillWithModestRequests() {
+        for (int held = 0; held < ROOM_BYTES; held += Call.LARGE_BYTES) intake.hold(Call.LARGE_BYTES);
+    }
+
     /** The frames that the server has sent in response to everything so far. */
     private static List<RawClient.Frame> settle(RawClient client) throws IOException {
         client.call(Integer.MAX_VALUE, "/test.Test/Echo", 1);
@@ -93,7 +97,7 @@ class PacedRequestsTest {
         intake.hold(ROOM_BYTES);
         RawClient client = server.client();
         beginMebibyte(client, 1, 3);
-        client.call(3, PACED, 3000);
+        client.call(3, PACED, 16_001);
         client.call(5, PACED, 2000);
         assertThat(settle(client)).noneMatch(frame -> frame.stream() == 1);
         assertThat(seen).containsExactly(2000);
@@ -103,8 +107,32 @@ class PacedRequestsTest {
     }
 
     @Test
+    void aModestRequestPassesABacklogOfLargeOnesEvenOnTheirConnection() throws IOException {
+        intake.hold(3 * ROOM_BYTES);
+        RawClient client = server.client();
+        beginMebibyte(client, 1, 3);
+        client.call(3, PACED, 5000);
+
+        assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
+        assertThat(seen).containsExactly(5000);
+    }
+
+    @Test
+    void modestRequestsPassOnlyWhileTheyHoldLittle() throws IOException {
+        intake.hold(3 * ROOM_BYTES);
+        for (int held = 0; held < ROOM_BYTES / 8; held += 4096) intake.hold(4096);
+        RawClient client = server.client();
+        client.call(1, PACED, 5000);
+        settle(client);
+        assertThat(seen).isEmpty();
+
+        intake.release(4096);
+        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
+    }
+
+    @Test
     void smallRequestsOfOneConnectionPassALargeOneOfAnotherButNotAll() throws IOException {
-        intake.hold(ROOM_BYTES);
+        fillWithModestRequests();
         RawClient large = server.client();
         RawClient busy = server.client();
         large.call(1, PACED, 10_000);
@@ -160,7 +188,7 @@ class PacedRequestsTest {
         client.call(1, PACED, 10_000);
         assertThat(client.answer(1).trailers()).as("one that need not wait").containsEntry("grpc-status", "0");
 
-        intake.hold(ROOM_BYTES);
+        fillWithModestRequests();
         client.call(3, PACED, 10_000);
         client.next(RawClient.SETTINGS);
         assertThat(client.next(RawClient.RST_STREAM).payload()).containsExactly(0, 0, 0, 7);
@@ -178,7 +206,7 @@ class PacedRequestsTest {
 
     @Test
     void anOpenStreamWhoseWindowIsNarrowedBelowWhatItHasSentGetsMore() throws IOException {
-        intake.hold(ROOM_BYTES);
+        fillWithModestRequests();
         RawClient client = server.client();
         client.begin(1, "/test.Test/EachEchoed");
         client.send(RawClient.DATA, 0, 1, RawClient.message(new byte[10_000]));
