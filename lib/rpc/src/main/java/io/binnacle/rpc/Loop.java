@@ -20,6 +20,14 @@ public interface Loop {
     }
 
     /**
+     * Runs short work at once, unless this request's connection has kept the loop busy with such work for some
+     * milliseconds. It then runs after the other connections have been served. Call only on the loop.
+     */
+    default void inSlice(Runnable work) {
+        work.run();
+    }
+
+    /**
      * Whether the server's buffers have room for a message of this size. A sender that can wait should do so otherwise,
      * since connections are closed when they overflow. Call only on the loop.
      *

@@ -9,8 +9,13 @@ import org.jspecify.annotations.Nullable;
  * @param whole the underlying loop
  * @param owner the request
  * @param account that of the request's connection; null for a request that this process makes
+ * @param burst that of the request's connection; null unless it carries gRPC calls
  */
-record CallLoop(NettyLoop whole, Owner owner, BufferBudget.@Nullable Account account) implements Loop {
+record CallLoop(
+        NettyLoop whole,
+        Owner owner,
+        BufferBudget.@Nullable Account account,
+        @Nullable Burst burst) implements Loop {
 
     /** A request whose tasks run on a loop. */
     interface Owner {
@@ -46,6 +51,15 @@ record CallLoop(NettyLoop whole, Owner owner, BufferBudget.@Nullable Account acc
     @Override
     public void giveWay(Runnable step) {
         whole.giveWay(new Task(step, owner));
+    }
+
+    @Override
+    public void inSlice(Runnable work) {
+        if (burst == null) {
+            work.run();
+        } else {
+            burst.add(new Task(work, owner));
+        }
     }
 
     @Override

@@ -134,7 +134,7 @@ final class ClientConnections {
      * serves the next attempt.
      */
     private void lookUp(HttpTarget target, long connectNanos, NettyClientCall call) {
-        Loop calls = new CallLoop(loop, thrown -> broken(call, thrown), null);
+        Loop calls = new CallLoop(loop, thrown -> broken(call, thrown), null, null);
         Loop.Timer timer =
                 calls.schedule(() -> call.fail("dial tcp: lookup " + target.host() + ": i/o timeout"), connectNanos);
         lookups.find(target.host())

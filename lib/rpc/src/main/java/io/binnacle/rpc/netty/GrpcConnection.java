@@ -52,6 +52,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private final PartialInput undecoded;
     private final ReceiveWindows windows;
     private final Uploads uploads;
+    private final Burst burst;
     private @Nullable ChannelHandlerContext context;
     private boolean reading;
     private boolean flushAsked;
@@ -71,6 +72,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         super(codec.decoder(), codec.encoder(), codec.settings(), true);
         this.config = config;
         this.loop = loop;
+        this.burst = new Burst(loop);
         this.methods = methods;
         this.peer = peer;
         this.http = http;
@@ -115,6 +117,10 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     ReceiveWindows windows() {
         return windows;
+    }
+
+    Burst burst() {
+        return burst;
     }
 
     Uploads uploads() {

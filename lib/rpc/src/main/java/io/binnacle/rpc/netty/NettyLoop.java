@@ -101,7 +101,7 @@ final class NettyLoop implements Loop {
     }
 
     /** Netty runs queued tasks until there are none, but takes scheduled ones only after a look at the sockets. */
-    private void afterSockets(Runnable task) {
+    void afterSockets(Runnable task) {
         var unused = eventLoop.schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 

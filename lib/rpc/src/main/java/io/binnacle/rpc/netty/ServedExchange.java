@@ -43,7 +43,7 @@ abstract sealed class ServedExchange implements HttpExchange, CallLoop.Owner per
         this.target = target;
         this.headers = headers;
         this.peer = peer;
-        this.loop = new CallLoop(owner, this, account);
+        this.loop = new CallLoop(owner, this, account, null);
     }
 
     /** Reports an exception thrown for this request to the owner of the loops. */

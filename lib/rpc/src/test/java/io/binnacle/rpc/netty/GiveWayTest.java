@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.RpcMethod;
 import java.util.ArrayList;
@@ -66,6 +67,35 @@ class GiveWayTest {
 
             assertThat(passedAfter.get(1, TimeUnit.MINUTES)).isLessThan(10_000);
         }
+    }
+
+    @Test
+    void aBurstOfOneConnectionRunsInOrderAndLetsAnotherConnectionPass() throws Exception {
+        List<Call> calls = new ArrayList<>();
+        List<Integer> done = new ArrayList<>();
+        CompletableFuture<List<Integer>> all = new CompletableFuture<>();
+        CompletableFuture<Integer> passedAfter = new CompletableFuture<>();
+        RpcMethod gathered = TestServer.unary("Gathered", (call, message) -> calls.add(call));
+        RpcMethod barrier = TestServer.unary("Barrier", (light, message) -> {
+            for (Call each : calls) {
+                each.loop().inSlice(() -> {
+                    long began = each.loop().nanoTime();
+                    while (each.loop().nanoTime() - began < 2_000_000) Thread.onSpinWait();
+                    done.add(calls.indexOf(each));
+                    if (done.size() == calls.size()) all.complete(List.copyOf(done));
+                });
+            }
+            light.loop().inSlice(() -> passedAfter.complete(done.size()));
+        });
+        RawClient heavy = server.serve(TestServer.ECHO, gathered, barrier).client();
+        for (int stream = 1; stream < 120; stream += 2) heavy.call(stream, "/test.Test/Gathered", 1);
+        heavy.expectEcho(121, 1);
+        RawClient light = server.client();
+        light.call(1, "/test.Test/Barrier", 1);
+        light.flush();
+
+        assertThat(passedAfter.get(1, TimeUnit.MINUTES)).isBetween(16, 20); // a slice begins with the sixteenth
+        assertThat(all.get(1, TimeUnit.MINUTES)).hasSize(60).isSorted();
     }
 
     @Test

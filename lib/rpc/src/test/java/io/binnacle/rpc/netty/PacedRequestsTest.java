@@ -123,7 +123,7 @@ class PacedRequestsTest {
         for (int held = 0; held < ROOM_BYTES / 8; held += 4096) intake.hold(4096);
         RawClient client = server.client();
         client.call(1, PACED, 5000);
-        settle(client);
+        client.expectEcho(3, 1);
         assertThat(seen).isEmpty();
 
         intake.release(4096);

@@ -102,13 +102,15 @@ public final class KvService {
     }
 
     private void readInTurn(UnaryCall call, Range request) {
-        if (isPrompt(
-                call,
-                request,
-                KvExecutor.keysToVisit(services.member().published().kv(), request))) {
-            readRange(call, request, false);
+        long keys = KvExecutor.keysToVisit(services.member().published().kv(), request);
+        inTurn(call, request, keys, () -> readRange(call, request, false));
+    }
+
+    private void inTurn(Call call, Op read, long keys, Runnable answer) {
+        if (isPrompt(call, read, keys)) {
+            call.loop().inSlice(answer);
         } else {
-            call.loop().giveWay(() -> readRange(call, request, false));
+            call.loop().giveWay(answer);
         }
     }
 
@@ -198,14 +200,8 @@ public final class KvService {
     }
 
     private void readInTurn(UnaryCall call, Txn request) {
-        if (isPrompt(
-                call,
-                request,
-                KvExecutor.keysToVisit(services.member().published().kv(), request))) {
-            readTxn(call, request, false);
-        } else {
-            call.loop().giveWay(() -> readTxn(call, request, false));
-        }
+        long keys = KvExecutor.keysToVisit(services.member().published().kv(), request);
+        inTurn(call, request, keys, () -> readTxn(call, request, false));
     }
 
     private void writeTxn(UnaryCall call, Txn request, long cost) {

@@ -1,0 +1,56 @@
+package io.binnacle.rpc.netty;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The short pieces of work that one connection brings to its loop at once, such as the reads that one barrier releases.
+ * They run in order, in slices between which the loop serves its other connections. Owned by the connection's loop.
+ */
+final class Burst {
+    /** Fewer pieces are no burst, and run without a look at the clock. */
+    private static final int COUNT_MIN = 16;
+    /** Long enough for a thousand gets to share a flush. A member that has just started manages about ten. */
+    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final NettyLoop loop;
+    /** Bounded by the connection's calls. */
+    private final ArrayDeque<Runnable> later = new ArrayDeque<>(0);
+    /** Stops at {@link #COUNT_MIN}, and then the next slice is scheduled. */
+    private int count;
+
+    private long sliceNanos;
+
+    Burst(NettyLoop loop) {
+        this.loop = loop;
+    }
+
+    /** Runs the work, usually at once. It must not throw. */
+    void add(Runnable work) {
+        if (count < COUNT_MIN) {
+            if (++count == COUNT_MIN) {
+                sliceNanos = loop.nanoTime();
+                loop.afterSockets(this::nextSlice);
+            }
+            work.run();
+        } else if (later.isEmpty() && hasTime()) {
+            work.run();
+        } else {
+            later.add(work);
+        }
+    }
+
+    private boolean hasTime() {
+        return loop.nanoTime() - sliceNanos < SLICE_NANOS;
+    }
+
+    private void nextSlice() {
+        sliceNanos = loop.nanoTime();
+        while (!later.isEmpty() && hasTime()) later.remove().run();
+        if (later.isEmpty()) {
+            count = 0;
+        } else {
+            loop.afterSockets(this::nextSlice);
+        }
+    }
+}
