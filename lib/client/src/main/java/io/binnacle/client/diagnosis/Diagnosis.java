@@ -70,8 +70,8 @@ final class Diagnosis {
             add(
                     ClusterHealth.CRITICAL,
                     "quorum",
-                    "no quorum in time: the members that answer have a leader, but committed no write. Check their"
-                            + " load and disks, and try again with a longer --command-timeout");
+                    "no quorum in time: the members that answer have a leader, but committed no write. Start any voter"
+                        + " that is down. Otherwise check their load and disks, and try a longer --command-timeout");
         } else if (status.gaps().stream().noneMatch(gap -> gap.check().equals("quorum"))) {
             add(ClusterHealth.UNKNOWN, "quorum", "no voter could be checked");
         }
