@@ -21,7 +21,7 @@ public final class Intake {
     public static final int SAMPLE_BYTES = 48_000;
 
     /** A request of up to this length is modest. It fits a frame of HTTP/2. */
-    private static final int MODEST_BYTES = 16_000;
+    public static final int MODEST_BYTES = 16_000;
     /** Modest requests may overdraw a lane by this part of it, for which the heap has room to spare. */
     private static final int MODEST_PARTS = 8;
 

@@ -13,8 +13,10 @@ final class Burst {
     /** Long enough for a thousand gets to share a flush. A member that has just started manages about ten. */
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** Each piece that waits keeps a stream open. With many more, a member of 256 MiB would refuse new streams. */
+    private static final int LATER_MAX = 256;
+
     private final NettyLoop loop;
-    /** Bounded by the connection's calls. */
     private final ArrayDeque<Runnable> later = new ArrayDeque<>(0);
     /** Stops at {@link #COUNT_MIN}, and then the next slice is scheduled. */
     private int count;
@@ -37,6 +39,7 @@ final class Burst {
             work.run();
         } else {
             later.add(work);
+            if (later.size() > LATER_MAX) later.remove().run();
         }
     }
 

@@ -248,7 +248,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         if (intake == null || bytes < Call.LARGE_BYTES || (whole && !uploads.anyWaits() && intake.isOpen())) {
             read(bytes, whole);
         } else {
-            upload = uploads.new Upload(intake, loop, bytes, () -> read(bytes, inbound.heldBytes() >= bytes));
+            upload = uploads.new Upload(intake, loop, bytes, gzip, () -> read(bytes, inbound.heldBytes() >= bytes));
         }
     }
 

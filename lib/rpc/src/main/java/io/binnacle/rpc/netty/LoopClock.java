@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The time in which an event loop has been able to serve. The clock stands still while the loop is late for its tick,
- * as when the process is stopped or short of CPU. Clients are judged by it, since they can do nothing meanwhile. Only
- * the loop ticks, and any thread may read.
+ * as when the process is stopped or short of CPU. Stalls and handshakes are timed by it, since a client can do nothing
+ * meanwhile. Only the loop ticks, and any thread may read.
  */
 final class LoopClock {
     /** Up to this much of a pause goes unnoticed. It is half of the shortest time that a client is given. */

@@ -104,9 +104,15 @@ final class Uploads {
         private boolean arriving;
         private boolean lapsed;
 
-        /** {@code then} runs when it is the request's turn. */
-        Upload(Intake intake, Loop loop, int bytes, Runnable then) {
-            this.turn = intake.new Turn(loop, bytes, false, this::given, this::lapse);
+        /**
+         * Creates it when the length is known.
+         *
+         * @param compressed such a request is never modest, since it may inflate to any length
+         * @param then runs when it is the request's turn
+         */
+        Upload(Intake intake, Loop loop, int bytes, boolean compressed, Runnable then) {
+            int countedBytes = compressed ? Math.max(bytes, Intake.MODEST_BYTES + 1) : bytes;
+            this.turn = intake.new Turn(loop, countedBytes, false, this::given, this::lapse);
             this.bytes = bytes;
             this.then = then;
             sampling.add(this);

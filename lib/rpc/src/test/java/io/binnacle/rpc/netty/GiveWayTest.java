@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,7 @@ class GiveWayTest {
                 });
                 IntStream.range(0, 20)
                         .forEach(step -> loop.giveWay(() -> {
-                            long began = loop.nanoTime();
-                            while (loop.nanoTime() - began < 200_000) Thread.onSpinWait();
+                            spin(loop, 200_000);
                             done.add(step);
                         }));
                 loop.giveWay(() -> loop.giveWay(() -> all.complete(List.copyOf(done))));
@@ -59,8 +59,7 @@ class GiveWayTest {
                 @Override
                 public void run() {
                     if (runs++ == 0) loop.schedule(() -> passedAfter.complete(runs), 0);
-                    long began = loop.nanoTime();
-                    while (loop.nanoTime() - began < 10_000) Thread.onSpinWait();
+                    spin(loop, 10_000);
                     if (!passedAfter.isDone()) loop.execute(this);
                 }
             });
@@ -79,8 +78,7 @@ class GiveWayTest {
         RpcMethod barrier = TestServer.unary("Barrier", (light, message) -> {
             for (Call each : calls) {
                 each.loop().inSlice(() -> {
-                    long began = each.loop().nanoTime();
-                    while (each.loop().nanoTime() - began < 2_000_000) Thread.onSpinWait();
+                    spin(each.loop(), 2_000_000);
                     done.add(calls.indexOf(each));
                     if (done.size() == calls.size()) all.complete(List.copyOf(done));
                 });
@@ -96,6 +94,29 @@ class GiveWayTest {
 
         assertThat(passedAfter.get(1, TimeUnit.MINUTES)).isBetween(16, 20); // a slice begins with the sixteenth
         assertThat(all.get(1, TimeUnit.MINUTES)).hasSize(60).isSorted();
+    }
+
+    @Test
+    void noMoreThan256PiecesOfABurstWait() throws Exception {
+        NettyLoop loop = server.loops.at(0);
+        List<Integer> done = new ArrayList<>();
+        Supplier<List<Integer>> addAll = () -> {
+            Burst burst = new Burst(loop);
+            IntStream.range(0, 1000).forEach(piece -> {
+                burst.add(() -> done.add(piece));
+                if (piece == 20) spin(loop, 11_000_000); // the slice
+            });
+            return List.copyOf(done);
+        };
+
+        assertThat(CompletableFuture.supplyAsync(addAll, loop::execute).get(1, TimeUnit.MINUTES))
+                .hasSize(1000 - 256)
+                .isSorted();
+    }
+
+    private static void spin(Loop loop, long nanos) {
+        long began = loop.nanoTime();
+        while (loop.nanoTime() - began < nanos) Thread.onSpinWait();
     }
 
     @Test

@@ -118,6 +118,19 @@ class PacedRequestsTest {
     }
 
     @Test
+    void aRequestThatMayBeCompressedIsNeverModest() throws IOException {
+        intake.hold(ROOM_BYTES);
+        RawClient client = server.client();
+        client.begin(1, PACED, "grpc-encoding", "gzip");
+        client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[5000]));
+        client.expectEcho(3, 1);
+        assertThat(seen).isEmpty();
+
+        intake.release(ROOM_BYTES);
+        assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
+    }
+
+    @Test
     void modestRequestsPassOnlyWhileTheyHoldLittle() throws IOException {
         intake.hold(3 * ROOM_BYTES);
         for (int held = 0; held < ROOM_BYTES / 8; held += 4096) intake.hold(4096);

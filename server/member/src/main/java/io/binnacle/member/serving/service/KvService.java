@@ -107,11 +107,15 @@ public final class KvService {
     }
 
     private void inTurn(Call call, Op read, long keys, Runnable answer) {
-        if (isPrompt(call, read, keys)) {
-            call.loop().inSlice(answer);
-        } else {
-            call.loop().giveWay(answer);
-        }
+        call.loop()
+                .inSlice(
+                        () -> { // only then is it known what the earlier reads have queued
+                            if (isPrompt(call, read, keys)) {
+                                answer.run();
+                            } else {
+                                call.loop().giveWay(answer);
+                            }
+                        });
     }
 
     /** A burst of gets of large values is as long as a list. A small one passes it, as a proxy's clients need. */
