@@ -88,8 +88,11 @@ final class Training {
                     calls.occasional();
                 }
                 for (String path : List.of("/health", "/version", "/metrics")) {
-                    TrainingConnection.get(address, sockets, path);
+                    TrainingConnection.http(address, sockets, path, "");
                 }
+                // The first JSON request holds up every event loop that gets one, so its classes must be in the cache.
+                TrainingConnection.http(address, sockets, "/v3/kv/put", "{\"key\":\"aw==\",\"value\":\"dg==\"}");
+                TrainingConnection.http(address, sockets, "/v3/kv/range", "{\"key\":\"aw==\"}");
             }
         } finally {
             for (Server member : members) member.close();

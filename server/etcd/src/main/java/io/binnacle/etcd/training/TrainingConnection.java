@@ -71,12 +71,12 @@ final class TrainingConnection implements AutoCloseable {
         return connection;
     }
 
-    /** Sends an HTTP/1.1 request on a separate connection. */
-    static void get(InetSocketAddress address, SocketFactory sockets, String path) throws IOException {
+    /** Sends an HTTP/1.1 request on a separate connection: a POST, or a GET if the body is empty. */
+    static void http(InetSocketAddress address, SocketFactory sockets, String path, String body) throws IOException {
+        String request = (body.isEmpty() ? "GET " : "POST ") + path + " HTTP/1.1\r\nHost: training\r\n"
+                + "Connection: close\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
         try (Socket socket = connect(address, sockets, "http/1.1")) {
-            socket.getOutputStream()
-                    .write(("GET " + path + " HTTP/1.1\r\nHost: training\r\nConnection: close\r\n\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             if (socket.getInputStream().readNBytes(RESPONSE_BYTES_MAX).length == 0) {
                 throw new IOException("no response for " + path);
             }
