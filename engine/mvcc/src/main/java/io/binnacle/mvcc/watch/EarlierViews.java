@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * The views from just before the latest compactions. A watcher that keeps up may still have to read from the store,
  * since a shard buffers no large revision. Without these views, a compaction right after that revision would cancel it.
  * A view keeps pages from being reused, and a defragmentation waiting. So it is kept only while a watcher is behind it,
- * and not for long. Thread-safe.
+ * and not for long, unless it is the member that holds the watcher up. Thread-safe.
  */
 final class EarlierViews {
 
     private static final int VIEWS_MAX = 64;
-    /** Enough for a busy loop to get to the revisions that preceded the compaction. */
+    /** How long a client may pause before it reads on. */
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(2);
     /** Enough to send a deletion of a gigabyte of previous values to a client that reads. */
     private static final long KEPT_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
@@ -36,22 +36,29 @@ final class EarlierViews {
             this.usedNanos = nowNanos;
         }
 
-        boolean isOver(long servedRevision, long nowNanos) {
+        boolean isOver(long servedRevision, long offeredRevision, long nowNanos) {
             return view.revision() <= servedRevision
-                    || nowNanos - usedNanos >= IDLE_NANOS
+                    || (view.revision() <= offeredRevision && nowNanos - usedNanos >= IDLE_NANOS)
                     || nowNanos - sinceNanos >= KEPT_NANOS_MAX;
         }
     }
 
     private final Clock clock;
     private final LongSupplier servedRevision;
+    private final LongSupplier offeredRevision;
     /** The oldest first. */
     private final List<Kept> kept = new ArrayList<>();
 
     private boolean closed;
 
-    /** {@code servedRevision} tells up to where all watchers have got their events. */
-    EarlierViews(Clock clock, LongSupplier servedRevision) {
+    /**
+     * Keeps no view yet.
+     *
+     * @param servedRevision tells up to where all watchers have got their events
+     * @param offeredRevision tells up to where they have got them, or have waited for nobody but their clients
+     */
+    EarlierViews(Clock clock, LongSupplier servedRevision, LongSupplier offeredRevision) {
+        this.offeredRevision = offeredRevision;
         this.servedRevision = servedRevision;
         this.clock = clock;
     }
@@ -76,7 +83,7 @@ final class EarlierViews {
     synchronized long expire() {
         long now = clock.nanoTime();
         // An unused view stays behind a used one, since that one's readers need it next.
-        while (!kept.isEmpty() && kept.getFirst().isOver(servedRevision.getAsLong(), now))
+        while (!kept.isEmpty() && kept.getFirst().isOver(servedRevision.getAsLong(), offeredRevision.getAsLong(), now))
             kept.removeFirst().view.release();
         return kept.isEmpty() ? Long.MAX_VALUE : now + LOOK_NANOS;
     }

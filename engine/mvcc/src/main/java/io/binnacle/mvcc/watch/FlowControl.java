@@ -43,6 +43,11 @@ final class FlowControl {
         return !awaitsMemory;
     }
 
+    /** Whether the last response was put off because the member's buffers are full. */
+    boolean awaitsMemory() {
+        return awaitsMemory;
+    }
+
     /** Call when the sink says that the stream may go on. */
     void resumed() {
         awaitsMemory = false;

@@ -2,16 +2,20 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.mvcc.watch.Watcher.State;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * The watchers of a shard that must catch up from the store, and the catch-up round running for some of them. Confined
- * to the shard's loop.
+ * The watchers of a shard that wait for the member, and not for their clients. Most must catch up from the store, and a
+ * catch-up round runs for some of those. Confined to the shard's loop.
  */
 final class LateWatchers {
+
+    /** The streams with a watcher whose events wait for room in the member's buffers. */
+    final Set<WatchStream> awaitingMemory = new HashSet<>();
 
     private final WatchShard shard;
     private final WatchLoop loop;
@@ -28,9 +32,13 @@ final class LateWatchers {
         this.catchUp = catchUp;
     }
 
-    /** The number of late watchers. Thread-safe. */
+    /** The number of watchers that must catch up from the store. Thread-safe. */
     int count() {
         return count;
+    }
+
+    boolean isEmpty() {
+        return !roundRuns && waiting.isEmpty() && awaitingMemory.isEmpty();
     }
 
     void add(Watcher watcher) {
@@ -46,6 +54,7 @@ final class LateWatchers {
 
     void clear() {
         waiting.clear();
+        awaitingMemory.clear();
         count = 0;
     }
 

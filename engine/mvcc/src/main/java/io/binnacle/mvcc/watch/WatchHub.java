@@ -9,6 +9,7 @@ import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.MvccStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** A member's watch subsystem: one shard per event loop, plus the catch-up agent. */
 public final class WatchHub {
@@ -25,8 +26,9 @@ public final class WatchHub {
      * @param waker wakes the {@link #catchUp} agent
      */
     public WatchHub(List<? extends WatchLoop> loops, WatchSource source, WatchLimits limits, Clock clock, Waker waker) {
-        this.catchUp = new WatchCatchUp(
-                source, limits, clock, waker, loops.size(), new EarlierViews(clock, this::servedRevision));
+        EarlierViews earlier = new EarlierViews(
+                clock, () -> lowest(WatchShard::servedRevision), () -> lowest(WatchShard::offeredRevision));
+        this.catchUp = new WatchCatchUp(source, limits, clock, waker, loops.size(), earlier);
         List<WatchShard> made = new ArrayList<>();
         for (WatchLoop loop : loops) {
             made.add(new WatchShard(loop, source, limits, catchUp, counts, watcherBytes, clock));
@@ -54,8 +56,8 @@ public final class WatchHub {
         if (watchers() > 0) catchUp.keep(store.privateView());
     }
 
-    private long servedRevision() {
-        return shards.stream().mapToLong(WatchShard::servedRevision).min().orElse(Long.MAX_VALUE);
+    private long lowest(ToLongFunction<WatchShard> revision) {
+        return shards.stream().mapToLong(revision).min().orElse(Long.MAX_VALUE);
     }
 
     /**

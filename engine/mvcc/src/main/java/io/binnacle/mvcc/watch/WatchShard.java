@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class WatchShard {
 
     final EarlierViews earlier;
+    final LateWatchers late;
 
     private final WatchLoop loop;
     private final WatchSource source;
@@ -54,9 +55,10 @@ public final class WatchShard {
     private volatile int streamCount;
     /** The last value of {@link #dealt} at which no watcher was behind. */
     private volatile long served;
+    /** The last value of {@link #dealt} at which no watcher waited for the member: for a round, or for memory. */
+    private volatile long offered;
 
     private final Set<WatchStream> streams = new LinkedHashSet<>();
-    private final LateWatchers late;
     private final RecentBatches recent;
     /** Streams waiting to report progress once a revision has been processed, lowest revision first. */
     private final ArrayDeque<Report> reports = new ArrayDeque<>();
@@ -143,6 +145,11 @@ public final class WatchShard {
         return watching ? served : Long.MAX_VALUE;
     }
 
+    /** Any watcher that still lacks events up to this revision has waited for its own client. Thread-safe. */
+    long offeredRevision() {
+        return watching ? offered : Long.MAX_VALUE;
+    }
+
     /** Counts watchers that have fallen behind, or with a negative number, that no longer are. */
     void behind(int more) {
         behind += more;
@@ -189,6 +196,7 @@ public final class WatchShard {
 
     void closed(WatchStream stream) {
         streams.remove(stream);
+        late.awaitingMemory.remove(stream);
         streamCount = streams.size();
     }
 
@@ -205,6 +213,7 @@ public final class WatchShard {
         try {
             step.run();
             if (behind == 0) served = dealt();
+            if (late.isEmpty()) offered = dealt();
         } catch (RuntimeException | Error unexpected) {
             startOver(unexpected);
             throw unexpected;

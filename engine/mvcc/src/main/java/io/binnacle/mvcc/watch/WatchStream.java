@@ -93,6 +93,7 @@ public final class WatchStream {
 
     private void goOn() {
         if (closed) return;
+        if (flow.awaitsMemory()) shard.late.awaitingMemory.remove(this);
         flow.resumed();
         LongAnswer answer = flow.longAnswer();
         if (answer != null && !flow.goOn(answer)) {
@@ -391,6 +392,7 @@ public final class WatchStream {
     void lags(Watcher watcher) {
         watcher.become(State.LAGGING);
         lagging.add(watcher);
+        if (flow.awaitsMemory()) shard.late.awaitingMemory.add(this);
     }
 
     /** Cancels a watcher that needs a compacted revision. Its id stays reserved. */

@@ -27,6 +27,7 @@ class WatchStepsTest {
     private static final class Client implements WatchSink {
         final List<WatchResponse> heard = new ArrayList<>();
         boolean reads = true;
+        boolean hasMemory = true;
         boolean fails;
         boolean brokenOff;
         int events;
@@ -37,6 +38,11 @@ class WatchStepsTest {
         @Override
         public boolean writable() {
             return reads && longAnswer == null;
+        }
+
+        @Override
+        public boolean hasMemoryFor(long bytes) {
+            return hasMemory;
         }
 
         @Override
@@ -224,6 +230,40 @@ class WatchStepsTest {
         mostAtOnce(client, stream);
 
         assertThat(client.heard.getLast().getCompactRevision()).isEqualTo(bed.source.revision());
+    }
+
+    /** Slow clients can fill the member's buffers for many seconds. */
+    @ParameterizedTest
+    @CsvSource({"20, 30000", "31, 0"})
+    void aWatcherThatWaitsForMemoryOutlastsACompactionForHalfAMinute(int seconds, int events) throws Exception {
+        WatchStream stream = watch(all(0, false, false));
+        client.hasMemory = false;
+        putMany();
+        bed.put("other", "v");
+        bed.compact();
+        for (int second = 0; second < seconds; second++) {
+            bed.time.advance(1_000_000_000L);
+            mostAtOnce(client, stream);
+        }
+
+        client.hasMemory = true;
+        stream.writable();
+        mostAtOnce(client, stream);
+
+        assertThat(client.events).isEqualTo(events);
+    }
+
+    @Test
+    void aWatcherWhoseLoopIsLateOutlastsACompaction() throws Exception {
+        WatchStream stream = watch(all(0, false, false));
+        putMany();
+        bed.put("other", "v");
+        bed.compact();
+        bed.time.advance(3_000_000_000L);
+
+        mostAtOnce(client, stream);
+
+        assertThat(client.events).isEqualTo(KEYS);
     }
 
     @Test
