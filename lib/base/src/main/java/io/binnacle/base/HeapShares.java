@@ -11,6 +11,7 @@ public record HeapShares(long heapBytes) {
     public static final HeapShares PROCESS = new HeapShares(Runtime.getRuntime().maxMemory());
 
     private static final long MIB = 1 << 20;
+    private static final long ARRAY_HEADER_BYTES = 16;
     private static final long IDLE_BYTES = 16 * MIB; // what a member holds without keys or clients
 
     /** For log entries that a member still lacks. */
@@ -108,6 +109,17 @@ public record HeapShares(long heapBytes) {
     /** For the messages that a proxy relays. A proxy has no write path or watcher store, so it takes their shares. */
     public long relayBytes() {
         return writeBytes() + watcherBytes();
+    }
+
+    /** For each of a proxy's two caches of responses. They come out of the last quarter, since it has no key index. */
+    public long cacheBytes() {
+        return Math.min(heapBytes / 16, 32 * MIB);
+    }
+
+    /** The heap that an array of bytes takes. From half a MiB on, the collector gives it whole regions of a MiB. */
+    public static long arrayBytes(int length) {
+        long bytes = length + ARRAY_HEADER_BYTES;
+        return bytes < MIB / 2 ? bytes : Math.ceilDiv(bytes, MIB) * MIB;
     }
 
     private long writeBytes() {

@@ -23,6 +23,9 @@ class HeapSharesTest {
                 .as("a member")
                 .isLessThan(most);
         assertThat(listeners + heap.relayBytes()).as("a proxy").isLessThan(most);
+        assertThat(listeners + heap.relayBytes() + 2 * heap.cacheBytes())
+                .as("a proxy with its caches")
+                .isLessThan(heap.heapBytes());
     }
 
     @ParameterizedTest

@@ -1,10 +1,13 @@
 package io.binnacle.proxy.grpc;
 
+import io.binnacle.base.Allowance;
+import io.binnacle.base.HeapShares;
 import java.util.concurrent.Semaphore;
 
 /**
- * Bounds the responses to reads that are on their way from the members. A member sends all of a burst at once, and the
- * length of a response is known only when it begins. Thread-safe.
+ * Bounds the responses that are on their way from a member to their client's event loop. A member sends all of a burst
+ * at once, the length of a response is known only when it begins, and the loop may be slower than the member.
+ * Thread-safe.
  */
 final class ArrivingResponses {
 
@@ -13,18 +16,25 @@ final class ArrivingResponses {
 
     private final int unitsMax;
     private final Semaphore units;
+    private final Allowance lender;
 
-    /** A response that is longer than {@code bytesMax} arrives alone. */
-    ArrivingResponses(long bytesMax) {
+    /**
+     * A response that is longer than {@code bytesMax} arrives alone.
+     *
+     * @param lender has further room for the responses to writes, which cannot be asked for again
+     */
+    ArrivingResponses(long bytesMax, Allowance lender) {
+        this.lender = lender;
         unitsMax = Math.clamp(bytesMax / UNIT_BYTES, 1, Integer.MAX_VALUE);
         units = new Semaphore(unitsMax, true);
     }
 
-    /** The room of one read, over all of its attempts. */
+    /** The room of one request, over all of its attempts. */
     final class Claim implements AutoCloseable {
         // Guarded by this.
         private int taken;
         private int refused;
+        private long borrowedBytes;
         private boolean closed;
 
         /** Takes room for a response that has begun, unless there is none or others wait for it. Never blocks. */
@@ -37,6 +47,20 @@ final class ArrivingResponses {
             }
             taken = wanted;
             return true;
+        }
+
+        /** As {@link #tryTake}, for the response to a write. */
+        synchronized boolean tryTakeForWrite(int bytes) {
+            long wanted = HeapShares.arrayBytes(bytes);
+            // The lender's last eighth stays free for new requests.
+            if (bytes < UNIT_BYTES || closed || lender.used() + wanted > lender.max() / 8 * 7) return tryTake(bytes);
+            lender.take(wanted);
+            borrowedBytes += wanted;
+            return true;
+        }
+
+        synchronized boolean wasRefused() {
+            return refused > 0;
         }
 
         /** Waits for the room that was refused. Returns false if none was. Call between two attempts. */
@@ -60,6 +84,8 @@ final class ArrivingResponses {
             closed = true;
             units.release(taken);
             taken = 0;
+            lender.give(borrowedBytes);
+            borrowedBytes = 0;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Threads;
+import io.binnacle.proxy.grpc.ArrivingResponses.Claim;
 import io.binnacle.rpc.Call;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The context of an upstream call: the metadata to forward, the deadline and the cancellation state. Thread-safe. */
+/**
+ * The context of an upstream call: the metadata to forward, the deadline, the room for the response, and the
+ * cancellation state. Thread-safe.
+ */
 final class CallContext {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallContext.class);
@@ -22,11 +26,17 @@ final class CallContext {
 
     private final Map<String, String> metadata;
     private final long deadline;
+    private final @Nullable Claim room;
     private @Nullable UpstreamCall upstreamCall; // guarded by this
     private boolean gone; // guarded by this
 
     /** The deadline is on the {@link System#nanoTime} clock. */
     CallContext(Map<String, String> metadata, long deadline) {
+        this(metadata, deadline, null);
+    }
+
+    private CallContext(Map<String, String> metadata, long deadline, @Nullable Claim room) {
+        this.room = room;
         this.metadata = metadata;
         this.deadline = deadline;
     }
@@ -36,8 +46,8 @@ final class CallContext {
         return new CallContext(Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax));
     }
 
-    static CallContext of(Call call) {
-        return new CallContext(metadataOf(call), call.deadlineNanos());
+    static CallContext of(Call call, @Nullable Claim room) {
+        return new CallContext(metadataOf(call), call.deadlineNanos(), room);
     }
 
     /** Selects the call metadata to forward to members. */
@@ -56,6 +66,12 @@ final class CallContext {
 
     long deadline() {
         return deadline;
+    }
+
+    /** Null for a stream, which has flow control, and for the proxy's own requests, whose responses are small. */
+    @Nullable
+    Claim room() {
+        return room;
     }
 
     /** Whether the call has no credentials, so that the response is not user-specific. */

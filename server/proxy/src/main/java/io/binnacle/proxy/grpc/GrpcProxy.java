@@ -30,11 +30,14 @@ public final class GrpcProxy implements AutoCloseable {
     private final Upstream upstream;
     private final ProxySettings settings;
     private final Keyspace keys;
-    private final RangeCache cache = new RangeCache(System::nanoTime);
+    private final RangeCache cache = new RangeCache(HeapShares.PROCESS.cacheBytes(), System::nanoTime);
     private final Watches watches;
     private final Registration registration;
     private final LeasingKv leasing;
     private final Allowance budget = new Allowance(HeapShares.PROCESS.relayBytes());
+    /** A third, since a long response is copied as it grows, and takes whole regions of the collector. */
+    private final ArrivingResponses arriving = new ArrivingResponses(HeapShares.PROCESS.responseBytes() / 3, budget);
+
     private final Intake intake = new Intake(HeapShares.PROCESS.intakeBytes());
     private final Semaphore slots = new Semaphore(STREAMS_MAX);
 
@@ -88,17 +91,17 @@ public final class GrpcProxy implements AutoCloseable {
     }
 
     private Relay relay(Relay.Answering answering) {
-        return new Relay(budget, null, false, answering);
+        return new Relay(budget, arriving, null, false, answering);
     }
 
     private Relay write(Relay.Answering answering) {
-        return new Relay(budget, intake, false, answering);
+        return new Relay(budget, arriving, intake, false, answering);
     }
 
     private Map<String, CallHandler> special() {
         KvRelay kv = new KvRelay(upstream, keys, cache, new NewestRevision(settings.ordered()), leasing);
         Map<String, CallHandler> special = new HashMap<>();
-        special.put("/etcdserverpb.KV/Range", new Relay(budget, null, true, kv::range));
+        special.put("/etcdserverpb.KV/Range", new Relay(budget, arriving, null, true, kv::range));
         special.put("/etcdserverpb.KV/Put", write(kv::put));
         special.put("/etcdserverpb.KV/DeleteRange", write(kv::deleteRange));
         special.put("/etcdserverpb.KV/Txn", write(kv::txn));

@@ -1,6 +1,7 @@
 package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class HeldKeys {
 
     static final int KEYS_MAX = 1 << 14;
-    static final long BYTES_MAX = 64L << 20;
+    static final long BYTES_MAX = HeapShares.PROCESS.cacheBytes();
     /** How long to wait before reacquiring a contended key. */
     static final long REST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -44,8 +45,8 @@ final class HeldKeys {
             return created;
         }
 
-        private int bytes() {
-            return reply == null ? 0 : reply.length();
+        private long heapBytes(Bytes key) {
+            return HeapShares.arrayBytes(key.length()) + (reply == null ? 0 : HeapShares.arrayBytes(reply.length()));
         }
     }
 
@@ -63,7 +64,7 @@ final class HeldKeys {
 
     private void put(Bytes key, Entry entry) {
         Entry before = entries.put(key, entry);
-        bytes += entry.bytes() - (before == null ? 0 : before.bytes());
+        bytes += entry.heapBytes(key) - (before == null ? 0 : before.heapBytes(key));
     }
 
     /** The cached response to a plain read; null if the cluster must be queried. */
@@ -121,7 +122,7 @@ final class HeldKeys {
         if (entries.size() <= KEYS_MAX && bytes <= BYTES_MAX) return null;
         Map.Entry<Bytes, Entry> eldest = entries.entrySet().iterator().next();
         entries.remove(eldest.getKey());
-        bytes -= eldest.getValue().bytes();
+        bytes -= eldest.getValue().heapBytes(eldest.getKey());
         return Map.entry(eldest.getKey(), eldest.getValue());
     }
 }

@@ -2,6 +2,7 @@ package io.binnacle.proxy.grpc;
 
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,10 +25,10 @@ final class RangeCache {
     static final int ENTRIES_MAX = 2048;
     static final long AGE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
     private static final int REPLY_BYTES_MAX = 1 << 20;
-    private static final long BYTES_MAX = 32L << 20;
 
     private record Entry(Bytes reply, long sinceNanos) {}
 
+    private final long bytesMax;
     private final LongSupplier clock;
     private final LongAdder hits = new LongAdder();
     private final LongAdder misses = new LongAdder();
@@ -39,7 +40,8 @@ final class RangeCache {
     private long bytes;
     private long writes;
 
-    RangeCache(LongSupplier clock) {
+    RangeCache(long bytesMax, LongSupplier clock) {
+        this.bytesMax = bytesMax;
         this.clock = clock;
     }
 
@@ -71,22 +73,27 @@ final class RangeCache {
         Range name = named(read);
         remove(name);
         entries.put(name, new Entry(reply, clock.getAsLong()));
-        bytes += reply.length();
+        bytes += heapBytes(name, reply);
         if (name.rangeEnd().isEmpty()) {
             points.computeIfAbsent(name.key(), key -> new HashSet<>()).add(name);
         } else {
             spans.add(name);
         }
-        while (entries.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
+        while (entries.size() > ENTRIES_MAX || bytes > bytesMax) {
             Iterator<Range> eldest = entries.keySet().iterator();
             remove(eldest.next());
         }
     }
 
+    private static long heapBytes(Range name, Bytes reply) {
+        return HeapShares.arrayBytes(name.key().length() + name.rangeEnd().length())
+                + HeapShares.arrayBytes(reply.length());
+    }
+
     private void remove(Range name) {
         Entry entry = entries.remove(name);
         if (entry == null) return;
-        bytes -= entry.reply.length();
+        bytes -= heapBytes(name, entry.reply);
         if (!name.rangeEnd().isEmpty()) {
             spans.remove(name);
             return;

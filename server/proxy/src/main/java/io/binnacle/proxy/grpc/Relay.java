@@ -2,7 +2,9 @@ package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.Threads;
+import io.binnacle.proxy.grpc.ArrivingResponses.Claim;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallReceiver;
@@ -19,11 +21,16 @@ import org.slf4j.LoggerFactory;
  * the server's buffers have room for it. If the budget is full too, a read drops its response and is repeated later.
  *
  * @param budget limits the calls in flight, and the responses that wait or are being read
+ * @param arriving limits the responses until their loop has taken them
  * @param intake paces the requests, if they are writes
  * @param repeatable whether a request may be made twice
  */
-record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answering answering)
-        implements CallHandler {
+record Relay(
+        Allowance budget,
+        ArrivingResponses arriving,
+        @Nullable Intake intake,
+        boolean repeatable,
+        Answering answering) implements CallHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
 
@@ -41,16 +48,21 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
 
     @Override
     public CallReceiver start(Call call) {
-        return new Relayed(this, call, CallContext.of(call), new RoomWait(call));
-    }
-
-    /** A long array takes whole regions of the collector, which are at least a MiB, and so up to twice its length. */
-    private static long heapBytes(int length) {
-        return length < 500_000 ? length : 2L * length;
+        return new Relayed(this, call);
     }
 
     /** One call. Apart from {@link #answer}, it runs on the call's loop. */
-    private record Relayed(Relay relay, Call call, CallContext caller, RoomWait room) implements CallReceiver {
+    private static final class Relayed implements CallReceiver {
+        private final Relay relay;
+        private final Call call;
+        private final RoomWait room;
+        private @Nullable CallContext latest;
+
+        Relayed(Relay relay, Call call) {
+            this.relay = relay;
+            this.call = call;
+            this.room = new RoomWait(call);
+        }
 
         @Override
         public void message(Bytes request) {
@@ -60,15 +72,18 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
                 return;
             }
             if (relay.intake != null) relay.intake.hold(request.length());
-            Threads.virtual("relay", LOG::error).start(() -> answer(request));
+            Claim arrival = relay.arriving.new Claim();
+            CallContext caller = CallContext.of(call, arrival);
+            latest = caller;
+            Threads.virtual("relay", LOG::error).start(() -> answer(request, caller, arrival));
         }
 
         @Override
         public void cancelled(Status why) {
-            caller.leave();
+            if (latest != null) latest.leave();
         }
 
-        private void answer(Bytes request) {
+        private void answer(Bytes request, CallContext caller, Claim arrival) {
             Runnable outcome = () -> call.finish(Refused.FAILED); // fallback for an unexpected exception
             try {
                 Bytes response = relay.answering.answer(request, caller);
@@ -80,16 +95,26 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
             } finally {
                 relay.budget.give(CALL_BYTES + request.length());
                 if (relay.intake != null) relay.intake.release(request.length());
-                call.loop().execute(outcome);
+                handOver(arrival, outcome);
             }
+        }
+
+        /** The response keeps its room while it waits for the loop, or a slow loop would collect any number. */
+        private void handOver(Claim arrival, Runnable outcome) {
+            call.loop().execute(() -> {
+                arrival.close();
+                outcome.run();
+            });
         }
 
         private void respond(Bytes request, Bytes response) {
             Allowance budget = relay.budget;
             int bytes = response.length();
-            // The last quarter is for requests, so that clients that do not read keep no others out.
-            if (bytes >= Call.LARGE_BYTES && budget.used() + heapBytes(bytes) <= budget.max() / 4 * 3) {
-                budget.take(heapBytes(bytes));
+            long heapBytes = HeapShares.arrayBytes(bytes);
+            // The last quarter is for requests and for the responses to writes, so that clients that do not read keep
+            // no others out.
+            if (bytes >= Call.LARGE_BYTES && budget.used() + heapBytes <= budget.max() / 4 * 3) {
+                budget.take(heapBytes);
                 sendWhenThereIsRoom(response);
             } else if (!relay.repeatable || room.admits(bytes, () -> message(request))) {
                 call.reply(response);
@@ -100,7 +125,7 @@ record Relay(Allowance budget, @Nullable Intake intake, boolean repeatable, Answ
         private void sendWhenThereIsRoom(Bytes response) {
             int bytes = response.length();
             if (!room.admits(Math.min(bytes, QUEUED_BYTES_MAX), () -> sendWhenThereIsRoom(response))) return;
-            call.send(bytes, new SlicedBody(response, 0, () -> relay.budget.give(heapBytes(bytes))));
+            call.send(bytes, new SlicedBody(response, 0, () -> relay.budget.give(HeapShares.arrayBytes(bytes))));
             call.finish(Status.OK);
         }
     }

@@ -41,7 +41,7 @@ final class StreamRelay implements CallReceiver {
         this.upstream = upstream;
         this.slots = slots;
         this.call = call;
-        this.caller = CallContext.of(call);
+        this.caller = CallContext.of(call, null);
         this.outbox = new Outbox(call);
         this.clientStreams = clientStreams;
     }

@@ -6,7 +6,6 @@ import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
-import io.binnacle.base.HeapShares;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
 import io.binnacle.client.ChannelSettings;
@@ -31,8 +30,6 @@ public final class Upstream implements AutoCloseable {
 
     private final Channel channel;
     private final int sendBytesMax;
-    /** A third, since a long response is copied as it grows, and takes whole regions of the collector. */
-    private final ArrivingResponses arriving = new ArrivingResponses(HeapShares.PROCESS.responseBytes() / 3);
 
     /**
      * Connects lazily.
@@ -97,21 +94,16 @@ public final class Upstream implements AutoCloseable {
 
     /**
      * Makes a unary call, retrying when that is safe: if no member started processing it, or if the connection failed
-     * during a read-only call. A read whose response finds no room is repeated once it has some.
+     * during a read-only call. A read whose response finds no room is repeated once it has some. A write then fails.
      *
      * @param readOnly whether the request is safe to execute twice
      */
     Bytes ask(String path, boolean readOnly, Bytes request, CallContext caller) throws Refused, InterruptedException {
-        try (ArrivingResponses.Claim room = arriving.new Claim()) {
-            return ask(path, readOnly, request, caller, room);
-        }
-    }
-
-    private Bytes ask(String path, boolean readOnly, Bytes request, CallContext caller, ArrivingResponses.Claim room)
-            throws Refused, InterruptedException {
+        ArrivingResponses.Claim room = caller.room();
         for (int attempt = 1; ; attempt++) {
             UpstreamCall call = open(path, caller);
-            if (readOnly && attempt < ATTEMPTS_MAX) call.receiveOnlyIf(room::tryTake);
+            if (room != null && attempt < ATTEMPTS_MAX)
+                call.receiveOnlyIf(readOnly ? room::tryTake : room::tryTakeForWrite);
             call.send(request, true);
             Bytes reply = call.take();
             if (reply != null && call.take() != null) {
@@ -121,7 +113,8 @@ public final class Upstream implements AutoCloseable {
             Status end = call.end();
             if (end.ok() && reply != null) return reply;
             if (end.ok()) throw new Refused(Refused.UNANSWERED);
-            boolean again = room.awaitRefused() || call.untouched() || (readOnly && isAway(end));
+            if (room != null && !readOnly && room.wasRefused()) throw new Refused(Refused.NO_ROOM);
+            boolean again = (room != null && room.awaitRefused()) || call.untouched() || (readOnly && isAway(end));
             if (!again || attempt == ATTEMPTS_MAX) throw new Refused(end);
         }
     }

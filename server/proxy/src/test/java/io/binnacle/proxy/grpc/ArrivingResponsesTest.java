@@ -2,12 +2,32 @@ package io.binnacle.proxy.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Allowance;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Large responses take turns, and small ones need none. */
 class ArrivingResponsesTest {
 
-    private final ArrivingResponses arriving = new ArrivingResponses(1 << 20);
+    private final Allowance lender = new Allowance(8 << 20);
+    private final ArrivingResponses arriving = new ArrivingResponses(1 << 20, lender);
+
+    @Test
+    void responsesToWritesBorrowRoomAndThenTakeThatOfReads() {
+        List<ArrivingResponses.Claim> claims =
+                Stream.generate(() -> arriving.new Claim()).limit(5).toList();
+
+        assertThat(claims.stream().map(claim -> claim.tryTakeForWrite(1_500_000)))
+                .containsExactly(true, true, true, true, false);
+        assertThat(claims.getLast().wasRefused()).isTrue();
+        assertThat(lender.used()).isEqualTo(6 << 20);
+        assertThat(arriving.new Claim().tryTakeForWrite(5000)).isTrue();
+
+        claims.forEach(ArrivingResponses.Claim::close);
+        assertThat(lender.used()).isZero();
+        assertThat(arriving.new Claim().tryTake(1 << 20)).isTrue();
+    }
 
     @Test
     void aRefusedResponseFitsOnceItHasWaitedEvenIfItIsLongerThanAllTheRoom() throws InterruptedException {

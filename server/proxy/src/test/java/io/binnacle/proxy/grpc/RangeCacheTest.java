@@ -13,7 +13,7 @@ class RangeCacheTest {
     private static final Bytes REPLY = Bytes.utf8("reply");
 
     private final AtomicLong now = new AtomicLong();
-    private final RangeCache cache = new RangeCache(now::get);
+    private final RangeCache cache = new RangeCache(4 << 20, now::get);
 
     private static Range read(String key, String end) {
         return new Range(Bytes.utf8(key), Bytes.utf8(end), 0, 0, 0, 0, false, false, false, 0, 0, 0, 0);
@@ -21,6 +21,13 @@ class RangeCacheTest {
 
     private void keep(Range read) {
         cache.put(read, REPLY, cache.writes());
+    }
+
+    @Test
+    void aLongReplyCountsWithTheWholeRegionThatItTakes() {
+        for (int key = 0; key < 10; key++) cache.put(read("k" + key, ""), Bytes.of(new byte[530_000]), cache.writes());
+
+        assertThat(cache.size()).isEqualTo(3);
     }
 
     @Test
