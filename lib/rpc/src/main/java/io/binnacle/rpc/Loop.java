@@ -45,6 +45,11 @@ public interface Loop {
         return false;
     }
 
+    /** Whether much of any kind is buffered for this request's connection. Call only on the loop. */
+    default boolean holdsMuch() {
+        return false;
+    }
+
     /**
      * Announces a response that will not be able to wait; a negative amount takes that back, which must follow in a
      * bounded time, whatever the client does. Only {@link #hasRoomToExpect} counts it. Call only on the loop.

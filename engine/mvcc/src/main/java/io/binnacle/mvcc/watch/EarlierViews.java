@@ -55,7 +55,8 @@ final class EarlierViews {
      * Keeps no view yet.
      *
      * @param servedRevision tells up to where all watchers have got their events
-     * @param offeredRevision tells up to where they have got them, or have waited for nobody but their clients
+     * @param offeredRevision tells up to where they have got them, or have waited for nobody but their clients. It is
+     *     unlimited if no view may be kept for those that wait for the member
      */
     EarlierViews(Clock clock, LongSupplier servedRevision, LongSupplier offeredRevision) {
         this.offeredRevision = offeredRevision;

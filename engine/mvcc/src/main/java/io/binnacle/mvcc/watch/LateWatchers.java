@@ -14,7 +14,7 @@ import java.util.Set;
  */
 final class LateWatchers {
 
-    /** The streams with a watcher whose events wait for room in the member's buffers. */
+    /** The streams with a watcher whose events wait because other clients fill the member's buffers. */
     final Set<WatchStream> awaitingMemory = new HashSet<>();
 
     private final WatchShard shard;

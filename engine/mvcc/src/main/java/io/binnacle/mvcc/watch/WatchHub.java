@@ -27,7 +27,9 @@ public final class WatchHub {
      */
     public WatchHub(List<? extends WatchLoop> loops, WatchSource source, WatchLimits limits, Clock clock, Waker waker) {
         EarlierViews earlier = new EarlierViews(
-                clock, () -> lowest(WatchShard::servedRevision), () -> lowest(WatchShard::offeredRevision));
+                clock,
+                () -> lowest(WatchShard::servedRevision),
+                () -> source.defragmenting() ? Long.MAX_VALUE : lowest(WatchShard::offeredRevision));
         this.catchUp = new WatchCatchUp(source, limits, clock, waker, loops.size(), earlier);
         List<WatchShard> made = new ArrayList<>();
         for (WatchLoop loop : loops) {

@@ -18,6 +18,11 @@ public interface WatchSink {
         return true;
     }
 
+    /** Whether this client's own unread responses, on any of its streams, take much of that memory. */
+    default boolean holdsMuch() {
+        return false;
+    }
+
     /** Sends an encoded WatchResponse, which other streams may share. Never dropped, even if not writable. */
     void send(Bytes watchResponse);
 

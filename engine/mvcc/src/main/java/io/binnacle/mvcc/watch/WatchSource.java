@@ -17,4 +17,7 @@ public interface WatchSource {
 
     /** An identity token for the current watch permissions, replaced whenever they change. */
     Object rights();
+
+    /** Whether a defragmentation is under way, which waits for old views. */
+    boolean defragmenting();
 }

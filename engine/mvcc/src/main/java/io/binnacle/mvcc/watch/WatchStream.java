@@ -392,7 +392,7 @@ public final class WatchStream {
     void lags(Watcher watcher) {
         watcher.become(State.LAGGING);
         lagging.add(watcher);
-        if (flow.awaitsMemory()) shard.late.awaitingMemory.add(this);
+        if (flow.awaitsMemory() && !sink.holdsMuch()) shard.late.awaitingMemory.add(this);
     }
 
     /** Cancels a watcher that needs a compacted revision. Its id stays reserved. */

@@ -9,6 +9,7 @@ import io.binnacle.mvcc.MvccView;
 final class PublishedView implements WatchSource {
     private volatile MvccView view;
     boolean headersFail;
+    boolean defragmenting;
 
     PublishedView(MvccView first) {
         view = first;
@@ -27,6 +28,11 @@ final class PublishedView implements WatchSource {
             if (now.acquire()) return now;
             assertThat(view).isNotSameAs(now);
         }
+    }
+
+    @Override
+    public boolean defragmenting() {
+        return defragmenting;
     }
 
     @Override

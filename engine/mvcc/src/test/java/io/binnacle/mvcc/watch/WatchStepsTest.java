@@ -28,6 +28,7 @@ class WatchStepsTest {
         final List<WatchResponse> heard = new ArrayList<>();
         boolean reads = true;
         boolean hasMemory = true;
+        boolean holdsMuch;
         boolean fails;
         boolean brokenOff;
         int events;
@@ -43,6 +44,11 @@ class WatchStepsTest {
         @Override
         public boolean hasMemoryFor(long bytes) {
             return hasMemory;
+        }
+
+        @Override
+        public boolean holdsMuch() {
+            return holdsMuch;
         }
 
         @Override
@@ -234,10 +240,13 @@ class WatchStepsTest {
 
     /** Slow clients can fill the member's buffers for many seconds. */
     @ParameterizedTest
-    @CsvSource({"20, 30000", "31, 0"})
-    void aWatcherThatWaitsForMemoryOutlastsACompactionForHalfAMinute(int seconds, int events) throws Exception {
+    @CsvSource({"20, false, false, 30000", "31, false, false, 0", "3, true, false, 0", "3, false, true, 0"})
+    void aWatcherThatWaitsForOthersMemoryOutlastsACompactionForAWhile(
+            int seconds, boolean ownMemory, boolean defragmenting, int events) throws Exception {
         WatchStream stream = watch(all(0, false, false));
         client.hasMemory = false;
+        client.holdsMuch = ownMemory;
+        bed.source.defragmenting = defragmenting;
         putMany();
         bed.put("other", "v");
         bed.compact();

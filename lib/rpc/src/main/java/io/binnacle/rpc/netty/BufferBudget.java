@@ -227,6 +227,10 @@ public final class BufferBudget {
             return responseBytes > BACKLOG_BYTES;
         }
 
+        boolean holdsMuch() {
+            return bytes > BACKLOG_BYTES;
+        }
+
         void add(long more) {
             if (closing) return;
             long before = bytes;

@@ -91,6 +91,11 @@ record CallLoop(
     }
 
     @Override
+    public boolean holdsMuch() {
+        return account != null && account.holdsMuch();
+    }
+
+    @Override
     public void expects(long moreBytes) {
         if (account != null) account.expects(moreBytes);
     }

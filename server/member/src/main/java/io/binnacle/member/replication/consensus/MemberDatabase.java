@@ -95,6 +95,10 @@ public final class MemberDatabase {
         return Defragmentation.begin(parts.backend(), file, parts.clock());
     }
 
+    public boolean defragmenting() {
+        return parts.backend().defragmenting();
+    }
+
     /** The storage version in the latest published state. As in etcd, {@code 3.5.0} if none is recorded. */
     public SemVer storageVersion() {
         Published now = hold();

@@ -128,6 +128,11 @@ final class WatchCall implements CallReceiver {
         }
 
         @Override
+        public boolean holdsMuch() {
+            return call.loop().holdsMuch();
+        }
+
+        @Override
         public void send(Bytes watchResponse) {
             call.send(watchResponse);
         }

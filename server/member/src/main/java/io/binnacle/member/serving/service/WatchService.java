@@ -109,5 +109,10 @@ public final class WatchService {
         public Object rights() {
             return member.published().auth(); // replaced whenever users, roles or the enabled flag change
         }
+
+        @Override
+        public boolean defragmenting() {
+            return member.database().defragmenting();
+        }
     }
 }
