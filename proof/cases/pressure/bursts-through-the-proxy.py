@@ -1,7 +1,7 @@
 """A gRPC proxy that has just started has little memory, and its member has plenty. Clients ask for more than it holds.
 
-Gets must all be answered, also of many values that the proxy would cache. Transactions cannot be repeated, so some may
-fail. The proxy must stay up.
+Reads must all be answered, also of many values that the proxy would cache. A write cannot be repeated, so a burst of
+writes with large responses may fail. The proxy must stay up.
 """
 
 from collections import Counter
@@ -17,9 +17,11 @@ member = sole(env=memory(4096))
 proxy = Server("proxy", "127.0.0.1", PORT + 2, 30)
 
 
-def start_proxy(mib: int) -> None:
+def start_proxy(mib: int, *flags: str) -> None:
+    if not proxy.exited():
+        kill(proxy)
     words = ["grpc-proxy", "start", member.endpoints, f"--listen-addr={proxy.host}:{proxy.port}"]
-    proxy.launch([BIN / "etcd", *words], memory(mib, ""))
+    proxy.launch([BIN / "etcd", *words, *flags], memory(mib, ""))
     proxy.require(until(lambda: proxy.request("/proxy/metrics").ok, 60), "does not start")
 
 
@@ -38,24 +40,32 @@ def answers(method: str, requests: list[bytes], size: int) -> int:
     return sum(got > size for got in received.values())
 
 
+def burst(what: str, method: str, requests: list[bytes], size: int) -> None:
+    answered = answers(method, requests, size)
+    proxy.expect(answered == len(requests), f"answers {answered} of {len(requests)} {what}")
+
+
 member.write("large", "v" * LARGE)
-get = field(1, b"large")
-txn = field(2, field(1, get))
+for n in range(120):
+    member.write(f"k{n}", "v" * CACHED)
+get, gets = field(1, b"large"), [field(1, b"k%d" % n) for n in range(120)]
+reading = field(2, field(1, get))
+writing = reading + field(2, field(2, field(1, b"small")))
 
 start_proxy(256)
-answered = answers("KV/Range", [get] * 300, LARGE)
-proxy.expect(answered == 300, f"answers {answered} of 300 gets")
-answered = answers("KV/Txn", [txn] * 25, LARGE)
-proxy.expect(answered == 25, f"answers {answered} of 25 transactions")
-kill(proxy)
-
-start_proxy(256)
-answers("KV/Txn", [txn] * 150, LARGE)
+burst("gets", "KV/Range", [get] * 300, LARGE)
+burst("transactions that only read", "KV/Txn", [reading] * 100, LARGE)
+burst("transactions that write", "KV/Txn", [writing] * 25, LARGE)
+answers("KV/Txn", [writing] * 150, LARGE)
 proxy.expect(until(lambda: answers("KV/Range", [get], LARGE), 10), "does not serve after 150 transactions")
-kill(proxy)
+
+start_proxy(256, "--namespace=l")
+burst("gets in a namespace", "KV/Range", [field(1, b"arge")] * 200, LARGE)
+
+start_proxy(256, "--experimental-leasing-prefix=leased/")
+burst("gets of keys to lease", "KV/Range", gets, CACHED)
 
 start_proxy(128)
-for n in range(70):
-    member.write(f"k{n}", "v" * CACHED)
-    proxy.expect(answers("KV/Range", [field(1, b"k%d" % n)], CACHED), f"does not answer get number {n + 1}")
-end(True, "all gets were answered, and the proxy stayed up")
+for each in gets:
+    burst("gets of a value to cache", "KV/Range", [each], CACHED)
+end(True, "all reads were answered, and the proxy stayed up")

@@ -21,6 +21,8 @@ public final class Call {
     static final int PREFIX_BYTES = 5;
     private static final int BODY_BYTES_AT_ONCE = 1 << 20; // a declared length is trusted only as data arrives
 
+    private static final byte[] NO_BODY = {};
+
     private final @Nullable Connection connection;
     private final int id;
     private final long deadline;
@@ -29,7 +31,7 @@ public final class Call {
     private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
     private final byte[] prefix = new byte[PREFIX_BYTES];
     private int prefixBytes;
-    private byte[] body = new byte[0];
+    private byte[] body = NO_BODY;
     private int bodyBytes;
     private int bodyLength = -1;
     /** The total size of the complete messages in the queue. */
@@ -151,6 +153,7 @@ public final class Call {
     synchronized boolean end(Status how) {
         if (status != null) return false;
         status = how;
+        body = NO_BODY;
         notifyAll();
         return true;
     }
@@ -208,6 +211,7 @@ public final class Call {
             }
             if (bodyLength >= 0 && bodyBytes == bodyLength) {
                 messages.add(body);
+                body = NO_BODY; // the call may live much longer than its reader keeps the message
                 waitingBytes += bodyLength + PREFIX_BYTES;
                 bodyLength = -1;
                 prefixBytes = 0;

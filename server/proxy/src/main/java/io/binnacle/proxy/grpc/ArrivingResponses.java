@@ -52,9 +52,7 @@ final class ArrivingResponses {
         /** As {@link #tryTake}, for the response to a write. */
         synchronized boolean tryTakeForWrite(int bytes) {
             long wanted = HeapShares.arrayBytes(bytes);
-            // The lender's last eighth stays free for new requests.
-            if (bytes < UNIT_BYTES || closed || lender.used() + wanted > lender.max() / 8 * 7) return tryTake(bytes);
-            lender.take(wanted);
+            if (bytes < UNIT_BYTES || closed || !lender.tryTake(wanted)) return tryTake(bytes);
             borrowedBytes += wanted;
             return true;
         }

@@ -36,7 +36,8 @@ public final class GrpcProxy implements AutoCloseable {
     private final LeasingKv leasing;
     private final Allowance budget = new Allowance(HeapShares.PROCESS.relayBytes());
     /** A third, since a long response is copied as it grows, and takes whole regions of the collector. */
-    private final ArrivingResponses arriving = new ArrivingResponses(HeapShares.PROCESS.responseBytes() / 3, budget);
+    private final ArrivingResponses arriving = new ArrivingResponses(
+            HeapShares.PROCESS.responseBytes() / 3, new Allowance(HeapShares.PROCESS.relayBurstBytes(), budget::used));
 
     private final Intake intake = new Intake(HeapShares.PROCESS.intakeBytes());
     private final Semaphore slots = new Semaphore(STREAMS_MAX);
@@ -91,20 +92,20 @@ public final class GrpcProxy implements AutoCloseable {
     }
 
     private Relay relay(Relay.Answering answering) {
-        return new Relay(budget, arriving, null, false, answering);
+        return new Relay(budget, arriving, null, request -> false, answering);
     }
 
     private Relay write(Relay.Answering answering) {
-        return new Relay(budget, arriving, intake, false, answering);
+        return new Relay(budget, arriving, intake, request -> false, answering);
     }
 
     private Map<String, CallHandler> special() {
         KvRelay kv = new KvRelay(upstream, keys, cache, new NewestRevision(settings.ordered()), leasing);
         Map<String, CallHandler> special = new HashMap<>();
-        special.put("/etcdserverpb.KV/Range", new Relay(budget, arriving, null, true, kv::range));
+        special.put("/etcdserverpb.KV/Range", new Relay(budget, arriving, null, request -> true, kv::range));
         special.put("/etcdserverpb.KV/Put", write(kv::put));
         special.put("/etcdserverpb.KV/DeleteRange", write(kv::deleteRange));
-        special.put("/etcdserverpb.KV/Txn", write(kv::txn));
+        special.put("/etcdserverpb.KV/Txn", new Relay(budget, arriving, intake, KvRelay::onlyReads, kv::txn));
         special.put("/etcdserverpb.KV/Compact", relay(kv::compact));
         special.put("/etcdserverpb.Lease/LeaseTimeToLive", relay(kv::timeToLive));
         special.put("/etcdserverpb.Watch/Watch", watches);

@@ -91,6 +91,11 @@ final class KvRelay {
         return write("Txn", outer, txn, caller, TxnResponse.parser(), keys::inner);
     }
 
+    /** Whether a well-formed transaction writes nothing in either branch. */
+    static boolean onlyReads(Bytes txn) {
+        return WrittenSpan.of(Txn.decode(txn)).isEmpty();
+    }
+
     private <R extends MessageLite> Bytes write(
             String method, Bytes outer, Op op, CallContext caller, Parser<R> parser, UnaryOperator<R> inner)
             throws Refused, InterruptedException {
@@ -101,7 +106,7 @@ final class KvRelay {
                     op,
                     written,
                     caller,
-                    () -> inner(upstream.ask(SERVICE + method, false, outer, caller), parser, inner));
+                    () -> inner(upstream.ask(SERVICE + method, written.isEmpty(), outer, caller), parser, inner));
         } finally {
             // a racing read may have been cached, and a failed write may have been applied
             forget(written);

@@ -69,15 +69,17 @@ final class LeasingCalls {
         return new Compare(result, CREATE_REVISION, mark, CREATE_REVISION_OPERAND, revision, Bytes.EMPTY, markEnd);
     }
 
-    TxnResponse ask(Txn txn, CallContext caller) throws Refused, InterruptedException {
-        Bytes reply = upstream.ask(TXN, false, keys.outer(txn).encoded(), caller);
+    TxnResponse ask(Txn txn, boolean repeatable, CallContext caller) throws Refused, InterruptedException {
+        Bytes reply = upstream.ask(TXN, repeatable, keys.outer(txn).encoded(), caller);
         TxnResponse response = Upstream.parsed(TxnResponse.parser(), reply);
         return keys.isWhole() ? response : keys.inner(response);
     }
 
     private void change(Bytes mark, long created, Op change, CallContext caller) throws Refused, InterruptedException {
-        var unused =
-                ask(new Txn(List.of(created(mark, Bytes.EMPTY, EQUAL, created)), List.of(change), List.of()), caller);
+        var unused = ask(
+                new Txn(List.of(created(mark, Bytes.EMPTY, EQUAL, created)), List.of(change), List.of()),
+                false,
+                caller);
     }
 
     /** Deletes a mark if it was created at this revision. */

@@ -123,6 +123,7 @@ final class LeasingKv {
                             List.of(free, lasting),
                             List.of(read, new Put(mark, Bytes.EMPTY, now.leaseId(), false, false, false)),
                             List.of(read, marks(mark, Bytes.EMPTY))),
+                    true, // a repeat finds the mark of the first attempt, and releases it
                     caller);
             RangeResponse found = response.getResponses(0).getResponseRange();
             Bytes reply = Upstream.encoded(found.toBuilder().setHeader(response.getHeader()));
@@ -206,7 +207,7 @@ final class LeasingKv {
                 conditions.add(LeasingCalls.created(mark, markEnd, LeasingCalls.LESS, created + 1));
                 marks.add(marks(mark, markEnd));
             }
-            TxnResponse response = calls.ask(new Txn(conditions, List.of(request), marks), caller);
+            TxnResponse response = calls.ask(new Txn(conditions, List.of(request), marks), false, caller);
             answered = true;
             return response;
         } finally {

@@ -13,8 +13,8 @@ final class Refused extends Exception {
     /** The response to a write did not fit into the proxy's memory. */
     static final Status NO_ROOM = new Status(
             Code.RESOURCE_EXHAUSTED,
-            "the request was carried out, but the proxy had no memory for its response; send fewer such requests at"
-                    + " once, or give the proxy more memory");
+            "the request may have been carried out, but the proxy had no memory for its response; send fewer such"
+                    + " requests at once, or give the proxy more memory");
 
     /** The member ended the call without a response. */
     static final Status UNANSWERED = new Status(Code.INTERNAL, "the member sent no response");

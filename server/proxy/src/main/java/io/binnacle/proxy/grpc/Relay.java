@@ -12,6 +12,7 @@ import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.SlicedBody;
 import io.binnacle.rpc.Status;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,8 +30,9 @@ record Relay(
         Allowance budget,
         ArrivingResponses arriving,
         @Nullable Intake intake,
-        boolean repeatable,
-        Answering answering) implements CallHandler {
+        Predicate<Bytes> repeatable,
+        Answering answering)
+        implements CallHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
 
@@ -111,12 +113,14 @@ record Relay(
             Allowance budget = relay.budget;
             int bytes = response.length();
             long heapBytes = HeapShares.arrayBytes(bytes);
-            // The last quarter is for requests and for the responses to writes, so that clients that do not read keep
+            // The last quarter is for requests, so that clients that do not read keep
             // no others out.
             if (bytes >= Call.LARGE_BYTES && budget.used() + heapBytes <= budget.max() / 4 * 3) {
                 budget.take(heapBytes);
                 sendWhenThereIsRoom(response);
-            } else if (!relay.repeatable || room.admits(bytes, () -> message(request))) {
+            } else if (bytes < Call.LARGE_BYTES
+                    || !relay.repeatable.test(request)
+                    || room.admits(bytes, () -> message(request))) {
                 call.reply(response);
             }
         }

@@ -94,16 +94,16 @@ public final class Upstream implements AutoCloseable {
 
     /**
      * Makes a unary call, retrying when that is safe: if no member started processing it, or if the connection failed
-     * during a read-only call. A read whose response finds no room is repeated once it has some. A write then fails.
+     * during a repeatable call. A read whose response finds no room is repeated once it has some. A write then fails.
      *
-     * @param readOnly whether the request is safe to execute twice
+     * @param repeatable whether the request is safe to execute twice
      */
-    Bytes ask(String path, boolean readOnly, Bytes request, CallContext caller) throws Refused, InterruptedException {
+    Bytes ask(String path, boolean repeatable, Bytes request, CallContext caller) throws Refused, InterruptedException {
         ArrivingResponses.Claim room = caller.room();
         for (int attempt = 1; ; attempt++) {
             UpstreamCall call = open(path, caller);
             if (room != null && attempt < ATTEMPTS_MAX)
-                call.receiveOnlyIf(readOnly ? room::tryTake : room::tryTakeForWrite);
+                call.receiveOnlyIf(repeatable ? room::tryTake : room::tryTakeForWrite);
             call.send(request, true);
             Bytes reply = call.take();
             if (reply != null && call.take() != null) {
@@ -113,8 +113,8 @@ public final class Upstream implements AutoCloseable {
             Status end = call.end();
             if (end.ok() && reply != null) return reply;
             if (end.ok()) throw new Refused(Refused.UNANSWERED);
-            if (room != null && !readOnly && room.wasRefused()) throw new Refused(Refused.NO_ROOM);
-            boolean again = (room != null && room.awaitRefused()) || call.untouched() || (readOnly && isAway(end));
+            if (room != null && !repeatable && room.wasRefused()) throw new Refused(Refused.NO_ROOM);
+            boolean again = (room != null && room.awaitRefused()) || call.untouched() || (repeatable && isAway(end));
             if (!again || attempt == ATTEMPTS_MAX) throw new Refused(end);
         }
     }

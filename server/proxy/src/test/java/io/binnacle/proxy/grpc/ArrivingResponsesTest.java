@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Large responses take turns, and small ones need none. */
 class ArrivingResponsesTest {
 
-    private final Allowance lender = new Allowance(8 << 20);
+    private final Allowance lender = new Allowance(7 << 20);
     private final ArrivingResponses arriving = new ArrivingResponses(1 << 20, lender);
 
     @Test

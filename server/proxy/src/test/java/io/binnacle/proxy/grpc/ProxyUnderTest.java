@@ -36,7 +36,7 @@ final class ProxyUnderTest implements AutoCloseable {
         channel = new Channel(channel(List.of("127.0.0.1:" + server.port())));
     }
 
-    private static ChannelSettings channel(List<String> endpoints) {
+    static ChannelSettings channel(List<String> endpoints) {
         return new ChannelSettings(
                 endpoints.stream().map(Endpoint::of).toList(),
                 null,
