@@ -35,10 +35,16 @@ public final class Intake {
     /** For what requests without a turn {@linkplain Turn#tryKeep keep}. Nobody waits for it. */
     private final Allowance kept;
 
-    /** Slow requests get half as much again. In each lane the last turn may exceed the limit, so any request fits. */
+    /**
+     * Slow requests get half as much again. In each lane the last turn may exceed the limit, so any request fits. What
+     * the service holds beyond the quick lane's limit counts against the slow lane. Otherwise clients that have become
+     * fast could pass through it faster than the service works.
+     */
     public Intake(long bytesMax) {
-        this.quick = new Lane(bytesMax);
-        this.slow = new Lane(bytesMax / 2);
+        Allowance quickBytes = new Allowance(bytesMax);
+        this.slow = new Lane(new Allowance(bytesMax / 2, () -> Math.max(0, quickBytes.used() - bytesMax)));
+        quickBytes.onFreed(slow::advance); // first, since the quick lane's next turn may exceed the limit again
+        this.quick = new Lane(quickBytes);
         this.kept = new Allowance(bytesMax);
     }
 
@@ -75,10 +81,10 @@ public final class Intake {
 
         private long turns;
 
-        Lane(long bytesMax) {
-            bytes = new Allowance(bytesMax);
+        Lane(Allowance bytes) {
+            this.bytes = bytes;
             bytes.onFreed(this::advance);
-            modest = new Allowance(Math.ceilDiv(bytesMax, MODEST_PARTS));
+            modest = new Allowance(Math.ceilDiv(bytes.max(), MODEST_PARTS));
             modest.onFreed(this::advance);
         }
 
@@ -92,7 +98,7 @@ public final class Intake {
             if (requestBytes <= MODEST_BYTES) modest.give(requestBytes);
         }
 
-        /** Slow requests that finish together overdraw the quick lane for seconds, in which it gives no other turn. */
+        /** Slow requests that finish together overdraw the quick lane, which then gives no other turn. */
         boolean letsPass(Turn turn) {
             return turn.requestBytes <= MODEST_BYTES && modest.hasRoom();
         }
