@@ -112,8 +112,8 @@ public record HeapShares(long heapBytes) {
     }
 
     /**
-     * The most that those and the arriving responses to writes may take in a burst. This overlaps the other shares,
-     * since such a response cannot be asked for again.
+     * A proxy receives the response to a write while all such responses and {@link #relayBytes} hold less than this. It
+     * overlaps the other shares, since such a response cannot be asked for again.
      */
     public long relayBurstBytes() {
         return Math.max((heapBytes - IDLE_BYTES) / 8 * 5, relayBytes());

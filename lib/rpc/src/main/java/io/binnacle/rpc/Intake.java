@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ public final class Intake {
     /** A beginning that takes less may only have met a busy server. */
     private static final long SAMPLE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** The part of the quick lane that the service holds. */
+    private final AtomicLong heldBytes = new AtomicLong();
+
     private final Lane quick;
     private final Lane slow;
     /** For what requests without a turn {@linkplain Turn#tryKeep keep}. Nobody waits for it. */
@@ -42,7 +46,8 @@ public final class Intake {
      */
     public Intake(long bytesMax) {
         Allowance quickBytes = new Allowance(bytesMax);
-        this.slow = new Lane(new Allowance(bytesMax / 2, () -> Math.max(0, quickBytes.used() - bytesMax)));
+        this.slow = new Lane(new Allowance(
+                bytesMax / 2, () -> Math.min(heldBytes.get(), Math.max(0, quickBytes.used() - bytesMax))));
         quickBytes.onFreed(slow::advance); // first, since the quick lane's next turn may exceed the limit again
         this.quick = new Lane(quickBytes);
         this.kept = new Allowance(bytesMax);
@@ -55,10 +60,12 @@ public final class Intake {
 
     /** Counts a large request until {@link #release}. That must follow in a bounded time, whatever the client does. */
     public void hold(int requestBytes) {
+        heldBytes.addAndGet(requestBytes);
         quick.take(requestBytes);
     }
 
     public void release(int requestBytes) {
+        heldBytes.addAndGet(-requestBytes);
         quick.give(requestBytes);
     }
 
@@ -66,7 +73,7 @@ public final class Intake {
      * A fair queue: turns are given in the order in which the requests would be complete if all that wait were read at
      * the same rate. So a small one passes large ones, but not for ever.
      */
-    private static final class Lane {
+    private final class Lane {
         final Allowance bytes;
         /** The part of {@link #bytes} that modest requests hold. */
         private final Allowance modest;
@@ -96,6 +103,8 @@ public final class Intake {
         void give(int requestBytes) {
             bytes.give(requestBytes);
             if (requestBytes <= MODEST_BYTES) modest.give(requestBytes);
+            // The slow lane's room depends on both lanes, so its allowance cannot tell when there is some again.
+            if (this == slow || !bytes.hasRoom()) slow.advance();
         }
 
         /** Slow requests that finish together overdraw the quick lane, which then gives no other turn. */

@@ -45,7 +45,7 @@ public interface Loop {
         return false;
     }
 
-    /** Whether much of any kind is buffered for this request's connection. Call only on the loop. */
+    /** Whether this request's connection buffers over a MiB of requests and responses. Call only on the loop. */
     default boolean holdsMuch() {
         return false;
     }

@@ -3,6 +3,7 @@ package io.binnacle.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class IntakeTest {
@@ -32,6 +33,33 @@ class IntakeTest {
         }
 
         assertThat(held).isEqualTo(ROOM_BYTES * 3 / 2);
+    }
+
+    @Test
+    void aSlowRequestGetsItsTurnAsSoonAsEitherLaneMakesRoom() {
+        AtomicInteger given = new AtomicInteger();
+        intake.hold(ROOM_BYTES);
+        intake.hold(300_000);
+        Intake.Turn first = slowTurn(300_000, () -> {});
+        assertThat(first.begin()).isTrue();
+        assertThat(slowTurn(300_000, given::incrementAndGet).begin()).isFalse();
+        assertThat(slowTurn(300_000, given::incrementAndGet).begin()).isFalse();
+
+        first.end();
+        loop.turn();
+        assertThat(given).hasValue(1);
+
+        intake.release(300_000);
+        loop.turn();
+        assertThat(given).hasValue(2);
+    }
+
+    @Test
+    void quickRequestsThatAreStillArrivingKeepNoSlowOneOut() {
+        assertThat(intake.new Turn(loop, 2 * ROOM_BYTES, true, () -> {}, () -> {}).begin())
+                .isTrue();
+
+        assertThat(slowTurn(ROOM_BYTES, () -> {}).begin()).isTrue();
     }
 
     @Test

@@ -18,7 +18,7 @@ public interface WatchSink {
         return true;
     }
 
-    /** Whether this client's own unread responses, on any of its streams, take much of that memory. */
+    /** Whether this client's own connection takes much of that memory. */
     default boolean holdsMuch() {
         return false;
     }

@@ -95,6 +95,10 @@ public final class GrpcProxy implements AutoCloseable {
         return new Relay(budget, arriving, null, request -> false, answering);
     }
 
+    private Relay read(Relay.Answering answering) {
+        return new Relay(budget, arriving, null, request -> true, answering);
+    }
+
     private Relay write(Relay.Answering answering) {
         return new Relay(budget, arriving, intake, request -> false, answering);
     }
@@ -102,12 +106,12 @@ public final class GrpcProxy implements AutoCloseable {
     private Map<String, CallHandler> special() {
         KvRelay kv = new KvRelay(upstream, keys, cache, new NewestRevision(settings.ordered()), leasing);
         Map<String, CallHandler> special = new HashMap<>();
-        special.put("/etcdserverpb.KV/Range", new Relay(budget, arriving, null, request -> true, kv::range));
+        special.put("/etcdserverpb.KV/Range", read(kv::range));
         special.put("/etcdserverpb.KV/Put", write(kv::put));
         special.put("/etcdserverpb.KV/DeleteRange", write(kv::deleteRange));
-        special.put("/etcdserverpb.KV/Txn", new Relay(budget, arriving, intake, KvRelay::onlyReads, kv::txn));
+        special.put("/etcdserverpb.KV/Txn", new Relay(budget, arriving, intake, KvRelay::isRepeatable, kv::txn));
         special.put("/etcdserverpb.KV/Compact", relay(kv::compact));
-        special.put("/etcdserverpb.Lease/LeaseTimeToLive", relay(kv::timeToLive));
+        special.put("/etcdserverpb.Lease/LeaseTimeToLive", read(kv::timeToLive));
         special.put("/etcdserverpb.Watch/Watch", watches);
         special.put("/etcdserverpb.KV/RangeStream", relay((request, caller) -> {
             throw new Refused(Code.UNIMPLEMENTED, "RangeStream is not supported by the gRPC proxy");

@@ -15,6 +15,7 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
+import io.binnacle.rpc.Intake;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -91,9 +92,10 @@ final class KvRelay {
         return write("Txn", outer, txn, caller, TxnResponse.parser(), keys::inner);
     }
 
-    /** Whether a well-formed transaction writes nothing in either branch. */
-    static boolean onlyReads(Bytes txn) {
-        return WrittenSpan.of(Txn.decode(txn)).isEmpty();
+    /** Whether a well-formed transaction writes nothing, and is short enough to be kept uncounted until its repeat. */
+    static boolean isRepeatable(Bytes txn) {
+        return txn.length() <= Intake.MODEST_BYTES
+                && WrittenSpan.of(Txn.decode(txn)).isEmpty();
     }
 
     private <R extends MessageLite> Bytes write(

@@ -113,8 +113,7 @@ record Relay(
             Allowance budget = relay.budget;
             int bytes = response.length();
             long heapBytes = HeapShares.arrayBytes(bytes);
-            // The last quarter is for requests, so that clients that do not read keep
-            // no others out.
+            // The last quarter is for requests, so that clients that do not read keep no others out.
             if (bytes >= Call.LARGE_BYTES && budget.used() + heapBytes <= budget.max() / 4 * 3) {
                 budget.take(heapBytes);
                 sendWhenThereIsRoom(response);
