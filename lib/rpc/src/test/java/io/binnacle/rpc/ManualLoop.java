@@ -22,6 +22,12 @@ public final class ManualLoop implements Loop {
     /** Whether its buffers have room. */
     public boolean hasRoom = true;
 
+    /** Whether the connection buffers over a MiB. */
+    public boolean holdsMuch;
+
+    /** Whether short work still fits the connection's slice. If not, it waits for the next {@link #turn}. */
+    public boolean sliceLasts = true;
+
     /** Whether callers count as being on the loop, so that they need not hand it their work. */
     public boolean inLoop = true;
 
@@ -70,6 +76,20 @@ public final class ManualLoop implements Loop {
     @Override
     public boolean hasRoomFor(long messageBytes, long waitedNanos) {
         return hasRoom;
+    }
+
+    @Override
+    public boolean holdsMuch() {
+        return holdsMuch;
+    }
+
+    @Override
+    public void inSlice(Runnable work) {
+        if (sliceLasts) {
+            work.run();
+        } else {
+            schedule(work, 0);
+        }
     }
 
     @Override

@@ -26,6 +26,7 @@ import io.binnacle.rpc.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -50,12 +51,15 @@ class LongReadsTest {
         for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);
     }
 
-    private SlowClient begin(String method, Message request) {
-        RpcMethod called = methods.stream()
-                .filter(one -> one.method().equals(method))
+    private RpcMethod method(String name) {
+        return methods.stream()
+                .filter(one -> one.method().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return new SlowClient(called, Bytes.of(request.toByteArray()));
+    }
+
+    private SlowClient begin(String method, Message request) {
+        return new SlowClient(method(method), Bytes.of(request.toByteArray()));
     }
 
     private SlowClient done(SlowClient client) throws Exception {
@@ -79,6 +83,25 @@ class LongReadsTest {
         return RequestOp.newBuilder()
                 .setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)))
                 .build();
+    }
+
+    @Test
+    void aShortReadWaitsForTheNextTurnOnceItsConnectionHasUsedItsSlice() {
+        RangeRequest get = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("absent"))
+                .setSerializable(true)
+                .build();
+        TxnRequest txn = TxnRequest.newBuilder().addSuccess(read(get)).build();
+
+        Map.of("Range", get, "Txn", txn).forEach((name, request) -> {
+            TestCall call = new TestCall();
+            call.loop().sliceLasts = false;
+            method(name).handler().start(call).message(Bytes.of(request.toByteArray()));
+            assertThat(call.ended()).as(name).isFalse();
+
+            call.loop().turn();
+            assertThat(call.status).as(name).isEqualTo(Status.OK);
+        });
     }
 
     @Test
