@@ -77,11 +77,14 @@ class Channel:
 
     def data(self) -> Iterator[tuple[int, bytes]]:
         """Yields the stream and the content of each DATA frame, until the connection ends."""
+        return ((stream, body) for kind, _, stream, body in self.frames() if kind == DATA and body)
+
+    def frames(self) -> Iterator[tuple[int, int, int, bytes]]:
+        """Yields the kind, the flags, the stream and the content of each frame, until the connection ends."""
         with suppress(OSError):
             while len(head := self._input.read(9)) == 9:
                 kind, flags, stream = struct.unpack(">BBI", head[3:])
                 body = self._input.read(int.from_bytes(head[:3]))
                 if kind in (SETTINGS, PING) and not flags & ACK:
                     self._send(frame(kind, body if kind == PING else b"", ACK))
-                if kind == DATA and body:
-                    yield stream, body
+                yield kind, flags, stream, body

@@ -1,14 +1,14 @@
 """A gRPC proxy that has just started has little memory, and its member has plenty. Clients ask for more than it holds.
 
 Reads must all be answered, also of many values that the proxy would cache. A write cannot be repeated, so a burst of
-writes with large responses may fail. The proxy must stay up.
+writes with large responses may fail in part. Those calls must end with an error, and the proxy must stay up.
 """
 
 from collections import Counter
 from contextlib import suppress
 
 from harness import BIN, PORT, end, kill, memory, sole, until
-from harness.grpc import USUAL_WINDOW, Channel, field
+from harness.grpc import DATA, END_STREAM, HEADERS, USUAL_WINDOW, Channel, field
 from harness.servers import Server
 
 LARGE, CACHED = 1_500_000, 530_000
@@ -25,24 +25,27 @@ def start_proxy(mib: int, *flags: str) -> None:
     proxy.require(until(lambda: proxy.request("/proxy/metrics").ok, 60), "does not start")
 
 
-def answers(method: str, requests: list[bytes], size: int) -> int:
-    received = Counter[int]()
+def answers(method: str, requests: list[bytes], size: int) -> tuple[int, int]:
+    """Counts the calls that got more than `size` bytes, and those that ended with a status."""
+    received, ended = Counter[int](), 0
     with suppress(OSError):  # the missing answers tell
         channel = Channel(proxy, USUAL_WINDOW)
         channel.socket.settimeout(10)
         for request in requests:
             channel.call(method, request)
-        for stream, data in channel.data():
-            received[stream] += len(data)
-            channel.grant(stream, len(data))
-            if sum(got > size for got in received.values()) == len(requests):
+        for kind, flags, stream, body in channel.frames():
+            if kind == DATA and body:
+                received[stream] += len(body)
+                channel.grant(stream, len(body))
+            elif kind == HEADERS and flags & END_STREAM and (ended := ended + 1) == len(requests):
                 break
-    return sum(got > size for got in received.values())
+    return sum(got > size for got in received.values()), ended
 
 
-def burst(what: str, method: str, requests: list[bytes], size: int) -> None:
-    answered = answers(method, requests, size)
-    proxy.expect(answered == len(requests), f"answers {answered} of {len(requests)} {what}")
+def burst(what: str, method: str, requests: list[bytes], size: int, at_least: int | None = None) -> None:
+    answered, ended = answers(method, requests, size)
+    right = answered >= (at_least or len(requests)) and ended == len(requests)
+    proxy.expect(right, f"answers {answered} and ends {ended} of {len(requests)} {what}")
 
 
 member.write("large", "v" * LARGE)
@@ -56,8 +59,9 @@ start_proxy(256)
 burst("gets", "KV/Range", [get] * 300, LARGE)
 burst("transactions that only read", "KV/Txn", [reading] * 100, LARGE)
 burst("transactions that write", "KV/Txn", [writing] * 25, LARGE)
-answers("KV/Txn", [writing] * 150, LARGE)
-proxy.expect(until(lambda: answers("KV/Range", [get], LARGE), 10), "does not serve after 150 transactions")
+for count in 45, 150:
+    burst("transactions that write", "KV/Txn", [writing] * count, LARGE, at_least=25)
+burst("gets after these", "KV/Range", [get], LARGE)
 
 start_proxy(256, "--namespace=l")
 burst("gets in a namespace", "KV/Range", [field(1, b"arge")] * 200, LARGE)

@@ -111,14 +111,6 @@ public record HeapShares(long heapBytes) {
         return writeBytes() + watcherBytes();
     }
 
-    /**
-     * A proxy receives the response to a write while all such responses and {@link #relayBytes} hold less than this. It
-     * overlaps the other shares, since such a response cannot be asked for again.
-     */
-    public long relayBurstBytes() {
-        return Math.max((heapBytes - IDLE_BYTES) / 8 * 5, relayBytes());
-    }
-
     /** For each of a proxy's two caches of responses. They come out of the last quarter, since it has no key index. */
     public long cacheBytes() {
         return Math.min(heapBytes / 16, 32 * MIB);

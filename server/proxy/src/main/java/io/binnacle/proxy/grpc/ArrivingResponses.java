@@ -13,6 +13,8 @@ final class ArrivingResponses {
 
     /** Smaller responses are covered by the fixed cost of their calls. */
     private static final int UNIT_BYTES = 16 << 10;
+    /** A response up to this size borrows its room, so that it does not wait behind another client's megabytes. */
+    private static final int SHORT_BYTES_MAX = 64 << 10;
 
     private final int unitsMax;
     private final Semaphore units;
@@ -21,7 +23,7 @@ final class ArrivingResponses {
     /**
      * A response that is longer than {@code bytesMax} arrives alone.
      *
-     * @param lender has further room for the responses to writes, which cannot be asked for again
+     * @param lender has further room for short responses, and for those to writes, which cannot be asked for again
      */
     ArrivingResponses(long bytesMax, Allowance lender) {
         this.lender = lender;
@@ -40,7 +42,7 @@ final class ArrivingResponses {
         /** Takes room for a response that has begun, unless there is none or others wait for it. Never blocks. */
         synchronized boolean tryTake(int bytes) {
             int wanted = Math.min(bytes / UNIT_BYTES, unitsMax);
-            if (wanted <= taken) return true;
+            if (wanted <= taken || (bytes <= SHORT_BYTES_MAX && tryBorrow(bytes))) return true;
             if (closed || units.hasQueuedThreads() || !units.tryAcquire(wanted - taken)) {
                 refused = wanted;
                 return false;
@@ -51,8 +53,12 @@ final class ArrivingResponses {
 
         /** As {@link #tryTake}, for the response to a write. */
         synchronized boolean tryTakeForWrite(int bytes) {
+            return (bytes > SHORT_BYTES_MAX && tryBorrow(bytes)) || tryTake(bytes);
+        }
+
+        private boolean tryBorrow(int bytes) {
             long wanted = HeapShares.arrayBytes(bytes);
-            if (bytes < UNIT_BYTES || closed || !lender.tryTake(wanted)) return tryTake(bytes);
+            if (closed || !lender.tryTake(wanted)) return false;
             borrowedBytes += wanted;
             return true;
         }

@@ -35,9 +35,10 @@ public final class GrpcProxy implements AutoCloseable {
     private final Registration registration;
     private final LeasingKv leasing;
     private final Allowance budget = new Allowance(HeapShares.PROCESS.relayBytes());
+    /** Lets no more responses arrive than the budget can then keep. */
+    private final Allowance lender = new Allowance(Relay.writeBytesMax(budget), budget::used);
     /** A third, since a long response is copied as it grows, and takes whole regions of the collector. */
-    private final ArrivingResponses arriving = new ArrivingResponses(
-            HeapShares.PROCESS.responseBytes() / 3, new Allowance(HeapShares.PROCESS.relayBurstBytes(), budget::used));
+    private final ArrivingResponses arriving = new ArrivingResponses(HeapShares.PROCESS.responseBytes() / 3, lender);
 
     private final Intake intake = new Intake(HeapShares.PROCESS.intakeBytes());
     private final Semaphore slots = new Semaphore(STREAMS_MAX);

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles unary calls, each on a virtual thread that may block on the cluster. A response waits in the budget until
  * the server's buffers have room for it. If the budget is full too, a read drops its response and is repeated later.
+ * A write cannot be repeated, so its call fails if its connection has no room either.
  *
  * @param budget limits the calls in flight, and the responses that wait or are being read
  * @param arriving limits the responses until their loop has taken them
@@ -46,6 +47,11 @@ record Relay(
     interface Answering {
         /** May block. Aborts with {@link Refused} if the caller stops waiting. */
         Bytes answer(Bytes request, CallContext caller) throws Refused, InterruptedException;
+    }
+
+    /** How far the responses to writes may fill the budget. The rest is for new requests. */
+    static long writeBytesMax(Allowance budget) {
+        return budget.max() / 8 * 7;
     }
 
     @Override
@@ -110,18 +116,28 @@ record Relay(
         }
 
         private void respond(Bytes request, Bytes response) {
-            Allowance budget = relay.budget;
             int bytes = response.length();
-            long heapBytes = HeapShares.arrayBytes(bytes);
-            // The last quarter is for requests, so that clients that do not read keep no others out.
-            if (bytes >= Call.LARGE_BYTES && budget.used() + heapBytes <= budget.max() / 4 * 3) {
-                budget.take(heapBytes);
+            if (bytes < Call.LARGE_BYTES) {
+                call.reply(response);
+            } else if (tryKeep(bytes, relay.budget.max() / 4 * 3)) { // clients that do not read leave room for others
                 sendWhenThereIsRoom(response);
-            } else if (bytes < Call.LARGE_BYTES
-                    || !relay.repeatable.test(request)
-                    || room.admits(bytes, () -> message(request))) {
+            } else if (relay.repeatable.test(request)) {
+                if (room.admits(bytes, () -> message(request))) call.reply(response);
+            } else if (tryKeep(bytes, writeBytesMax(relay.budget))) {
+                sendWhenThereIsRoom(response);
+            } else if (call.loop().holdsMuch() && !call.loop().hasRoomFor(bytes, Long.MAX_VALUE)) {
+                call.finish(Refused.NO_ROOM); // or the connection would be closed, with all of its responses
+            } else {
                 call.reply(response);
             }
+        }
+
+        /** Counts a response against the budget, unless that would then hold more than {@code usedMax}. */
+        private boolean tryKeep(int bytes, long usedMax) {
+            long heapBytes = HeapShares.arrayBytes(bytes);
+            if (relay.budget.used() + heapBytes > usedMax) return false;
+            relay.budget.take(heapBytes);
+            return true;
         }
 
         /** The response counts against the budget until the transport has taken all of it. */

@@ -30,6 +30,20 @@ class ArrivingResponsesTest {
     }
 
     @Test
+    void aShortResponseBorrowsRoomAndWaitsOnlyIfThereIsNoneToBorrow() {
+        assertThat(arriving.new Claim().tryTake(1 << 20)).isTrue();
+
+        try (ArrivingResponses.Claim brief = arriving.new Claim()) {
+            assertThat(brief.tryTake(20_000)).isTrue();
+            assertThat(lender.used()).isGreaterThanOrEqualTo(20_000);
+        }
+        assertThat(lender.used()).isZero();
+
+        lender.take(lender.max());
+        assertThat(arriving.new Claim().tryTake(20_000)).isFalse();
+    }
+
+    @Test
     void aRefusedResponseFitsOnceItHasWaitedEvenIfItIsLongerThanAllTheRoom() throws InterruptedException {
         try (ArrivingResponses.Claim second = arriving.new Claim()) {
             try (ArrivingResponses.Claim first = arriving.new Claim()) {

@@ -10,7 +10,9 @@ import io.binnacle.client.Channel;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.RecordingCall;
 import io.binnacle.rpc.RpcMethod;
+import io.binnacle.rpc.Status;
 import io.binnacle.rpc.netty.TestServer;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +55,40 @@ class RelayTest {
             assertThat(call.take()).hasSize(RESPONSE_BYTES);
             assertThat(hasRoom()).isTrue();
         }
+    }
+
+    @Test
+    void theResponseToAWriteWaitsInTheRoomThatReadsLeave() throws Exception {
+        budget.take(budget.max() / 4 * 3);
+
+        RecordingCall call = writeWhileTheBuffersAreFull(true);
+        assertThat(call.ended()).isFalse();
+
+        call.loop().hasRoom = true;
+        call.loop().pass(1000);
+        assertThat(call.status).isEqualTo(Status.OK);
+    }
+
+    @Test
+    void aWriteFailsForLackOfRoomOnlyIfItsOwnConnectionHoldsMuch() throws Exception {
+        budget.take(Relay.writeBytesMax(budget));
+
+        assertThat(writeWhileTheBuffersAreFull(true).status).isEqualTo(Refused.NO_ROOM);
+        assertThat(writeWhileTheBuffersAreFull(false).status).isEqualTo(Status.OK);
+    }
+
+    private RecordingCall writeWhileTheBuffersAreFull(boolean connectionHoldsMuch) throws Exception {
+        CompletableFuture<Thread> answering = new CompletableFuture<>();
+        Relay relay = new Relay(budget, arriving, null, request -> false, (request, caller) -> {
+            answering.complete(Thread.currentThread());
+            return Bytes.of(new byte[100_000]);
+        });
+        RecordingCall call = new RecordingCall();
+        call.loop().hasRoom = false;
+        call.loop().holdsMuch = connectionHoldsMuch;
+        relay.start(call).message(Bytes.utf8("a write"));
+        answering.get(20, TimeUnit.SECONDS).join();
+        return call;
     }
 
     private boolean hasRoom() {
