@@ -91,7 +91,6 @@
     <nullaway.version>0.14.4</nullaway.version>
     <protobuf.version>4.37.1</protobuf.version>
     <grpc.version>1.86.0</grpc.version>
-    <grpc.protoc.version>1.83.0</grpc.protoc.version>
     <netty.version>4.2.22.Final</netty.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <jackson.version>2.23.1</jackson.version>
@@ -197,7 +196,7 @@
         <!-- Lincheck's dependencies ask for several versions of it. -->
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-stdlib</artifactId>
-        <version>2.2.0</version>
+        <version>2.5.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -207,7 +206,7 @@
       <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
-        <version>1.12</version>
+        <version>1.13</version>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>
@@ -351,23 +350,8 @@
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
-          <configuration>
-            <version>[25,)</version>
-          </configuration>
-          <executions>
-            <execution>
-              <goals>
-                <goal>select-jdk-toolchain</goal>
-              </goals>
-            </execution>
-          </executions>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <goals>
@@ -377,8 +361,12 @@
                 <rules>
                   <dependencyConvergence/>
                   <requireMavenVersion>
-                    <version>[3.8,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
+                  <requireJavaVersion>
+                    <version>[25,)</version>
+                    <message>The build needs JDK 25 or newer. Set JAVA_HOME to one.</message>
+                  </requireJavaVersion>
                 </rules>
               </configuration>
             </execution>
@@ -463,17 +451,13 @@
               <!-- Off: warnings about automatic modules (protobuf, gRPC), default constructors and absent class folders. -->
               <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
-              <!-- On an older JDK, Maven forks a javac that exits before the optimising compiler pays off. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms512m</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <reportFormat>plain</reportFormat>
@@ -485,7 +469,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <systemPropertyVariables>
               <server.jvm.options>${test.jit} ${test.machine}</server.jvm.options>
@@ -531,7 +515,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>ossrh</flattenMode>
             <pomElements>
@@ -553,15 +537,11 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -648,7 +628,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

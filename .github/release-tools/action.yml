@@ -19,3 +19,4 @@ runs:
       with:
         distribution: temurin
         java-version: ${{ steps.jdk.outputs.version }}
+    - uses: ./.github/maven

@@ -37,17 +37,7 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0 # the last day's commits choose the long tests
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with:
-          distribution: temurin
-          java-version: |
-            17
-            21
-            25
-      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-        with:
-          go-version: stable
-          cache: false
+      - uses: ./.github/check-tools
       # Root installs packages, and gives tests their own networks and mounts.
       - run: |
           read -ra arguments <<<"$ARGUMENTS"

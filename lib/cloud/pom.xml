@@ -14,7 +14,7 @@
   <description>The object stores of S3, Google, Azure, Swift and Alibaba.</description>
 
   <properties>
-    <aws.version>2.61.4</aws.version>
+    <aws.version>2.61.10</aws.version>
   </properties>
 
   <dependencies>
@@ -75,7 +75,7 @@
     <dependency>
       <groupId>com.google.apis</groupId>
       <artifactId>google-api-services-storage</artifactId>
-      <version>v1-rev20261107-2.9.2</version>
+      <version>v1-rev20261117-2.9.4</version>
       <exclusions>
         <exclusion>
           <groupId>org.apache.httpcomponents</groupId>
@@ -100,7 +100,7 @@
     <dependency>
       <groupId>com.azure</groupId>
       <artifactId>azure-storage-blob</artifactId>
-      <version>12.37.2</version>
+      <version>12.37.3</version>
       <exclusions>
         <exclusion>
           <groupId>com.azure</groupId>

@@ -12,9 +12,7 @@
   <name>Binnacle tally</name>
   <description>Counts the tests of a build, and why some were skipped.</description>
   <properties>
-    <!-- It runs inside Maven, whose Java may be older than ours. -->
-    <java.release>11</java.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <java.release>25</java.release>
     <maven.install.skip>true</maven.install.skip>
   </properties>
   <build>
@@ -23,7 +21,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version> <!-- later ones need Maven 3.9 -->
+        <version>3.8.1</version>
         <executions>
           <execution>
             <phase>verify</phase>

@@ -10,9 +10,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import NoReturn, TypeVar
-
-T = TypeVar("T")
+from typing import NoReturn
 
 ROOT = Path(__file__).resolve().parents[3]
 CALLED_IN = Path.cwd()
@@ -44,12 +42,12 @@ def skip(need: str) -> NoReturn:
     _exit(77, f"skipped: needs {need}")
 
 
-def expect(value: T | None, failure: object) -> T:
+def expect[T](value: T | None, failure: object) -> T:
     """Returns a value that the product must yield. If it is false or empty, the verdict is "wrong"."""
     return value or end(False, failure)
 
 
-def require(value: T | None, failure: object) -> T:
+def require[T](value: T | None, failure: object) -> T:
     """Returns a value that the preparation needs. If it is false or empty, the case cannot tell."""
     return value or broken(failure)
 
@@ -63,7 +61,7 @@ def during(seconds: float, pause: float = 0.2) -> Iterator[None]:
         yield
 
 
-def until(condition: Callable[[], T | None], seconds: float, pause: float = 0.2) -> T | None:
+def until[T](condition: Callable[[], T | None], seconds: float, pause: float = 0.2) -> T | None:
     """Returns the condition's first true value, or None once the time is up."""
     for _ in during(seconds, pause):
         if value := condition():

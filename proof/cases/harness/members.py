@@ -57,13 +57,13 @@ class Member(Server):
             self.before = (SLOWSYNC, f"{self.name}.delay")
             self.delay_syncs(options["sync_seconds"])
 
-    def identity(self, cluster: Sequence["Member"] = ()) -> list[str]:
+    def identity(self, cluster: Sequence[Member] = ()) -> list[str]:
         """The flags that name the member, its directory and its cluster, for a start or a restore."""
         named = ",".join(f"{each.name}={each.peer_url}" for each in cluster or self.cluster)
         own = [f"--name={self.name}", f"--data-dir={self.data}", f"--initial-advertise-peer-urls={self.peer_url}"]
         return [*own, f"--initial-cluster={named}"]
 
-    def start(self, *flags: str, cluster: Sequence["Member"] = (), env: Variables | None = None) -> Self:
+    def start(self, *flags: str, cluster: Sequence[Member] = (), env: Variables | None = None) -> Self:
         """Starts the member, and does not wait. What is given here overrides the usual settings for this start."""
         urls = [f"--listen-client-urls={self.url}", f"--advertise-client-urls={self.url}"]
         urls.append(f"--listen-peer-urls=http://127.0.0.1:{self.peer_port}")
@@ -83,10 +83,10 @@ class Member(Server):
         settled = until(lambda: self.exited() or self.request("/health", timeout=3).ok, seconds)
         return bool(settled) and not self.exited()
 
-    def add(self, other: "Member", learner: bool = False, seconds: float = 30) -> None:
+    def add(self, other: Member, learner: bool = False, seconds: float = 30) -> None:
         self.insist("cluster/member/add", seconds, peerURLs=[other.peer_url], isLearner=learner)
 
-    def listing(self, other: "Member") -> Json:
+    def listing(self, other: Member) -> Json:
         """What this member's list says of another, or nothing."""
         return next((each for each in self.members() if each["peerURLs"] == [other.peer_url]), {})
 

@@ -8,11 +8,10 @@ import subprocess
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Self, TypeVar
+from typing import Self
 
 from harness.case import BIN, SCRATCH, broken, end, expect, require, until
 
-T = TypeVar("T")
 Word = str | Path
 Variables = Mapping[str, str]
 
@@ -129,11 +128,11 @@ class Process:
         last = json.loads(warnings[-1])
         return " ".join(str(last.get(field, "")) for field in ("msg", "error", "reason")).strip()[:260]
 
-    def expect(self, value: T | None, failure: str) -> T:
+    def expect[T](self, value: T | None, failure: str) -> T:
         """As the function of this name, but a failure names the process and quotes its complaint."""
         return value or end(False, f"{self.name} {failure}: {self.complaint()}")
 
-    def require(self, value: T | None, failure: str) -> T:
+    def require[T](self, value: T | None, failure: str) -> T:
         return value or broken(f"{self.name} {failure}: {self.complaint()}")
 
 

@@ -34,7 +34,7 @@ def is_served(request: bytes, slow_until: float, steps: threading.Semaphore) -> 
         answer.begin()
         while answer.read(STEP_BYTES if time.monotonic() < slow_until else 1 << 20):
             pace()
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return False
     return answer.status == 200
 

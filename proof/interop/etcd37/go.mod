@@ -1,6 +1,6 @@
 module binnacle/interop/etcd37
 
-go 1.26.0
+go 1.27.0
 
 require binnacle/interop/records v0.0.0
 
