@@ -25,6 +25,9 @@ public final class ManualLoop implements Loop {
     /** Whether the connection buffers over a MiB. */
     public boolean holdsMuch;
 
+    /** Whether many responses are queued for the connection. Work that gives way then waits for a {@link #turn}. */
+    public boolean hasBacklog;
+
     /** Whether short work still fits the connection's slice. If not, it waits for the next {@link #turn}. */
     public boolean sliceLasts = true;
 
@@ -84,8 +87,22 @@ public final class ManualLoop implements Loop {
     }
 
     @Override
+    public boolean hasBacklog() {
+        return hasBacklog;
+    }
+
+    @Override
+    public void giveWay(Runnable step) {
+        runNowIf(!hasBacklog, step);
+    }
+
+    @Override
     public void inSlice(Runnable work) {
-        if (sliceLasts) {
+        runNowIf(sliceLasts, work);
+    }
+
+    private void runNowIf(boolean now, Runnable work) {
+        if (now) {
             work.run();
         } else {
             schedule(work, 0);

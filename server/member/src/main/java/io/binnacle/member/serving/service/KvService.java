@@ -54,7 +54,8 @@ public final class KvService {
     /** A read of more keys is a list, and gives way to other requests. */
     private static final int PROMPT_KEYS_MAX = 16;
 
-    private static final int PROMPT_BYTES_MAX = 16 << 10;
+    /** A read up to this size passes its connection's backlog. Most of Kubernetes' objects are smaller. */
+    private static final int PROMPT_BYTES_MAX = 64 << 10;
 
     private final Services services;
     private final LongReads longReads;

@@ -105,6 +105,25 @@ class LongReadsTest {
     }
 
     @Test
+    void aReadOfAnOrdinaryObjectPassesItsConnectionsBacklog() throws Exception {
+        put("ordinary", new byte[60_000]);
+
+        assertThat(getBehindABacklog("ordinary").status).isEqualTo(Status.OK);
+        assertThat(getBehindABacklog("large0").ended()).isFalse();
+    }
+
+    private TestCall getBehindABacklog(String key) {
+        RangeRequest get = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setSerializable(true)
+                .build();
+        TestCall call = new TestCall();
+        call.loop().hasBacklog = true;
+        method("Range").handler().start(call).message(Bytes.of(get.toByteArray()));
+        return call;
+    }
+
+    @Test
     void aClientThatReadsNothingHoldsNoOldState() throws Exception {
         MvccView asked = member.published().kv();
         SlowClient slow = begin("Range", EVERYTHING);
