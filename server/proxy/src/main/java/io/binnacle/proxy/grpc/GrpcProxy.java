@@ -35,7 +35,7 @@ public final class GrpcProxy implements AutoCloseable {
     private final Registration registration;
     private final LeasingKv leasing;
     private final Allowance budget = new Allowance(HeapShares.PROCESS.relayBytes());
-    /** Lets no more responses arrive than the budget can then keep. */
+    /** Lends the free part of the budget to arriving responses, which the budget will hold once they have arrived. */
     private final Allowance lender = new Allowance(Relay.writeBytesMax(budget), budget::used);
     /** A third, since a long response is copied as it grows, and takes whole regions of the collector. */
     private final ArrivingResponses arriving = new ArrivingResponses(HeapShares.PROCESS.responseBytes() / 3, lender);
