@@ -1,5 +1,5 @@
 name: maven
-description: Puts the Maven that the build needs on the PATH. The system's own may be older, and only downloads it.
+description: Puts the Maven that the build needs on the PATH. The system's Maven may be older, so it is used only for the download.
 runs:
   using: composite
   steps:
