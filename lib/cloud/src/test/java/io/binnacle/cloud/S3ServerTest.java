@@ -121,19 +121,6 @@ class S3ServerTest extends ServerContract {
     }
 
     @Test
-    void theCustomerKeyGoesWithEveryRequestForContent() throws Exception {
-        setup.credentials("AWS", "sseCustomerKey=" + "k".repeat(31) + "\n", "sseCustomerAlgorithm=AES256");
-        Gateway gateway = setup.secureGateway((request, unused) -> forward(request));
-        assertWorks(through(gateway), 10);
-        assertWorks(through(gateway), largeBytes());
-        assertThat(gateway.requests)
-                .filteredOn(request ->
-                        request.target().contains("/p/a") && !request.method().equals("DELETE"))
-                .extracting(request -> request.header("x-amz-server-side-encryption-customer-key"))
-                .containsOnly("a2tr".repeat(10) + "awo=");
-    }
-
-    @Test
     void alibabaGetsItsOwnCondition() throws IOException {
         Gateway gateway = setup.gateway((request, unused) -> forward(request));
         setup.credentials(

@@ -1,5 +1,7 @@
 package io.binnacle.cloud;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.binnacle.cloud.http.Retries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -49,5 +52,19 @@ final class SeaweedServerTest extends S3ServerTest {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** The server of the other cases, versitygw, refuses customer keys as not implemented. */
+    @Test
+    void theCustomerKeyGoesWithEveryRequestForContent() throws Exception {
+        setup.credentials("AWS", "sseCustomerKey=" + "k".repeat(31) + "\n", "sseCustomerAlgorithm=AES256");
+        Gateway gateway = setup.secureGateway((request, unused) -> forward(request));
+        assertWorks(through(gateway), 10);
+        assertWorks(through(gateway), largeBytes());
+        assertThat(gateway.requests)
+                .filteredOn(request ->
+                        request.target().contains("/p/a") && !request.method().equals("DELETE"))
+                .extracting(request -> request.header("x-amz-server-side-encryption-customer-key"))
+                .containsOnly("a2tr".repeat(10) + "awo=");
     }
 }

@@ -59,7 +59,6 @@ final class StoreServer implements AutoCloseable {
                 "--secret=s3secret",
                 "--region=" + region,
                 "--keep-alive",
-                "--disable-sse-c-tls-enforcement", // TLS ends at the gateway of the test
                 "--quiet",
                 "posix",
                 "--versioning-dir=" + Files.createDirectories(folder.resolve("versions")),
