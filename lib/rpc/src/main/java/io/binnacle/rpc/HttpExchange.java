@@ -81,8 +81,17 @@ public interface HttpExchange {
      */
     void start(int status, Metadata headers);
 
-    /** Writes the next bytes of a started response. They are flushed at the end of the current loop iteration. */
+    /**
+     * Writes the next bytes of a started response, as one chunk unless {@link #beginChunk} has begun a longer one. They
+     * are flushed at the end of the current loop iteration.
+     */
     void write(Bytes bytes);
+
+    /**
+     * Makes one chunk of the next writes, which must have exactly this many bytes together. Until they have, only
+     * {@link #abort} can end the response. Has no effect where the protocol has no chunks.
+     */
+    default void beginChunk(long lengthBytes) {}
 
     /** False while the bytes queued for the client exceed the high-water mark. */
     boolean writable();

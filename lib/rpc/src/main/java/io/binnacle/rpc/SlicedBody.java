@@ -25,6 +25,11 @@ public final class SlicedBody implements MessageBody {
     }
 
     @Override
+    public MessageBody duplicate() {
+        return new SlicedBody(message, 0, () -> {});
+    }
+
+    @Override
     public int heldBytes() {
         return heldBytes;
     }

@@ -2,6 +2,7 @@ package io.binnacle.rpc;
 
 import io.binnacle.base.Bytes;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,10 @@ public final class FakeExchange implements HttpExchange {
 
     public Metadata answered = Metadata.EMPTY;
     public Bytes body = Bytes.EMPTY;
+    /** The lengths of the body's chunks, as they were announced or written. */
+    public final List<Long> chunks = new ArrayList<>();
+
+    private long chunkedBytes;
     public long heldBytes;
     public boolean paused;
     /** Unless a test sets this, {@link #abort} fails it. */
@@ -131,7 +136,16 @@ public final class FakeExchange implements HttpExchange {
     }
 
     @Override
+    public void beginChunk(long lengthBytes) {
+        if (chunkedBytes != body.length()) throw new AssertionError("the previous chunk has another length");
+        chunks.add(lengthBytes);
+        chunkedBytes += lengthBytes;
+    }
+
+    @Override
     public void write(Bytes bytes) {
+        if (left) return;
+        if (chunkedBytes <= body.length() && !bytes.isEmpty()) beginChunk(bytes.length());
         byte[] joined = new byte[body.length() + bytes.length()];
         body.copyTo(joined, 0);
         bytes.copyTo(joined, body.length());

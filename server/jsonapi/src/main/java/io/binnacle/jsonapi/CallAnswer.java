@@ -1,6 +1,7 @@
 package io.binnacle.jsonapi;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.Code;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.MessageBody;
@@ -11,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one call's response to the client, as a single object or one line per message. A large message is converted to
- * JSON in chunks as the client reads it. Confined to the exchange's event loop.
+ * JSON in pieces as the client reads it. Each line is one chunk, since etcd's clients parse each chunk by itself. A
+ * chunk begins with its length, so a large line is read twice: to measure it, and to send it. Confined to the
+ * exchange's event loop.
  */
 final class CallAnswer {
 
@@ -28,11 +31,41 @@ final class CallAnswer {
     private final JsonOutput out;
     private boolean started;
     private @Nullable Bytes only; // a unary response, held until the call ends
-    private @Nullable MessageBody body;
-    private @Nullable JsonAnswer bodyJson;
-    private long bodyLeft;
+    private @Nullable Pass sending; // a large message
+    private @Nullable Pass measuring; // the same message, until its length is known
     private int bodyHeldBytes;
-    private boolean endsWithBody;
+    private @Nullable Status ending; // follows the large message
+
+    /** One conversion of a message, from its first byte to its last. */
+    private final class Pass {
+        final MessageBody body;
+        final JsonOutput output;
+        private final JsonAnswer json;
+        long bytesLeft;
+
+        Pass(long length, MessageBody body, JsonOutput output) {
+            this.body = body;
+            this.output = output;
+            this.json = open(output);
+            this.bytesLeft = length;
+        }
+
+        /** Converts the next piece. If the body fails, the response is broken off and the result is false. */
+        boolean step() {
+            Bytes piece;
+            try {
+                piece = body.next((int) Math.min(bytesLeft, PIECE_BYTES));
+            } catch (RuntimeException failed) { // per MessageBody's contract; no cause can be reported mid-response
+                breakOff();
+                return false;
+            }
+            Check.that(!piece.isEmpty() || bytesLeft == 0, "a message is shorter than declared");
+            bytesLeft -= piece.length();
+            json.add(piece);
+            if (bytesLeft == 0) close(json, output);
+            return true;
+        }
+    }
 
     /** {@code resumed} runs when the response becomes writable again. */
     CallAnswer(HttpExchange exchange, Route route, Runnable resumed) {
@@ -45,7 +78,7 @@ final class CallAnswer {
     }
 
     boolean writable() {
-        return body == null && exchange.writable();
+        return sending == null && exchange.writable();
     }
 
     private void goOn() {
@@ -60,98 +93,119 @@ final class CallAnswer {
             return;
         }
         completeLine();
-        if (lines) out.raw("{\"result\":");
-        JsonAnswer json = new JsonAnswer(route.answer(), out);
+        JsonAnswer json = open(out);
         json.add(message);
-        json.end();
+        close(json, out);
         if (lines) {
-            line();
+            start();
+            exchange.write(out.take());
         } else {
             only = out.take();
         }
     }
 
-    /** Converts the rest of a message that was sent whole, so that something else may follow it. */
-    void completeLine() {
-        if (body instanceof SlicedBody && lines) pump(true);
+    private JsonAnswer open(JsonOutput output) {
+        if (lines) output.raw("{\"result\":");
+        return new JsonAnswer(route.answer(), output);
     }
 
-    private void line() {
-        out.raw("}\n");
+    private void close(JsonAnswer json, JsonOutput output) {
+        json.end();
+        if (lines) output.raw("}\n");
+    }
+
+    private void start() {
         if (!started) exchange.start(200, GOOD);
         started = true;
-        exchange.write(out.take());
+    }
+
+    /** Converts the rest of a message that was sent whole, so that another may follow it. */
+    private void completeLine() {
+        if (sending == null) return;
+        Check.that(sending.body instanceof SlicedBody, "message sent while the previous one is still being pulled");
+        pump(true);
     }
 
     /** Sends one large message. Only the end of the call may follow. */
     void message(long length, MessageBody source) {
         completeLine();
-        if (!started) exchange.start(200, GOOD);
-        started = true;
-        if (lines) out.raw("{\"result\":");
-        body = source;
-        bodyLeft = length;
-        bodyJson = new JsonAnswer(route.answer(), out);
+        start();
+        sending = new Pass(length, source, out);
+        if (lines) measuring = new Pass(length, source.duplicate(), out.measuring());
         pump(false);
     }
 
     private void pump(boolean all) {
-        MessageBody source = body;
-        JsonAnswer json = bodyJson;
-        while (source != null && json != null && bodyLeft > 0) {
+        while (sending != null) {
             if (exchange.ended()) {
                 closeBody();
+            } else if (!bodyHolds()) {
+                breakOff();
+            } else if (measuring != null) {
+                if (!measure(measuring)) return;
+            } else if (all || exchange.writable()) {
+                send(sending);
+            } else {
                 return;
             }
-            if (!bodyHolds(source.heldBytes())) {
-                closeBody();
-                exchange.abort();
-                return;
-            }
-            if (!all && !exchange.writable()) return;
-            Bytes piece;
-            try {
-                piece = source.next((int) Math.min(bodyLeft, PIECE_BYTES));
-            } catch (RuntimeException failed) {
-                // per MessageBody's contract; the cause cannot be reported mid-response
-                closeBody();
-                exchange.abort();
-                return;
-            }
-            bodyLeft -= piece.length();
-            json.add(piece);
-            exchange.write(out.take());
         }
-        if (json == null) return;
-        closeBody();
-        json.end();
-        if (lines) {
-            line();
-        } else {
-            exchange.write(out.take());
-        }
-        if (endsWithBody) exchange.end();
     }
 
-    private boolean bodyHolds(int bytes) {
+    /** Measures one piece, and returns whether to go on at once. A message from the store yields the loop meanwhile. */
+    private boolean measure(Pass pass) {
+        if (!pass.step()) return false;
+        if (pass.bytesLeft == 0) {
+            measuring = null;
+            pass.body.close();
+            exchange.beginChunk(pass.output.measuredBytes());
+        } else if (!(pass.body instanceof SlicedBody)) {
+            exchange.loop().giveWay(this::goOn);
+            return false;
+        }
+        return true;
+    }
+
+    private void send(Pass pass) {
+        if (!pass.step()) return;
+        exchange.write(out.take());
+        if (pass.bytesLeft > 0) return;
+        closeBody();
+        if (ending != null) finish(ending);
+    }
+
+    private boolean bodyHolds() {
+        int bytes =
+                (sending == null ? 0 : sending.body.heldBytes()) + (measuring == null ? 0 : measuring.body.heldBytes());
         int more = bytes - bodyHeldBytes;
         bodyHeldBytes = bytes;
-        exchange.coming(body == null ? 0 : bodyLeft);
+        exchange.coming(sending == null ? 0 : sending.bytesLeft);
         return exchange.holds(more);
     }
 
     void closeBody() {
-        MessageBody source = body;
-        body = null;
-        bodyHolds(0);
-        bodyJson = null;
-        if (source != null) source.close();
+        Pass sent = sending;
+        Pass measured = measuring;
+        sending = null;
+        measuring = null;
+        bodyHolds();
+        if (measured != null) measured.body.close();
+        if (sent != null) sent.body.close();
     }
 
-    /** Completes a successful call. */
-    void end() {
-        if (body != null) {
-            endsWithBody = true;
+    /** The only way to signal a failure in the middle of an object. */
+    private void breakOff() {
+        closeBody();
+        exchange.abort();
+    }
+
+    /** Ends the response, after the message that is being sent. */
+    void finish(Status status) {
+        if (!status.ok() && !lines && started) {
+            breakOff();
+        } else if (sending != null) {
+            ending = status;
+        } else if (!status.ok()) {
+            fail(status);
         } else if (only != null) {
             exchange.respond(200, GOOD, only);
             only = null;
@@ -179,13 +233,7 @@ final class CallAnswer {
         exchange.respond(httpStatus(why.code()), fields, out.take());
     }
 
-    /** Reports a failed call. */
-    void fail(Status why) {
-        completeLine();
-        if (!lines && started) {
-            exchange.abort(); // the only way to signal failure mid-response
-            return;
-        }
+    private void fail(Status why) {
         if (!lines) {
             refuse(why);
             return;

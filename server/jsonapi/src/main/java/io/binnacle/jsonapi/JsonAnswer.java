@@ -7,7 +7,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.jsonapi.AnswerShape.Field;
 import java.util.Arrays;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,12 +199,12 @@ final class JsonAnswer {
             if (carriedBytes == carried.length) flushBase64();
         }
         int whole = (end - at) / 3 * 3;
-        if (whole > 0) out.raw(Base64.getEncoder().encode(Arrays.copyOfRange(array, at, at + whole)));
+        if (whole > 0) out.base64(array, at, whole);
         for (at += whole; at < end; at++) carried[carriedBytes++] = array[at];
     }
 
     private void flushBase64() {
-        if (carriedBytes > 0) out.raw(Base64.getEncoder().encode(Arrays.copyOf(carried, carriedBytes)));
+        if (carriedBytes > 0) out.base64(carried, 0, carriedBytes);
         carriedBytes = 0;
     }
 }

@@ -74,9 +74,8 @@ final class JsonCall implements Call, HttpBody {
 
     /** Handles a client disconnect or half-close. After a half-close, a response in progress continues. */
     private void left() {
-        if (!ended) {
-            fail(LEFT);
-        } else if (exchange.ended()) {
+        fail(LEFT);
+        if (exchange.ended()) {
             answer.closeBody();
         } else {
             exchange.onClosed(this::left); // it may still disconnect
@@ -243,10 +242,8 @@ final class JsonCall implements Call, HttpBody {
         if (ended) return;
         CallReceiver current = receiver;
         over(why.code());
-        answer.completeLine();
-        answer.closeBody();
         if (current != null) current.cancelled(why);
-        answer.fail(why);
+        answer.finish(why);
     }
 
     private void over(Code code) {
@@ -353,11 +350,7 @@ final class JsonCall implements Call, HttpBody {
     public void finish(Status status, Metadata trailers) {
         if (ended) return;
         over(status.code());
-        if (status.ok()) {
-            answer.end();
-        } else {
-            answer.fail(status);
-        }
+        answer.finish(status);
     }
 
     @Override

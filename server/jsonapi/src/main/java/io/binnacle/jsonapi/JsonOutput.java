@@ -4,18 +4,36 @@ import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Status;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
 
-/** Buffers JSON output for a client. Confined to one event loop. */
+/** Buffers JSON output for a client, or only measures it. Confined to one event loop. */
 final class JsonOutput {
 
     private static final int INITIAL_BYTES = 256;
 
     private ByteArrayOutputStream bytes = new ByteArrayOutputStream(INITIAL_BYTES);
     private final boolean forHtml;
+    private final boolean measures;
+    private long measuredBytes;
 
     /** {@code forHtml} escapes HTML-significant characters in strings, as Go does for streamed lines. */
     JsonOutput(boolean forHtml) {
+        this(forHtml, false);
+    }
+
+    private JsonOutput(boolean forHtml, boolean measures) {
         this.forHtml = forHtml;
+        this.measures = measures;
+    }
+
+    /** An output that keeps nothing, and counts the bytes that this one would get. */
+    JsonOutput measuring() {
+        return new JsonOutput(forHtml, true);
+    }
+
+    long measuredBytes() {
+        return measuredBytes;
     }
 
     /** Returns and clears the buffered output. */
@@ -26,15 +44,32 @@ final class JsonOutput {
     }
 
     void raw(char ascii) {
-        bytes.write(ascii);
+        put(ascii);
     }
 
     void raw(String ascii) {
-        raw(ascii.getBytes(StandardCharsets.ISO_8859_1));
+        if (measures) {
+            measuredBytes += ascii.length();
+        } else {
+            bytes.writeBytes(ascii.getBytes(StandardCharsets.ISO_8859_1));
+        }
     }
 
-    void raw(byte[] json) {
-        bytes.write(json, 0, json.length);
+    private void put(int oneByte) {
+        if (measures) {
+            measuredBytes++;
+        } else {
+            bytes.write(oneByte);
+        }
+    }
+
+    /** Writes bytes in base64, with padding unless their number is a multiple of three. */
+    void base64(byte[] array, int from, int length) {
+        if (measures) {
+            measuredBytes += Math.ceilDiv(length, 3) * 4L;
+        } else {
+            bytes.writeBytes(Base64.getEncoder().encode(Arrays.copyOfRange(array, from, from + length)));
+        }
     }
 
     /** Writes part of a UTF-8 string, without the enclosing quotes. */
@@ -54,7 +89,7 @@ final class JsonOutput {
                     if ((next >= 0 && next < 0x20) || markup) {
                         raw(String.format("\\u%04x", next));
                     } else {
-                        bytes.write(next);
+                        put(next);
                     }
                 }
             }

@@ -1,13 +1,13 @@
 package io.binnacle.jsonapi;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.Digests;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -18,23 +18,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a WebSocket (RFC 6455) to an HTTP exchange. Each client message becomes a line of a POST body, and each
- * response line becomes a message. The body ends only when the connection does. Confined to the outer exchange's event
- * loop.
+ * chunk of the response, which is a line, becomes a message of one frame. The body ends only when the connection does.
+ * Confined to the outer exchange's event loop.
  */
 final class WebSocketExchange implements HttpExchange {
 
     private static final String ACCEPT_KEY = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"; // RFC 6455 §1.3
     private static final Bytes LINE_END = Bytes.utf8("\n");
-    /** Longer lines are fragmented, so that a large response is produced only as fast as the client reads it. */
-    private static final int FRAME_BYTES_MAX = 64 * 1024;
 
     private final HttpExchange outer;
     private final Metadata headers;
     private final WebSocketFrames frames;
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private @Nullable HttpBody body;
     private @Nullable Runnable gone;
-    private boolean lineBegun; // part of the current line has been sent
+    private long chunkLeft; // bytes that a begun frame still lacks, and its line's end
+    private @Nullable Bytes waitingReply;
     private boolean over;
 
     private WebSocketExchange(HttpExchange outer, int messageBytesMax) {
@@ -132,8 +130,14 @@ final class WebSocketExchange implements HttpExchange {
         if (!over) receiver.chunk(LINE_END);
     }
 
+    /**
+     * A control frame cannot interrupt a begun frame, so it waits. Only the latest ping needs an answer (RFC 6455
+     * §5.5.3), and a client that closes meanwhile gets none.
+     */
     private void reply(Bytes frame) {
-        if (!over) outer.write(frame);
+        if (over) return;
+        waitingReply = chunkLeft > 0 ? frame : null;
+        if (chunkLeft == 0) outer.write(frame);
     }
 
     /** Handles a client disconnect or close request. */
@@ -207,7 +211,6 @@ final class WebSocketExchange implements HttpExchange {
     @Override
     public void respond(int status, Metadata fields, Bytes content) {
         write(content);
-        write(LINE_END);
         end();
     }
 
@@ -218,22 +221,24 @@ final class WebSocketExchange implements HttpExchange {
 
     @Override
     public void write(Bytes bytes) {
-        if (over) return;
-        for (int at = 0; at < bytes.length(); at++) {
-            if (bytes.at(at) != '\n') {
-                if (line.size() == FRAME_BYTES_MAX) sendFrame(false);
-                line.write(bytes.at(at));
-            } else if (line.size() > 0) {
-                sendFrame(true);
-            }
+        if (ended() || bytes.isEmpty()) return;
+        Bytes text = bytes.at(bytes.length() - 1) == '\n' ? bytes.slice(0, bytes.length() - 1) : bytes;
+        if (chunkLeft == 0) {
+            outer.write(WebSocketFrames.text(text.length(), text));
+            return;
         }
+        chunkLeft -= bytes.length();
+        Check.that(text.length() == bytes.length() ? chunkLeft > 0 : chunkLeft == 0, "a chunk is not one line");
+        outer.write(text);
+        if (waitingReply != null) reply(waitingReply);
     }
 
-    private void sendFrame(boolean last) {
-        Bytes frame = WebSocketFrames.text(Bytes.of(line.toByteArray()), !lineBegun, last);
-        line.reset();
-        lineBegun = !last;
-        outer.write(frame);
+    @Override
+    public void beginChunk(long lengthBytes) {
+        if (ended()) return;
+        Check.that(chunkLeft == 0, "a chunk is unfinished");
+        chunkLeft = lengthBytes;
+        outer.write(WebSocketFrames.text(lengthBytes - LINE_END.length(), Bytes.EMPTY));
     }
 
     @Override

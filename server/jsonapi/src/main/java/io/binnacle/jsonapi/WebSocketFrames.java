@@ -168,14 +168,18 @@ final class WebSocketFrames implements HttpBody {
         ended.run();
     }
 
-    /** Builds one frame of a text message for the client. */
-    static Bytes text(Bytes payload, boolean first, boolean last) {
-        return frame((last ? LAST : 0) | (first ? TEXT : CONTINUATION), payload);
+    /** Builds the frame of a text message of this length for the client, as far as {@code beginning} reaches. */
+    static Bytes text(long length, Bytes beginning) {
+        return frame(LAST | TEXT, length, beginning);
     }
 
     private static Bytes frame(int firstByte, Bytes payload) {
-        int length = payload.length();
-        ByteBuffer frame = ByteBuffer.allocate(HEAD_BYTES_MAX + length).put((byte) firstByte);
+        return frame(firstByte, payload.length(), payload);
+    }
+
+    private static Bytes frame(int firstByte, long length, Bytes beginning) {
+        ByteBuffer frame =
+                ByteBuffer.allocate(HEAD_BYTES_MAX + beginning.length()).put((byte) firstByte);
         if (length <= CONTROL_BYTES_MAX) {
             frame.put((byte) length);
         } else if (length <= 0xffff) {
@@ -183,7 +187,7 @@ final class WebSocketFrames implements HttpBody {
         } else {
             frame.put((byte) 127).putLong(length);
         }
-        frame.put(payload.array(), payload.offset(), length);
+        frame.put(beginning.array(), beginning.offset(), beginning.length());
         return Bytes.of(frame.array(), 0, frame.position());
     }
 }

@@ -96,6 +96,9 @@ class JsonAnswerTest {
             JsonOutput out = new JsonOutput(false);
             write(answer, piece, out);
             assertThat(out.take().toUtf8()).as("in pieces of %d", piece).isEqualTo(json);
+            JsonOutput measure = out.measuring();
+            write(answer, piece, measure);
+            assertThat(measure.measuredBytes()).isEqualTo(Bytes.utf8(json).length());
         }
     }
 

@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -15,7 +14,6 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpBody;
-import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
@@ -36,7 +34,7 @@ class JsonApiTest {
     private final List<Service> calls = new ArrayList<>();
 
     /** One call as its service sees it. */
-    private static final class Service implements CallReceiver {
+    static final class Service implements CallReceiver {
         final Call call;
         final List<Bytes> messages = new ArrayList<>();
         boolean halfClosed;
@@ -151,35 +149,6 @@ class JsonApiTest {
         service.call.finish(new Status(Code.UNAVAILABLE, "gone <>"));
         assertThat(exchange.status).isEqualTo(200);
         assertThat(exchange.body.toUtf8()).endsWith("{\"error\":{\"code\":14,\"message\":\"gone \\u003c\\u003e\"}}\n");
-    }
-
-    @Test
-    void aLargeMessageOfAStreamIsConvertedAsItIsReadAndStaysWholeWhateverFollows() {
-        String reason = "x".repeat(500_000);
-        Bytes large = Bytes.of(
-                WatchResponse.newBuilder().setCancelReason(reason).build().toByteArray());
-        String line = "{\"result\":{\"cancel_reason\":\"" + reason + "\"}}\n";
-        FakeExchange exchange = post(gateway(0), "/v3/watch", "{}");
-        Service service = calls.getFirst();
-        exchange.readUpTo(0);
-
-        service.call.send(large);
-        assertThat(exchange.body.length()).isZero();
-        assertThat(exchange.heldBytes).isGreaterThan(reason.length());
-        assertThat(service.call.writable()).isFalse();
-        exchange.readUpTo(line.length() + 1);
-        assertThat(exchange.body.toUtf8()).isEqualTo(line);
-        assertThat(service.call.writable()).isTrue();
-
-        exchange.readUpTo(0);
-        service.call.send(large);
-        service.call.send(Bytes.EMPTY);
-        service.call.send(large);
-        service.call.finish(new Status(Code.UNAVAILABLE, "gone"));
-        assertThat(exchange.body.toUtf8())
-                .isEqualTo(
-                        line + line + "{\"result\":{}}\n" + line + "{\"error\":{\"code\":14,\"message\":\"gone\"}}\n");
-        assertThat(exchange.heldBytes).isZero();
     }
 
     @Test
@@ -349,23 +318,7 @@ class JsonApiTest {
         assertThat(exchange.body).as("status 1009").isEqualTo(Bytes.of(new byte[] {(byte) 0x88, 2, 3, (byte) 0xf1}));
     }
 
-    @Test
-    void aLongLineLeavesInFragmentsBeforeItEnds() {
-        FakeExchange exchange = upgradeRequest();
-        List<HttpExchange> accepted = new ArrayList<>();
-        WebSocketExchange.accept(exchange, 1024, accepted::add);
-        int frameBytes = 10 + 65_536;
-
-        accepted.getFirst().write(Bytes.utf8("a".repeat(65_537)));
-        assertThat(exchange.body.length()).isEqualTo(frameBytes);
-        assertThat(exchange.body.at(0)).as("text, not final").isEqualTo((byte) 0x01);
-        accepted.getFirst().write(Bytes.utf8("\nb\n"));
-
-        assertThat(exchange.body.slice(frameBytes, exchange.body.length()))
-                .isEqualTo(Bytes.of(new byte[] {(byte) 0x80, 1, 'a', (byte) 0x81, 1, 'b'}));
-    }
-
-    private static FakeExchange upgradeRequest() {
+    static FakeExchange upgradeRequest() {
         return new FakeExchange(
                 "GET",
                 "/v3/watch",
@@ -378,7 +331,7 @@ class JsonApiTest {
     }
 
     /** Builds a masked client frame. */
-    private static Bytes frame(int head, String payload) {
+    static Bytes frame(int head, String payload) {
         byte[] mask = {1, 2, 3, 4};
         byte[] frame = new byte[6 + payload.length()];
         frame[0] = (byte) head;

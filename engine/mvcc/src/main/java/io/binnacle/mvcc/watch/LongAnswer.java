@@ -38,6 +38,11 @@ public final class LongAnswer {
         this.lengthBytes = made.length() + events.eventBytes();
     }
 
+    /** The same response from its start, to be read independently of this one. */
+    public LongAnswer duplicate() {
+        return new LongAnswer(watcher, events, source, earlier);
+    }
+
     long revision() {
         return events.revision();
     }

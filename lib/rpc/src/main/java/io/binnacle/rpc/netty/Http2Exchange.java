@@ -19,6 +19,7 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.io.ByteArrayOutputStream;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -260,13 +261,9 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
             if (!HOP_BY_HOP.contains(name)) head.add(name, fields.value(at));
         }
         if (!head.contains("date")) {
-            head.set("date", date());
+            head.set("date", date(Instant.now()));
         }
         return head;
-    }
-
-    private static ByteBuf wrapped(Bytes bytes) {
-        return Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length());
     }
 
     @Override

@@ -42,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 final class HttpConnection extends ChannelInboundHandlerAdapter implements NettyLoop.Flushable, ServedConnection {
 
     private static final long LINGER_MILLIS = 500; // for a client still sending after its response is complete
-    private static final int IGNORED_BYTES_MAX = 256 * 1024; // unwanted body bytes discarded before closing
 
     private static final RequestCheck.Refusal CROWDED =
             new RequestCheck.Refusal(503, "Service Unavailable", "too many connections\n");
@@ -59,7 +58,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private @Nullable NettyExchange exchange; // the exchange whose response or request body is incomplete
     private boolean bodyEnded = true;
     private boolean ignoring; // the response is complete but the request body is not
-    private long ignoredBytes;
     private long bodyBytes; // what has arrived of an unfinished body
     private long aheadBytes; // the heap for that queue, as counted against the connection
     private boolean keepAlive;
@@ -208,7 +206,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         }
         bodyEnded = false;
         ignoring = false;
-        ignoredBytes = 0;
         keepAlive = HttpUtil.isKeepAlive(request);
         codec.headOnly(request.method().equals(HttpMethod.HEAD));
         NettyExchange next =
@@ -231,13 +228,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             return true;
         }
         NettyExchange present = exchange;
-        int length = content.content().readableBytes();
         if (ignoring) {
-            ignoredBytes += length;
-            if (ignoredBytes > IGNORED_BYTES_MAX) closeAfterWrite(); // gives the client time to read the response
+            if (content instanceof LastHttpContent && !keepAlive) closeAfterWrite();
         } else if (present != null) {
             if (!present.wantsBody()) return false;
-            if (length > 0) present.chunk(content.content());
+            if (content.content().isReadable()) present.chunk(content.content());
         }
         if (content instanceof LastHttpContent) {
             bodyEnded = true;
@@ -269,12 +264,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         proceedLater();
     }
 
-    /** Called when the exchange's response is complete. */
+    /**
+     * Called when the exchange's response is complete. The rest of the request's body is discarded, however long it is:
+     * many clients read only once they have sent it, and then send their next request.
+     */
     void answered(NettyExchange done) {
         if (exchange != done) return;
         exchange = null;
         paused = false;
-        if (!keepAlive || draining || done.mustClose()) {
+        if (draining || done.mustClose() || (bodyEnded && !keepAlive)) {
             closeAfterWrite();
             return;
         }

@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.time.Instant;
 import java.util.function.Consumer;
 
 /** One request on an HTTP/1.x connection. Owned by the connection's loop. */
@@ -36,10 +37,10 @@ final class NettyExchange extends ServedExchange {
     private final boolean http10;
     private final boolean headRequest;
     private boolean continueAwaited;
-    private boolean bodyHasEnded;
     private boolean mustClose;
     private boolean chunked;
     private boolean streams; // chunked, with a status that has a body
+    private long chunkLeft; // bytes that a begun chunk still lacks
     private boolean upgraded;
 
     NettyExchange(HttpConnection connection, HttpRequest request, boolean http10) {
@@ -156,7 +157,6 @@ final class NettyExchange extends ServedExchange {
     }
 
     void bodyEnd() {
-        bodyHasEnded = true;
         HttpBody receiver = body;
         if (receiver == null || ended || left) return;
         try {
@@ -208,7 +208,7 @@ final class NettyExchange extends ServedExchange {
             }
         }
         fill(answer, fields);
-        streams = chunked && status == 200;
+        streams = chunked && status == 200 && !headRequest;
         if (chunked) answer.headers().set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
         connection.context().write(answer);
         connection.touch();
@@ -231,37 +231,44 @@ final class NettyExchange extends ServedExchange {
         HttpFields.add(always, target);
         HttpFields.add(fields, target);
         if (!target.contains(HttpHeaderNames.DATE)) {
-            target.set(HttpHeaderNames.DATE, date());
+            target.set(HttpHeaderNames.DATE, date(Instant.now()));
         }
+        // Without a 100 Continue the client might not send the body, so it could not be distinguished from the next
+        // request.
+        mustClose |= continueAwaited || target.contains(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE, true);
+        continueAwaited = false;
         if (mustClose || !connection.staysOpen()) {
             if (!http10) target.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         } else if (http10) {
             target.set(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
         }
-        if (HttpHeaderValues.CLOSE.contentEqualsIgnoreCase(target.get(HttpHeaderNames.CONNECTION, ""))) {
-            mustClose = true;
-        }
-        continueAwaited = false;
     }
 
     @Override
     public void write(Bytes bytes) {
         if (ended || left || bytes.isEmpty()) return;
+        Check.that(started, "the response has not started");
         if (upgraded) {
-            connection.context().write(Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length()));
-        } else {
-            Check.that(started, "the response has not started");
-            if (headRequest) return;
-            if (streams && bytes.length() <= FRAMED_BYTES_MAX) {
-                connection.writeEncoded(chunk(bytes));
-            } else {
-                connection
-                        .context()
-                        .write(new DefaultHttpContent(
-                                Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length())));
-            }
+            connection.context().write(wrapped(bytes));
+        } else if (chunkLeft > 0) {
+            Check.that(bytes.length() <= chunkLeft, "a chunk is longer than announced");
+            chunkLeft -= bytes.length();
+            connection.writeEncoded(wrapped(bytes));
+            if (chunkLeft == 0) connection.writeEncoded(wrapped(Bytes.utf8("\r\n")));
+        } else if (streams && bytes.length() <= FRAMED_BYTES_MAX) {
+            connection.writeEncoded(chunk(bytes));
+        } else if (!headRequest) {
+            connection.context().write(new DefaultHttpContent(wrapped(bytes)));
         }
         connection.touch();
+    }
+
+    @Override
+    public void beginChunk(long lengthBytes) {
+        if (ended || left || !streams) return;
+        Check.that(chunkLeft == 0 && lengthBytes > 0, "a chunk is unfinished or empty");
+        chunkLeft = lengthBytes;
+        connection.writeEncoded(wrapped(Bytes.utf8(Long.toHexString(lengthBytes) + "\r\n")));
     }
 
     /** Frames a chunk in one buffer. Netty's encoder would make three, each with its own way through the pipeline. */
@@ -305,6 +312,7 @@ final class NettyExchange extends ServedExchange {
             mustClose = true;
         } else {
             Check.that(started, "the response has not started");
+            Check.that(chunkLeft == 0, "a chunk is shorter than announced");
             connection.context().write(LastHttpContent.EMPTY_LAST_CONTENT);
         }
         complete();
@@ -317,10 +325,9 @@ final class NettyExchange extends ServedExchange {
         connection.answered(this);
     }
 
+    /** Whether the connection ends with the response, whatever is left of the request. */
     boolean mustClose() {
-        // Without a 100 Continue the client might not send the body, so it could not be distinguished from the next
-        // request.
-        return mustClose || (continueAwaited && !bodyHasEnded);
+        return mustClose;
     }
 
     /** Called when the client disconnects or half-closes. */

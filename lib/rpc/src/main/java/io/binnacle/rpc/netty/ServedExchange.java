@@ -1,14 +1,17 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RequestFailure;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.DateFormatter;
 import java.security.cert.X509Certificate;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +55,12 @@ abstract sealed class ServedExchange implements HttpExchange, CallLoop.Owner per
     }
 
     /** The value of the Date field. */
-    static String date() {
-        return DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC));
+    static String date(Instant now) {
+        return DateFormatter.format(Date.from(now));
+    }
+
+    static ByteBuf wrapped(Bytes bytes) {
+        return Unpooled.wrappedBuffer(bytes.array(), bytes.offset(), bytes.length());
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
@@ -35,6 +36,13 @@ class HttpTest {
             .exact("/sizes", exchange -> {
                 exchange.start(Integer.parseInt(exchange.query()), Metadata.EMPTY);
                 for (int size : new int[] {1, 8193, 0, 8192, 16}) exchange.write(Bytes.utf8("x".repeat(size)));
+                exchange.end();
+            })
+            .exact("/announced", exchange -> {
+                exchange.start(200, Metadata.EMPTY);
+                exchange.beginChunk(10_002);
+                for (int size : new int[] {1, 10_000, 1}) exchange.write(Bytes.utf8("x".repeat(size)));
+                exchange.write(Bytes.utf8("y"));
                 exchange.end();
             })
             .exact(
@@ -159,6 +167,44 @@ class HttpTest {
         assertThat(talk("GET /sizes?200" + rest + "HEAD /sizes?200" + rest + "GET /sizes?204" + rest + "GET /sizes?200"
                         + rest))
                 .isEqualTo(head + body + head + "HTTP/1.1 204 No Content\r\n\r\n" + head + body);
+    }
+
+    @Test
+    void anAnnouncedChunkTakesSeveralWrites() throws IOException {
+        String rest = " /announced HTTP/1.1\r\nHost: a\r\n\r\n";
+        String head = "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n";
+        String text = "x".repeat(10_002);
+        assertThat(talk("HEAD" + rest + "GET" + rest + "GET /announced HTTP/1.0\r\n\r\n"))
+                .isEqualTo(head + head + "2712\r\n" + text + "\r\n1\r\ny\r\n0\r\n\r\n" + "HTTP/1.0 200 OK\r\n\r\n"
+                        + text + "y");
+    }
+
+    @Test
+    void theRequestAfterALongUnreadBodyIsServed() throws IOException {
+        String body = "x".repeat(1 << 20);
+        HttpConversation talk = server.serve(routes).talk();
+        for (String rest : new String[] {
+            "Content-Length: 1048576\r\n\r\n" + body,
+            "Transfer-Encoding: chunked\r\n\r\n100000\r\n" + body + "\r\n0\r\n\r\n",
+            "\r\n"
+        }) {
+            assertThat(talk.send("POST /version HTTP/1.1\r\nHost: a\r\n" + rest).answer())
+                    .doesNotContain("connection:")
+                    .endsWith("v1");
+        }
+    }
+
+    @Test
+    void aBodyThatWasNeverInvitedEndsTheConnectionAndTheResponseSaysSo() throws IOException {
+        HttpConversation talk = server.serve(routes).talk();
+        talk.send("POST /version HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 5\r\n\r\n");
+        assertThat(talk.rest()).contains("connection: close\r\n").endsWith("v1");
+    }
+
+    @Test
+    void theDayOfADateHasTwoDigits() {
+        assertThat(ServedExchange.date(Instant.parse("2027-01-08T09:05:03Z")))
+                .isEqualTo("Fri, 08 Jan 2027 09:05:03 GMT");
     }
 
     @Test

@@ -114,6 +114,30 @@ final class WatchCall implements CallReceiver {
         stream.tick();
     }
 
+    /** A response that is read from the store. */
+    private record StoredBody(LongAnswer answer, Runnable closed) implements MessageBody {
+
+        @Override
+        public Bytes next(int maxBytes) {
+            return answer.next(maxBytes);
+        }
+
+        @Override
+        public MessageBody duplicate() {
+            return new StoredBody(answer.duplicate(), () -> {});
+        }
+
+        @Override
+        public int heldBytes() {
+            return answer.loadedBytes();
+        }
+
+        @Override
+        public void close() {
+            closed.run();
+        }
+    }
+
     /** {@code resumed} runs when there is room again, or the client has taken a large response. */
     private record CallSink(Call call, RoomWait room, Runnable resumed) implements WatchSink {
 
@@ -139,22 +163,9 @@ final class WatchCall implements CallReceiver {
 
         @Override
         public void send(LongAnswer answer) {
-            call.send(answer.lengthBytes(), new MessageBody() {
-                @Override
-                public Bytes next(int maxBytes) {
-                    return answer.next(maxBytes);
-                }
-
-                @Override
-                public int heldBytes() {
-                    return answer.loadedBytes();
-                }
-
-                @Override
-                public void close() {
-                    call.loop().execute(resumed);
-                }
-            });
+            call.send(
+                    answer.lengthBytes(),
+                    new StoredBody(answer, () -> call.loop().execute(resumed)));
         }
 
         @Override
