@@ -57,7 +57,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private @Nullable ChannelHandlerContext context;
     private @Nullable NettyExchange exchange; // the exchange whose response or request body is incomplete
     private boolean bodyEnded = true;
-    private boolean ignoring; // the response is complete but the request body is not
     private long bodyBytes; // what has arrived of an unfinished body
     private long aheadBytes; // the heap for that queue, as counted against the connection
     private boolean keepAlive;
@@ -205,7 +204,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             return true;
         }
         bodyEnded = false;
-        ignoring = false;
         keepAlive = HttpUtil.isKeepAlive(request);
         codec.headOnly(request.method().equals(HttpMethod.HEAD));
         NettyExchange next =
@@ -228,15 +226,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             return true;
         }
         NettyExchange present = exchange;
-        if (ignoring) {
-            if (content instanceof LastHttpContent && !keepAlive) closeAfterWrite();
-        } else if (present != null) {
+        if (present != null) {
             if (!present.wantsBody()) return false;
             if (content.content().isReadable()) present.chunk(content.content());
         }
         if (content instanceof LastHttpContent) {
+            if (exchange == null && !keepAlive && !closing) closeAfterWrite(); // the response is complete already
             bodyEnded = true;
-            ignoring = false;
             if (present != null && exchange == present) present.bodyEnd();
         }
         return true;
@@ -276,7 +272,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             closeAfterWrite();
             return;
         }
-        if (!bodyEnded) ignoring = true;
         proceedLater();
     }
 

@@ -38,6 +38,7 @@ class HttpTest {
                 for (int size : new int[] {1, 8193, 0, 8192, 16}) exchange.write(Bytes.utf8("x".repeat(size)));
                 exchange.end();
             })
+            .exact("/refusing", HttpTest::refuseFirstBytes)
             .exact("/announced", exchange -> {
                 exchange.start(200, Metadata.EMPTY);
                 exchange.beginChunk(10_002);
@@ -74,6 +75,18 @@ class HttpTest {
                             exchange.end();
                         },
                         TimeUnit.MILLISECONDS.toNanos(5));
+    }
+
+    private static void refuseFirstBytes(HttpExchange exchange) {
+        exchange.read(new HttpBody() {
+            @Override
+            public void chunk(Bytes bytes) {
+                exchange.respond(400, Metadata.EMPTY, Bytes.utf8("no"));
+            }
+
+            @Override
+            public void end() {}
+        });
     }
 
     static HttpBody echo(HttpExchange exchange) {
@@ -191,6 +204,16 @@ class HttpTest {
             assertThat(talk.send("POST /version HTTP/1.1\r\nHost: a\r\n" + rest).answer())
                     .doesNotContain("connection:")
                     .endsWith("v1");
+        }
+    }
+
+    @Test
+    void aClientThatAsksForTheEndGetsItAfterItsRefusedBody() throws IOException {
+        server.serve(routes);
+        for (int length : new int[] {1, 1 << 20}) {
+            HttpConversation talk = server.talk();
+            talk.send("POST /refusing HTTP/1.0\r\nContent-Length: " + length + "\r\n\r\n" + "x".repeat(length));
+            assertThat(talk.rest()).startsWith("HTTP/1.0 400 ").endsWith("no");
         }
     }
 
