@@ -1,8 +1,8 @@
 """Each response of a stream of the JSON API is one HTTP/1.1 chunk, or one WebSocket frame, up to 10 MB and more.
 
-OpenStack's etcd3gw parses each chunk as JSON, and Vitastor each frame. Real etcd gets the same requests, and the borders
-are compared. A chunk that has only a response's closing newline does not count, since its clients skip it. The member
-has 512 MiB, so that it reads the largest response from the store while it sends it.
+OpenStack's etcd3gw parses each chunk as JSON, and Vitastor each frame. Real etcd gets the same requests, and the
+borders are compared. A chunk that has only a response's closing newline does not count, since clients skip it. The
+member has 512 MiB, so that it reads the largest response from the store while it sends it.
 """
 
 import http.client
