@@ -19,7 +19,8 @@ import java.util.function.BooleanSupplier;
 /**
  * A value is cold if it is not in the page cache, so that reading it waits for the disk. This finds the cold values
  * that a request may read, among its first {@value #KEYS_MAX} keys, without waiting itself. Both branches of a
- * transaction count. The caller must hold the view throughout.
+ * transaction count. For a write, these are only the values that applying it needs. The caller must hold the view
+ * throughout.
  */
 public final class ColdValues {
     /** Looking at this many takes about a millisecond. */
@@ -30,10 +31,12 @@ public final class ColdValues {
 
     private final MvccView view;
     private final List<KeyRevision> found = new ArrayList<>();
+    private final boolean writes;
     private int keysLeft = KEYS_MAX;
 
     public ColdValues(MvccView view, Op request) {
         this.view = view;
+        this.writes = request instanceof Txn txn && !RequestCheck.readOnly(txn);
         Queue<Op> ops = new ArrayDeque<>(List.of(request));
         while (!ops.isEmpty()) add(ops.remove(), ops);
     }
@@ -56,12 +59,12 @@ public final class ColdValues {
         switch (op) {
             case Range range -> {
                 boolean compacted = range.revision() > 0 && range.revision() < view.compactRevision();
-                if (range.countOnly() || range.keysOnly() || compacted) return;
+                if (writes || range.countOnly() || range.keysOnly() || compacted) return;
                 long limit = RequestCheck.stopsAtLimit(range) ? range.limit() : KEYS_MAX;
                 add(range.key(), range.rangeEnd(), range.revision(), limit, true);
             }
-            case Put put -> addKey(put.key(), put.prevKv() || put.ignoreValue() || put.ignoreLease());
-            case DeleteRange delete -> add(delete.key(), delete.rangeEnd(), LATEST, KEYS_MAX, delete.prevKv());
+            case Put put -> addKey(put.key(), put.ignoreValue() || put.ignoreLease());
+            case DeleteRange delete -> add(delete.key(), delete.rangeEnd(), LATEST, KEYS_MAX, false);
             case Txn txn -> {
                 for (Compare each : txn.compares()) {
                     add(each.key(), each.rangeEnd(), LATEST, KEYS_MAX, each.target() == CompareCheck.VALUE);

@@ -8,10 +8,13 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.ResponseWriter;
+import io.binnacle.api.kv.ResponseWriter.Kind;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.mvcc.index.IndexCursor;
+import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.ArrayList;
@@ -21,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes decoded key-value requests that have passed {@link RequestCheck} and returns the encoded response without
- * its header. The write methods run on the apply thread, one call per entry. The static methods read a view and may be
- * called by any thread that holds it.
+ * its header. A write returns a {@link WriteAnswer} instead if the response lists stored pairs. The write methods run
+ * on the apply thread, one call per entry. The static methods read a view and may be called by any thread that holds
+ * it.
  */
 public final class KvExecutor {
 
@@ -44,25 +48,18 @@ public final class KvExecutor {
         if (!request.prevKv() && !request.ignoreValue() && !request.ignoreLease()) {
             txn.put(request.key(), request.value(), request.lease());
             for (WriteObserver each : observers) each.put(request.key(), request.lease());
-            return done(txn, ResponseBody.empty());
+            return new Outcome.Done(txn.revision(), ResponseBody.empty(), txn.end(), null);
         }
-        OpExecution execution = new OpExecution(txn, true, store.answerBytesMax(), observers);
-        execution.put(request);
-        return done(txn, execution.body());
+        return new OpExecution(txn, true, observers).alone(request);
     }
 
-    /** Executes a deletion. Unless it is {@code answered}, as in {@link #txn}, no previous values are read. */
+    /** Executes a deletion. See {@link #txn} for {@code answered}. */
     public Outcome deleteRange(DeleteRange request, boolean answered) {
-        WriteTxn txn = store.write(leases);
-        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax(), observers);
-        execution.deleteRange(request);
-        return done(txn, execution.body());
+        return new OpExecution(store.write(leases), answered, observers).alone(request);
     }
 
     /**
-     * Executes a transaction that may write. It is executed even if the response grows too large to buffer
-     * ({@link ResponseBody.TooLong}), because other members, where no client is waiting, never learn the response's
-     * size.
+     * Executes a transaction that may write.
      *
      * @param answered whether a client on this member is waiting for the response; if not, reads are skipped and the
      *     body is empty, with no other effect
@@ -73,10 +70,8 @@ public final class KvExecutor {
         TxnPlan plan = TxnPlan.of(request, new CompareCheck(txn));
         KvRefusal refusal = plan.refusal(txn, leases);
         if (refusal != null) return refused(txn, refusal);
-        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax(), observers);
         for (WriteObserver each : observers) each.branched(plan.succeeded());
-        execution.run(plan);
-        return done(txn, execution.body());
+        return new OpExecution(txn, answered, observers).run(plan);
     }
 
     private static Outcome refused(WriteTxn txn, KvRefusal why) {
@@ -85,19 +80,18 @@ public final class KvExecutor {
         return new Outcome.Refused(why);
     }
 
-    private static Outcome done(WriteTxn txn, ResponseBody body) {
-        EventBatch events = txn.end();
-        return new Outcome.Done(events.revision(), body, events);
-    }
-
     /**
      * Estimates in logarithmic time how many keys {@link #range} will visit, to help decide where to run it. Currently
      * deleted keys are not counted, although a historical read visits them.
      */
     public static long keysToVisit(MvccView view, Range request) {
-        boolean past = request.revision() > 0 && request.revision() != view.revision();
+        return keysToVisit(view.index(), view.revision(), request);
+    }
+
+    static long keysToVisit(IndexView index, long latestRevision, Range request) {
+        boolean past = request.revision() > 0 && request.revision() != latestRevision;
         if (request.rangeEnd().isEmpty() || (request.countOnly() && !past)) return 1;
-        long live = view.index().countLive(KeyRange.of(request.key(), request.rangeEnd()));
+        long live = index.countLive(KeyRange.of(request.key(), request.rangeEnd()));
         return !past && RequestCheck.stopsAtLimit(request) ? Math.min(request.limit(), live) : live;
     }
 
@@ -118,6 +112,23 @@ public final class KvExecutor {
             if (op instanceof Range range) keys += keysToVisit(view, range);
         }
         return keys;
+    }
+
+    /**
+     * The present size of the values among the first keys of each range that a read asks for. Both branches of a
+     * transaction count. Reads only the index.
+     */
+    public static long valueBytes(MvccView view, Op read, int keysMax) {
+        long bytes = 0;
+        if (read instanceof Txn txn) {
+            for (Op op : txn.success()) bytes += valueBytes(view, op, keysMax);
+            for (Op op : txn.failure()) bytes += valueBytes(view, op, keysMax);
+        } else if (read instanceof Range range && !range.countOnly() && !range.keysOnly()) {
+            IndexCursor keys = view.index().cursor(KeyRange.of(range.key(), range.rangeEnd()), view.revision());
+            long left = range.limit() > 0 ? Math.min(range.limit(), keysMax) : keysMax;
+            for (; left > 0 && keys.next(); left--) bytes += keys.revision().length();
+        }
+        return bytes;
     }
 
     /** Like {@link #range(MvccView, Range, BooleanSupplier)}, but cannot be cancelled. */
@@ -141,12 +152,16 @@ public final class KvExecutor {
                 && request.limit() >= 0
                 && !RequestCheck.filtered(request);
         if (plainGet) return Outcome.Done.read(view.revision(), get(state, request));
-        return answer(state, List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request))));
+        return answer(
+                state,
+                view.revision(),
+                List.of(new RangeBody.Part(Bytes.EMPTY, RangeRead.of(state, request))),
+                Bytes.EMPTY);
     }
 
     /** Builds a small response immediately and a large one as the client consumes it. */
-    private static Outcome answer(ViewReads state, List<RangeBody.Part> parts) {
-        long length = 0;
+    static Outcome answer(ViewReads state, long revision, List<RangeBody.Part> parts, Bytes tail) {
+        long length = tail.length();
         boolean fits = true;
         for (RangeBody.Part part : parts) {
             length += part.lengthBytes();
@@ -154,7 +169,7 @@ public final class KvExecutor {
         }
         if (fits && length > state.view().wholeBytesMax()) {
             Check.that(state.view().acquire(), "range read from a released view");
-            return Outcome.Done.read(state.revision(), new RangeBody(state, parts, length));
+            return Outcome.Done.read(revision, new RangeBody(state, parts, tail, length));
         }
         ProtoWriter out = new ProtoWriter(fits ? (int) length : 0);
         for (RangeBody.Part part : parts) {
@@ -164,9 +179,9 @@ public final class KvExecutor {
             }
             part.read().close();
         }
-        return fits
-                ? Outcome.Done.read(state.revision(), new ResponseBody.Whole(out.take()))
-                : new Outcome.Refused(KvRefusal.NO_SORT_MEMORY);
+        if (!fits) return new Outcome.Refused(KvRefusal.NO_SORT_MEMORY);
+        out.raw(tail);
+        return Outcome.Done.read(revision, new ResponseBody.Whole(out.take()));
     }
 
     /** Reads a single key, for which order and limit are irrelevant. */
@@ -176,9 +191,9 @@ public final class KvExecutor {
         if (!state.index().findLive(request.key(), at, found)) return ResponseBody.empty();
         Bytes record = state.load(found);
         ProtoWriter out = new ProtoWriter(
-                ResponseWriter.rangePairLength(record.length()) + ResponseWriter.rangeTotalsLength(false, 1));
+                ResponseWriter.pairLength(record.length()) + ResponseWriter.rangeTotalsLength(false, 1));
         ResponseWriter writer = new ResponseWriter(out);
-        writer.rangePair(record);
+        writer.pair(Kind.RANGE, record);
         writer.rangeTotals(false, 1);
         return new ResponseBody.Whole(out.take());
     }
@@ -210,12 +225,12 @@ public final class KvExecutor {
                 throw new Check.BrokenInvariant("unexpected operation in a read-only transaction");
             }
             RangeRead read = RangeRead.of(state, range);
-            writer.rangeResponse(header, read.bodyBytes());
+            writer.beginResponse(Kind.RANGE, header, read.bodyBytes());
             parts.add(new RangeBody.Part(head.toBytes(), read));
             head.reset();
             if (!read.fits()) break; // the request will be rejected
         }
-        return answer(state, parts);
+        return answer(state, state.revision(), parts, Bytes.EMPTY);
     }
 
     /**

@@ -11,8 +11,7 @@ import java.util.function.Consumer;
  *     ({@code --compaction-batch-limit})
  * @param compactionPauseNanos the pause after each batch ({@code --compaction-sleep-interval})
  * @param compacted called on the apply thread when each compaction finishes; must not block
- * @param answerBytesMax the maximum size of a fully buffered write response, and the total memory available to sorted
- *     reads
+ * @param sortBytesMax the total memory available to sorted reads
  * @param limits limits on the work done between yields, and similar bounds
  */
 public record MvccConfig(
@@ -20,11 +19,8 @@ public record MvccConfig(
         long compactionPauseNanos,
         StoreCounts counts,
         Consumer<CompactionEnd> compacted,
-        long answerBytesMax,
+        long sortBytesMax,
         StoreLimits limits) {
-
-    /** The maximum message size, less some headroom for the response's envelope. */
-    private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE - (1 << 16);
 
     /** etcd's defaults: 1000 revisions, 10 ms. */
     public static final MvccConfig DEFAULT = new MvccConfig(1000, 10_000_000);
@@ -34,7 +30,7 @@ public record MvccConfig(
         this(compactionBatchRevisions, compactionPauseNanos, new StoreCounts(), end -> {});
     }
 
-    /** Gives responses their share of the heap, and uses the production limits. */
+    /** Gives sorted reads their share of the heap, and uses the production limits. */
     public MvccConfig(
             int compactionBatchRevisions,
             long compactionPauseNanos,
@@ -45,18 +41,16 @@ public record MvccConfig(
                 compactionPauseNanos,
                 counts,
                 compacted,
-                Math.min(MESSAGE_BYTES_MAX, HeapShares.PROCESS.responseBytes()),
+                HeapShares.PROCESS.responseBytes(),
                 StoreLimits.DEFAULT);
     }
 
     public MvccConfig with(StoreLimits others) {
-        return new MvccConfig(
-                compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, others);
+        return new MvccConfig(compactionBatchRevisions, compactionPauseNanos, counts, compacted, sortBytesMax, others);
     }
 
     public MvccConfig {
         Check.that(compactionBatchRevisions > 0, "compaction batch size must be positive");
         Check.that(compactionPauseNanos >= 0, "compaction pause must not be negative");
-        Check.that(answerBytesMax >= 0 && answerBytesMax <= MESSAGE_BYTES_MAX, "answers of %d bytes", answerBytesMax);
     }
 }

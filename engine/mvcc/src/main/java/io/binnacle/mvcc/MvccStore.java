@@ -30,7 +30,6 @@ public final class MvccStore {
     private final CompactionWork compaction;
     private final StoreCounts counts;
     private final SortMemory sortMemory;
-    private final long answerBytesMax;
     private final StoreLimits limits;
     private final CompactionHashes hashes = new CompactionHashes();
     private long revision;
@@ -45,8 +44,7 @@ public final class MvccStore {
         this.revision = progress.revision();
         this.compactRevision = Math.max(progress.finished(), progress.scheduled());
         this.counts = config.counts();
-        this.sortMemory = new SortMemory(config.answerBytesMax());
-        this.answerBytesMax = config.answerBytesMax();
+        this.sortMemory = new SortMemory(config.sortBytesMax());
         this.limits = config.limits();
         this.compaction = new CompactionWork(index, backend, config, hashes, progress);
     }
@@ -130,15 +128,6 @@ public final class MvccStore {
 
     void awaitDisk(Runnable read) {
         diskWait.accept(read);
-    }
-
-    SortMemory sortMemory() {
-        return sortMemory;
-    }
-
-    /** The maximum size of a fully buffered transaction response. */
-    long answerBytesMax() {
-        return answerBytesMax;
     }
 
     StoreLimits limits() {

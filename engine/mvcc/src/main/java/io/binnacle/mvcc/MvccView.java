@@ -2,12 +2,16 @@ package io.binnacle.mvcc;
 
 import io.binnacle.backend.BackendView;
 import io.binnacle.mvcc.index.IndexView;
+import java.util.concurrent.TimeUnit;
 
 /**
  * An immutable view of the keys as of some entry. Readers must hold a reference: {@link #acquire}, read,
  * {@link #release}.
  */
 public final class MvccView {
+
+    /** How long a client's response may keep a view from before a compaction, and so the space that this has freed. */
+    public static final long KEPT_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
     private final long revision;
     private final long compactRevision;

@@ -1,5 +1,8 @@
 package io.binnacle.mvcc;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** The result of a request. */
 public sealed interface Outcome {
 
@@ -8,12 +11,17 @@ public sealed interface Outcome {
      *
      * @param body the response fields after the header; must be closed
      * @param events the changes, for watchers; empty for reads
+     * @param answer if not null, the response to a write that lists stored pairs, and {@code body} is empty
      */
-    record Done(long headerRevision, ResponseBody body, EventBatch events) implements Outcome {
+    record Done(
+            long headerRevision,
+            ResponseBody body,
+            EventBatch events,
+            @Nullable WriteAnswer answer) implements Outcome {
 
         /** The result of a request that changed nothing. */
         static Done read(long headerRevision, ResponseBody body) {
-            return new Done(headerRevision, body, new EventBatch(headerRevision, java.util.List.of()));
+            return new Done(headerRevision, body, new EventBatch(headerRevision, List.of()), null);
         }
     }
 

@@ -31,18 +31,20 @@ sealed interface Pairs {
         private final ReadState state;
         private final KeyRange keys;
         private final long at;
+        private final int lastSub;
         private final RevisionFilter filter;
         private final long pairsMax;
         private IndexCursor cursor;
         private long given;
 
-        Walked(ReadState state, KeyRange keys, long at, RevisionFilter filter, long pairsMax) {
+        Walked(ReadState state, KeyRange keys, long at, int lastSub, RevisionFilter filter, long pairsMax) {
             this.state = state;
             this.keys = keys;
             this.at = at;
+            this.lastSub = lastSub;
             this.filter = filter;
             this.pairsMax = pairsMax;
-            this.cursor = state.index().cursor(keys, at);
+            this.cursor = state.index().cursor(keys, at, lastSub);
         }
 
         @Override
@@ -72,14 +74,14 @@ sealed interface Pairs {
 
         @Override
         public void rewind() {
-            cursor = state.index().cursor(keys, at);
+            cursor = state.index().cursor(keys, at, lastSub);
             given = 0;
         }
 
         @Override
         public void moved() {
             KeyRange rest = given == 0 ? keys : new KeyRange(cursor.key().append((byte) 0), keys.to());
-            cursor = state.index().cursor(rest, at);
+            cursor = state.index().cursor(rest, at, lastSub);
         }
     }
 

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RangeBody implements ResponseBody {
 
-    /** RangeResponse.kvs. */
-    private static final int RANGE_PAIR_FIELD = 2;
-
     private static final int FIELD_HEAD_BYTES = 16;
     private static final long PRELOAD_BYTES_MAX = 256 << 20;
 
@@ -30,6 +27,7 @@ public final class RangeBody implements ResponseBody {
 
     private final ViewReads state;
     private final List<Part> parts;
+    private final Bytes tail;
     private final ProtoWriter scratch = new ProtoWriter(FIELD_HEAD_BYTES);
     private final long lengthBytes;
     private long left;
@@ -41,8 +39,9 @@ public final class RangeBody implements ResponseBody {
     private @Nullable Pairs pairs;
     private boolean closed;
 
-    /** Takes ownership of one reference to the view the parts were read from. */
-    RangeBody(ViewReads state, List<Part> parts, long lengthBytes) {
+    /** Takes ownership of one reference to the view the parts were read from. {@code tail} follows them. */
+    RangeBody(ViewReads state, List<Part> parts, Bytes tail, long lengthBytes) {
+        this.tail = tail;
         this.state = state;
         this.parts = parts;
         this.lengthBytes = lengthBytes;
@@ -126,10 +125,14 @@ public final class RangeBody implements ResponseBody {
         return Bytes.of(piece);
     }
 
-    /** Advances to the next field: a pair, the fields after the last pair, or the prefix of the next range. */
+    /** Advances to the next field: a pair, the fields after the last pair, the next range's prefix, or the tail. */
     private void advance() {
         if (partEnded) {
-            Check.that(++part < parts.size(), "response is shorter than its declared length");
+            Check.that(++part <= parts.size(), "response is shorter than its declared length");
+            if (part == parts.size()) {
+                head = tail;
+                return;
+            }
             head = parts.get(part).head();
             pairs = parts.get(part).read().pairs();
             partEnded = false;
@@ -140,9 +143,9 @@ public final class RangeBody implements ResponseBody {
         if (pairs != null && pairs.next()) {
             record = read.record(pairs);
             loadedBytes = record.length();
-            scratch.message(RANGE_PAIR_FIELD, record.length());
+            new ResponseWriter(scratch).beginPair(read.kind(), record.length());
         } else {
-            new ResponseWriter(scratch).rangeTotals(read.more(), read.count());
+            read.writeTotals(scratch);
             partEnded = true;
         }
         head = scratch.toBytes();

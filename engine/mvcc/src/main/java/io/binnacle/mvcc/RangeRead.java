@@ -3,6 +3,7 @@ package io.binnacle.mvcc;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.ResponseWriter;
+import io.binnacle.api.kv.ResponseWriter.Kind;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.IndexCursor;
@@ -13,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One range request against one state. The first pass uses only the index to determine the response's pairs and size;
- * the second pass writes them. Not thread-safe. Within a transaction, it must finish before the next write. Must be
- * closed, because sorting holds memory that other reads need.
+ * the second pass writes them. Not thread-safe. Must be closed, because sorting holds memory that other reads need.
  */
 final class RangeRead implements AutoCloseable {
 
@@ -23,11 +23,17 @@ final class RangeRead implements AutoCloseable {
     private static final int TARGET_MOD = 3;
     private static final int TARGET_VALUE = 4;
 
-    private final ReadState state;
+    /** In place of a number of live keys: the read has to count them. */
+    static final long UNCOUNTED = -1;
+
+    private final ViewReads state;
+    private final Kind kind;
     private final Range request;
     private final KeyRange keys;
     private final long bytesMax;
     private final long at;
+    private final int lastSub;
+    private final long liveKeys;
     private final boolean bare;
     private SortMemory.@Nullable Share sorting;
     private boolean tooMuch;
@@ -37,8 +43,11 @@ final class RangeRead implements AutoCloseable {
     private long pairsBytes;
     private long pairsFound;
 
-    private RangeRead(ReadState state, Range request, long bytesMax) {
+    private RangeRead(ViewReads state, Kind kind, Range request, int lastSub, long liveKeys, long bytesMax) {
         this.state = state;
+        this.kind = kind;
+        this.lastSub = lastSub;
+        this.liveKeys = liveKeys;
         this.request = request;
         this.keys = KeyRange.of(request.key(), request.rangeEnd());
         this.bytesMax = bytesMax;
@@ -61,8 +70,19 @@ final class RangeRead implements AutoCloseable {
     }
 
     /** Computes the result. The revision must already have been validated. */
-    static RangeRead of(ReadState state, Range request) {
-        RangeRead read = new RangeRead(state, request, Long.MAX_VALUE);
+    static RangeRead of(ViewReads state, Range request) {
+        return of(state, Kind.RANGE, request, KeyRevision.ALL_SUBS, UNCOUNTED);
+    }
+
+    /**
+     * Computes what a write has read.
+     *
+     * @param kind the response that lists the pairs
+     * @param lastSub the last change of the request's revision that is visible
+     * @param liveKeys the keys in the range at that point; may be {@link #UNCOUNTED} if all changes are visible
+     */
+    static RangeRead of(ViewReads state, Kind kind, Range request, int lastSub, long liveKeys) {
+        RangeRead read = new RangeRead(state, kind, request, lastSub, liveKeys, Long.MAX_VALUE);
         read.find(true);
         return read;
     }
@@ -71,8 +91,8 @@ final class RangeRead implements AutoCloseable {
      * Like {@link #of} for unsorted reads, but does not count keys beyond the limit. Also stops at the first pair that
      * reaches the byte limit.
      */
-    static RangeRead piece(ReadState state, Range request, long bytesMax) {
-        RangeRead read = new RangeRead(state, request, bytesMax);
+    static RangeRead piece(ViewReads state, Range request, long bytesMax) {
+        RangeRead read = new RangeRead(state, Kind.RANGE, request, KeyRevision.ALL_SUBS, UNCOUNTED, bytesMax);
         read.find(false);
         return read;
     }
@@ -99,7 +119,7 @@ final class RangeRead implements AutoCloseable {
     }
 
     private long countAll() {
-        return count(state, keys, at);
+        return liveKeys == UNCOUNTED ? count(state, keys, at) : liveKeys;
     }
 
     /**
@@ -115,11 +135,15 @@ final class RangeRead implements AutoCloseable {
 
     private void findInKeyOrder() {
         long pairsMax = request.limit() > 0 ? request.limit() : Long.MAX_VALUE;
-        Pairs.Walked walked = new Pairs.Walked(state, keys, at, RevisionFilter.of(request), pairsMax);
+        Pairs.Walked walked = walk(pairsMax);
         measure(walked);
         boolean cut = pairsFound == pairsMax || pairsBytes >= bytesMax;
         more = cut && walked.more();
-        pairs = more ? new Pairs.Walked(state, keys, at, RevisionFilter.of(request), pairsFound) : walked;
+        pairs = more ? walk(pairsFound) : walked;
+    }
+
+    private Pairs.Walked walk(long pairsMax) {
+        return new Pairs.Walked(state, keys, at, lastSub, RevisionFilter.of(request), pairsMax);
     }
 
     private void findSorted() {
@@ -127,7 +151,7 @@ final class RangeRead implements AutoCloseable {
         long limit = request.limit();
         // With no sort order specified, etcd sorts only the keys it would have returned unsorted, plus one.
         long fetchMax = fetchAll || limit <= 0 || limit == Long.MAX_VALUE ? Long.MAX_VALUE : limit + 1;
-        Pairs.Walked walked = new Pairs.Walked(state, keys, at, RevisionFilter.of(request), fetchMax);
+        Pairs.Walked walked = walk(fetchMax);
         SortMemory.Share memory = state.sortMemory().new Share();
         sorting = memory;
         FirstPairs first = new FirstPairs(order(), limit > 0 ? limit : Long.MAX_VALUE, memory);
@@ -165,7 +189,7 @@ final class RangeRead implements AutoCloseable {
     private void measure(Pairs found) {
         while (pairsBytes < bytesMax && found.next()) {
             pairsFound++;
-            pairsBytes += ResponseWriter.rangePairLength(recordLength(found));
+            pairsBytes += ResponseWriter.pairLength(recordLength(found));
         }
     }
 
@@ -206,7 +230,16 @@ final class RangeRead implements AutoCloseable {
 
     /** Whether the second pass would give the same result on a newer view. */
     boolean readableIn(MvccView newer) {
-        return newer.compactRevision() <= at;
+        return newer.compactRevision() <= oldestRevision(at, lastSub);
+    }
+
+    /** The oldest revision that a read needs. In the middle of a transaction, that is the one before it. */
+    static long oldestRevision(long at, int lastSub) {
+        return lastSub == KeyRevision.ALL_SUBS ? at : at - 1;
+    }
+
+    Kind kind() {
+        return kind;
     }
 
     /** Whether this read holds shared sort memory until it is closed. */
@@ -246,7 +279,7 @@ final class RangeRead implements AutoCloseable {
 
     /** The size of the whole body in bytes. */
     long bodyBytes() {
-        return pairsBytes + ResponseWriter.rangeTotalsLength(more, count);
+        return pairsBytes + (kind == Kind.RANGE ? ResponseWriter.rangeTotalsLength(more, count) : 0);
     }
 
     /** Writes the pairs' fields. */
@@ -254,13 +287,18 @@ final class RangeRead implements AutoCloseable {
         Pairs found = pairs();
         if (found == null) return;
         ResponseWriter writer = new ResponseWriter(out);
-        while (found.next()) writer.rangePair(record(found));
+        while (found.next()) writer.pair(kind, record(found));
     }
 
     /** Writes the whole body. */
     void write(ProtoWriter out) {
         writePairs(out);
-        new ResponseWriter(out).rangeTotals(more, count);
+        writeTotals(out);
+    }
+
+    /** Writes the fields after the pairs. Previous pairs have none. */
+    void writeTotals(ProtoWriter out) {
+        if (kind == Kind.RANGE) new ResponseWriter(out).rangeTotals(more, count);
     }
 
     @Override

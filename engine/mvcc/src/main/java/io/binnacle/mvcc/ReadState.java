@@ -25,7 +25,4 @@ sealed interface ReadState permits ViewReads, WriteTxn {
      * @return false if the response is no longer wanted, in which case the read may stop at any point
      */
     boolean visited();
-
-    /** The memory budget for sorted reads. */
-    SortMemory sortMemory();
 }

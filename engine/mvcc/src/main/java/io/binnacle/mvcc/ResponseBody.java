@@ -1,13 +1,12 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 
 /**
  * The encoded fields of a response message after its header (field 1). The total length is known up front. Use from one
  * thread at a time. Close it when finished or abandoned, since it may pin a view.
  */
-public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.Whole, ResponseBody.TooLong, RangeBody {
+public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.Whole, RangeBody {
 
     static ResponseBody empty() {
         return new Whole(Bytes.EMPTY);
@@ -26,21 +25,6 @@ public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.
     /** Releases any held resources. Idempotent. */
     @Override
     void close();
-
-    /**
-     * A body that was not built because it would have been too large to buffer.
-     *
-     * @param lengthBytes the size at which it was abandoned
-     */
-    record TooLong(long lengthBytes) implements ResponseBody {
-        @Override
-        public Bytes next(int maxBytes) {
-            throw new Check.BrokenInvariant("cannot read a body that was too large to build");
-        }
-
-        @Override
-        public void close() {}
-    }
 
     /** A fully buffered body. Hot paths can use {@code bytes} directly and need not close it. */
     final class Whole implements ResponseBody {

@@ -9,7 +9,8 @@ import java.util.concurrent.Semaphore;
  */
 final class SortMemory {
 
-    private static final int BLOCK_BYTES = 64 << 10;
+    /** Less than a call takes, since every sorted response holds a block until its client has read it. */
+    private static final int BLOCK_BYTES = 1 << 10;
 
     private final Semaphore blocks;
 

@@ -61,8 +61,8 @@ final class ViewReads implements ReadState {
         return goOn.getAsBoolean();
     }
 
-    @Override
-    public SortMemory sortMemory() {
+    /** The memory budget for sorted reads. */
+    SortMemory sortMemory() {
         return view.sortMemory();
     }
 

@@ -111,9 +111,9 @@ public final class WriteTxn implements ReadState {
         return true;
     }
 
-    @Override
-    public SortMemory sortMemory() {
-        return store.sortMemory();
+    /** The last change so far, for a later read at {@link #revision} to see just the present state. */
+    int lastSub() {
+        return events.isEmpty() ? KeyRevision.ALL_SUBS : events.size() - 1;
     }
 
     /** Sets a key with the given lease; 0 detaches it from any lease. The lease is not validated. */

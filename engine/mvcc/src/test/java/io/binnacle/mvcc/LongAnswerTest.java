@@ -2,9 +2,13 @@ package io.binnacle.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.Compare.CompareResult;
+import io.binnacle.api.etcdserverpb.Compare.CompareTarget;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.kv.Compare;
 import io.binnacle.api.kv.DeleteRange;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
@@ -12,6 +16,7 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,13 +29,13 @@ class LongAnswerTest {
     private static final int KEYS = 100;
     private static final int VALUE_BYTES = 10_000;
     /** Enough for a third of the values. */
-    private static final int ANSWER_BYTES_MAX = KEYS * VALUE_BYTES / 3;
+    private static final int SORT_BYTES_MAX = KEYS * VALUE_BYTES / 3;
 
     private static final Bytes ALL = Bytes.of(new byte[1]);
 
     private final MvccStore store = MvccStore.restore(
             new ModelBackend(),
-            new MvccConfig(1000, 0, new StoreCounts(), end -> {}, ANSWER_BYTES_MAX, StoreLimits.DEFAULT),
+            new MvccConfig(1000, 0, new StoreCounts(), end -> {}, SORT_BYTES_MAX, StoreLimits.DEFAULT),
             (key, lease) -> {});
     private final KvExecutor executor = new KvExecutor(store, new NoLeases());
     private MvccView view = store.view();
@@ -48,27 +53,10 @@ class LongAnswerTest {
 
     @Test
     void theIndexTellsHowMuchARequestWillReturn() {
-        assertThat(ReturnedValues.readBy(all(0)).estimateBytes(view)).isBetween(1_000_000L, 1_010_000L);
-        Put asking = new Put(key(1), Bytes.EMPTY, 0, true, false, false);
-        assertThat(ReturnedValues.previousOf(asking).estimateBytes(view)).isBetween(10_000L, 10_100L);
-        assertThat(ReturnedValues.previousOf(new Put(key(1), Bytes.EMPTY, 0, false, false, false))
-                        .ranges())
-                .isEmpty();
-    }
-
-    @Test
-    void previousValuesAreFoundInEitherBranchAndInNestedTransactions() {
-        List<Op> plain = List.of(new Put(key(1), Bytes.EMPTY, 0, false, false, false));
-        List<Op> asking = List.of(new Put(key(1), Bytes.EMPTY, 0, true, false, false));
-        Txn inFailure = new Txn(List.of(), plain, asking);
-        Txn nested = new Txn(List.of(), List.of(inFailure), plain);
-
-        for (Txn each : List.of(new Txn(List.of(), asking, plain), inFailure, nested)) {
-            assertThat(ReturnedValues.previousOf(each).ranges()).hasSize(1);
-        }
-        assertThat(ReturnedValues.previousOf(new Txn(List.of(), plain, plain)))
-                .as("one shared value")
-                .isSameAs(ReturnedValues.previousOf(plain.getFirst()));
+        assertThat(KvExecutor.valueBytes(view, all(0), KEYS)).isBetween(1_000_000L, 1_010_000L);
+        assertThat(KvExecutor.valueBytes(view, all(0), 2)).isBetween(20_000L, 20_200L);
+        Txn either = new Txn(List.of(), List.of(all(1)), List.of(all(2)));
+        assertThat(KvExecutor.valueBytes(view, either, KEYS)).isBetween(30_000L, 30_300L);
     }
 
     private void publish() {
@@ -167,46 +155,118 @@ class LongAnswerTest {
         return new Range(ALL, ALL, limit, 0, 1, 4, false, false, false, 0, 0, 0, 0);
     }
 
-    @Test
-    void aWriteWhoseAnswerIsTooLongIsDoneAllTheSame() throws Exception {
-        Put put = new Put(key(0), Bytes.utf8("new"), 0, false, false, false);
-        Outcome.Done written =
-                (Outcome.Done) executor.txn(new Txn(List.of(), List.of(put, all(0), all(0)), List.of()), true);
-        assertThat(written.body()).isInstanceOf(ResponseBody.TooLong.class);
-        assertThat(written.body().lengthBytes()).isGreaterThan(ANSWER_BYTES_MAX);
-        assertThat(written.events().events()).hasSize(1);
-        publish();
-        assertThat(KvExecutor.pair(view, key(0), view.revision()))
-                .extracting(pair -> pair.value().toUtf8())
-                .isEqualTo("new");
-
-        Outcome.Done few = (Outcome.Done) executor.deleteRange(new DeleteRange(key(10), key(20), true), true);
-        assertThat(DeleteRangeResponse.parseFrom(rest(few.body())).getPrevKvsCount())
-                .isEqualTo(10);
-        Outcome.Done rest = (Outcome.Done) executor.deleteRange(new DeleteRange(ALL, ALL, true), true);
-        assertThat(rest.body()).isInstanceOf(ResponseBody.TooLong.class);
-        assertThat(rest.events().events()).hasSize(KEYS - 10);
+    private static WriteAnswer answer(Outcome outcome) {
+        return Check.present(((Outcome.Done) outcome).answer());
     }
 
     @Test
-    void othersTakeTurnsWhileAWriteReadsMuch() {
+    void aWriteIsAnsweredPieceByPieceWithTheStateAtEachOfItsPlaces() throws Exception {
+        Put put = new Put(key(0), Bytes.utf8("new"), 0, true, false, false);
+        Txn nested = new Txn(List.of(), List.of(all(0), new DeleteRange(key(1), key(KEYS), true)), List.of());
+        WriteAnswer answer =
+                answer(executor.txn(new Txn(List.of(), List.of(all(0), put, nested, all(0)), List.of()), true));
+        put(0, (byte) 7);
+
+        ResponseBody body = body(answer.read(view, () -> true));
+        assertThat(body).isInstanceOf(RangeBody.class);
+        TxnResponse response = TxnResponse.parseFrom(rest(body));
+        RangeResponse before = response.getResponses(0).getResponseRange();
+        assertThat(before.getKvsList())
+                .hasSize(KEYS)
+                .allMatch(pair -> pair.getValue().size() == VALUE_BYTES);
+        assertThat(response.getResponses(1).getResponsePut().getPrevKv()).isEqualTo(before.getKvs(0));
+        TxnResponse within = response.getResponses(2).getResponseTxn();
+        RangeResponse between = within.getResponses(0).getResponseRange();
+        assertThat(between.getCount()).isEqualTo(KEYS);
+        assertThat(between.getKvs(0).getValue().toStringUtf8()).isEqualTo("new");
+        assertThat(within.getResponses(1).getResponseDeleteRange().getPrevKvsList())
+                .isEqualTo(before.getKvsList().subList(1, KEYS));
+        assertThat(response.getResponses(3).getResponseRange().getKvsList()).containsExactly(between.getKvs(0));
+    }
+
+    /** The two changes of each transaction pass every position in the key's history, also the borders of its chunks. */
+    @Test
+    void aReadBetweenTwoChangesOfOneKeySeesTheFirst() throws Exception {
+        List<WriteAnswer> answers = new ArrayList<>();
+        for (int round = 0; round < 300; round++) {
+            Put put = new Put(key(KEYS), Bytes.utf8("v" + round), 0, false, false, false);
+            if (round % 7 == 0) executor.put(put);
+            List<Op> ops = List.of(put, new DeleteRange(key(KEYS), ALL, true));
+            answers.add(answer(executor.txn(new Txn(List.of(), ops, List.of()), true)));
+        }
+        publish();
+
+        for (int round = 0; round < answers.size(); round++) {
+            TxnResponse response =
+                    TxnResponse.parseFrom(rest(body(answers.get(round).read(view, () -> true))));
+            assertThat(response.getResponses(1).getResponseDeleteRange().getPrevKvsList())
+                    .extracting(pair -> pair.getValue().toStringUtf8())
+                    .containsExactly("v" + round);
+        }
+    }
+
+    @Test
+    void applyingAWriteLoadsNoValueForItsResponse() {
         int[] turns = new int[1];
         store.betweenChanges(() -> turns[0]++);
-        Txn txn = new Txn(List.of(), new ArrayList<>(Collections.nCopies(50, counted())), List.of());
-        txn.success().add(new Put(key(0), Bytes.EMPTY, 0, false, false, false));
-        executor.txn(txn, true);
+        List<Op> ops = new ArrayList<>(Collections.nCopies(50, sorted(1)));
+        ops.add(new DeleteRange(ALL, ALL, true));
+
+        assertThat(answer(executor.txn(new Txn(List.of(), ops, List.of()), true))
+                        .keysToVisit())
+                .isEqualTo(51 * KEYS);
+        assertThat(turns[0]).as("turns, which it takes after a few MiB").isZero();
+    }
+
+    @Test
+    void answersGetAViewOnlyAtACompactionAndOnlyForALimitedTime() throws Exception {
+        UnreadAnswers unread = new UnreadAnswers();
+        WriteAnswer answer = answer(executor.deleteRange(new DeleteRange(ALL, ALL, true), true));
+        unread.add(answer);
+        publish();
+        MvccView applied = view;
+        assertThat(unread.keepsViews()).isFalse();
+        unread.keep(view, 0);
+        store.compact(store.revision());
+        publish();
+
+        unread.releaseViews(MvccView.KEPT_NANOS_MAX);
+        assertThat(answer.hold(view)).isSameAs(applied);
+        assertThat(DeleteRangeResponse.parseFrom(rest(body(answer.read(applied, () -> true))))
+                        .getPrevKvsCount())
+                .isEqualTo(KEYS);
+        applied.release();
+
+        unread.releaseViews(MvccView.KEPT_NANOS_MAX + 1);
+        assertThat(answer.hold(view)).isNull();
+        assertThat(applied.acquire()).as("held by anybody").isFalse();
+    }
+
+    @Test
+    void othersTakeTurnsWhileAWriteComparesMuch() {
+        int[] turns = new int[1];
+        store.betweenChanges(() -> turns[0]++);
+        List<Op> put = List.of(new Put(key(0), Bytes.EMPTY, 0, false, false, false));
+        executor.txn(new Txn(Collections.nCopies(50, allAbove(CompareTarget.VERSION)), put, List.of()), true);
         assertThat(turns[0]).as("turns while %d keys are visited", 50 * KEYS).isPositive();
 
         turns[0] = 0;
-        executor.txn(new Txn(List.of(), Collections.nCopies(9, sorted(1)), List.of()), true);
+        put(0, (byte) 1);
+        executor.txn(new Txn(Collections.nCopies(9, allAbove(CompareTarget.VALUE)), put, List.of()), true);
         assertThat(turns[0])
                 .as("turns while %d bytes are read", 9 * KEYS * VALUE_BYTES)
                 .isPositive();
     }
 
-    /** A request that visits all keys but has a small response. */
-    private static Range counted() {
-        return new Range(ALL, ALL, 0, 0, 0, 0, false, false, false, Long.MAX_VALUE, 0, 0, 0);
+    /** A comparison that visits all keys. */
+    private static Compare allAbove(CompareTarget target) {
+        return Compare.decode(Bytes.of(io.binnacle.api.etcdserverpb.Compare.newBuilder()
+                .setKey(ByteString.copyFrom(ALL.toByteArray()))
+                .setRangeEnd(ByteString.copyFrom(ALL.toByteArray()))
+                .setTarget(target)
+                .setResult(CompareResult.GREATER)
+                .build()
+                .toByteArray()));
     }
 
     @Test
@@ -221,7 +281,8 @@ class LongAnswerTest {
                 () -> {
                     found.add(String.valueOf(RequestCheck.txn(txn, 128)));
                     found.add(String.valueOf(RequestCheck.txn(txn, 10_000)));
-                    found.add(body(executor.txn(txn, true)).lengthBytes());
+                    WriteAnswer answer = answer(executor.txn(txn, true));
+                    found.add(body(answer.read(store.view(), () -> true)).lengthBytes());
                 },
                 "small stack",
                 256 << 10);

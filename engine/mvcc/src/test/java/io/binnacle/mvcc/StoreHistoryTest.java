@@ -14,6 +14,7 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
 import io.binnacle.io.sim.SimClock;
@@ -23,6 +24,7 @@ import io.binnacle.mvcc.model.RandomRequests;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -50,6 +52,9 @@ class StoreHistoryTest {
 
     private record SlowClient(RangeBody body, Bytes whole, ByteArrayOutputStream taken) {}
 
+    /** A write's response that has not been read yet. */
+    private record Unread(WriteAnswer answer, Parser<? extends Message> parser, Object expected) {}
+
     /** One history: the two stores and their background activity. */
     private static final class History {
         private final Random random;
@@ -65,6 +70,8 @@ class StoreHistoryTest {
         private MvccView view;
         private final List<MvccView> oldViews = new ArrayList<>();
         private final List<SlowClient> slow = new ArrayList<>();
+        private final List<Unread> unread = new ArrayList<>();
+        private final UnreadAnswers answers = new UnreadAnswers();
         private final SimTime time = new SimTime();
         private long index;
         private boolean compacting;
@@ -117,6 +124,7 @@ class StoreHistoryTest {
                 if (compacting && random.nextBoolean()) compactionSlice();
             }
             finishCompaction();
+            readAnswers(true);
             for (long at = -2; at <= naive.revision() + 1; at++) checkHash(at);
             checkOldViews();
             restart();
@@ -154,6 +162,26 @@ class StoreHistoryTest {
             }
             checkState();
             feedSlow();
+            readAnswers(false);
+        }
+
+        /** Responses to writes are read some steps later, and a large one then goes to a slow client. */
+        private void readAnswers(boolean all) throws Exception {
+            for (Iterator<Unread> each = unread.iterator(); each.hasNext(); ) {
+                Unread write = each.next();
+                if (!all && random.nextInt(4) > 0) continue;
+                each.remove();
+                MvccView held = Check.present(write.answer.hold(view));
+                byte[] whole = drained(((Outcome.Done) write.answer.read(held, () -> true)).body());
+                assertThat(write.parser.parseFrom(whole)).isEqualTo(write.expected);
+                if (((Outcome.Done) write.answer.read(held, () -> true)).body() instanceof RangeBody again) {
+                    slow.add(new SlowClient(again, Bytes.of(whole), new ByteArrayOutputStream()));
+                }
+                held.release();
+                write.answer.close();
+            }
+            answers.releaseViews(0);
+            if (unread.isEmpty()) assertThat(answers.keepsViews()).isFalse();
         }
 
         private void writeTxn() throws Exception {
@@ -173,9 +201,14 @@ class StoreHistoryTest {
                 throws Exception {
             switch (outcome) {
                 case Outcome.Refused(KvRefusal why) -> assertThat(why).isEqualTo(expected.refusal());
-                case Outcome.Done(long header, ResponseBody body, EventBatch events) -> {
+                case Outcome.Done(long header, ResponseBody body, EventBatch events, WriteAnswer answer) -> {
                     assertThat(expected.refusal()).isNull();
-                    assertThat(parser.parseFrom(drained(body))).isEqualTo(expected.message());
+                    if (answer == null) {
+                        assertThat(parser.parseFrom(drained(body))).isEqualTo(expected.message());
+                    } else {
+                        answers.add(answer);
+                        unread.add(new Unread(answer, parser, Check.present(expected.message())));
+                    }
                     assertThat(header).isEqualTo(naive.revision());
                     List<NaiveStore.Change> log = naive.log();
                     for (int at = 0; at < events.events().size(); at++) {
@@ -213,11 +246,11 @@ class StoreHistoryTest {
             NaiveStore.Answer expected = naive.range(request, at.revision(), at.compactRevision());
             switch (KvExecutor.range(at, request)) {
                 case Outcome.Refused(KvRefusal why) -> assertThat(why).isEqualTo(expected.refusal());
-                case Outcome.Done(long header, ResponseBody body, EventBatch unused) -> {
-                    assertThat(RangeResponse.parseFrom(drained(body)))
+                case Outcome.Done done -> {
+                    assertThat(RangeResponse.parseFrom(drained(done.body())))
                             .as("%s", request)
                             .isEqualTo(expected.message());
-                    assertThat(header).isEqualTo(at.revision());
+                    assertThat(done.headerRevision()).isEqualTo(at.revision());
                 }
             }
             if (RequestCheck.rangeStream(request) == null && request.sortTarget() == 0 && request.revision() >= 0) {
@@ -250,7 +283,8 @@ class StoreHistoryTest {
             ViewReads state = new ViewReads(at);
             if (RangeRead.refusal(state, request) != null || !at.acquire()) return;
             RangeRead read = RangeRead.of(state, request);
-            RangeBody body = new RangeBody(state, List.of(new RangeBody.Part(Bytes.EMPTY, read)), read.bodyBytes());
+            RangeBody body =
+                    new RangeBody(state, List.of(new RangeBody.Part(Bytes.EMPTY, read)), Bytes.EMPTY, read.bodyBytes());
             byte[] whole = drained(((Outcome.Done) KvExecutor.range(at, request)).body());
             if (random.nextInt(4) == 0 && slow.size() < 8) {
                 slow.add(new SlowClient(body, Bytes.of(whole), new ByteArrayOutputStream()));
@@ -283,6 +317,7 @@ class StoreHistoryTest {
             long at = random.nextLong(-1, naive.revision() + 2);
             boolean finished = !compacting;
             KvRefusal expected = naive.compact(at, finished);
+            answers.keep(view, 0);
             CompactionAnswer answer = store.compact(at);
             assertThat(answer)
                     .isInstanceOf(
@@ -344,6 +379,7 @@ class StoreHistoryTest {
         }
 
         private void restart() throws Exception {
+            readAnswers(true);
             backend.crash();
             oldViews.clear();
             slow.clear();

@@ -98,7 +98,7 @@ final class CoreCalls {
     Bytes commit(MessageLite.Builder request) {
         Write write = propose(script.leader(), request);
         while (!write.done()) script.world.runNext(Long.MAX_VALUE); // a proposal has a deadline of its own
-        if (write.outcome instanceof Outcome.Done(long _, Bytes body)) return body;
+        if (write.outcome instanceof Outcome.Done done) return done.body();
         throw new AssertionError(kindOf(request) + ": " + write.outcome);
     }
 

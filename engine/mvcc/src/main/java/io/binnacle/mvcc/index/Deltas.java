@@ -79,9 +79,14 @@ final class Deltas {
 
     /** Applies one delta after another until the revision is at or below {@code at}; false if they end before. */
     boolean seek(long at, KeyRevision revision) {
+        return seek(at, KeyRevision.ALL_SUBS, revision);
+    }
+
+    /** The same, but passes over the changes that transaction {@code at} made after {@code lastSub}. */
+    boolean seek(long at, int lastSub, KeyRevision revision) {
         while (hasNext()) {
             next(revision);
-            if (revision.main() <= at) return true;
+            if (revision.isUpTo(at, lastSub)) return true;
         }
         return false;
     }

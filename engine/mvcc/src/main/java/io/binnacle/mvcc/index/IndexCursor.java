@@ -12,6 +12,7 @@ public final class IndexCursor {
     private final int[] places = new int[DEPTH_MAX];
     private final @Nullable Bytes to;
     private final long at;
+    private final int lastSub;
     private final boolean tombstones;
     private final KeyRevision revision = new KeyRevision();
     private int depth;
@@ -20,9 +21,10 @@ public final class IndexCursor {
     /** The first slot in the leaf that is past the range. */
     private int limit;
 
-    IndexCursor(Node root, KeyRange range, long at, boolean tombstones) {
+    IndexCursor(Node root, KeyRange range, long at, int lastSub, boolean tombstones) {
         this.to = range.to();
         this.at = at;
+        this.lastSub = lastSub;
         this.tombstones = tombstones;
         Node node = root;
         while (node instanceof Inner inner) {
@@ -48,7 +50,7 @@ public final class IndexCursor {
                 if (limit < leaf.count || !nextLeaf()) return false;
                 continue;
             }
-            if (leaf.read(slot, at, revision) && (tombstones || !revision.tombstone())) return true;
+            if (leaf.read(slot, at, lastSub, revision) && (tombstones || !revision.tombstone())) return true;
         }
     }
 

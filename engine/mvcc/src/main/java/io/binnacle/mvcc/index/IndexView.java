@@ -101,11 +101,16 @@ public final class IndexView {
 
     /** The keys of a range that exist at a revision, ascending. */
     public IndexCursor cursor(KeyRange range, long at) {
-        return new IndexCursor(root, range, at, false);
+        return cursor(range, at, KeyRevision.ALL_SUBS);
+    }
+
+    /** The keys of a range as transaction {@code at} saw them right after its change {@code lastSub}. */
+    public IndexCursor cursor(KeyRange range, long at, int lastSub) {
+        return new IndexCursor(root, range, at, lastSub, false);
     }
 
     /** The keys in a range that have a revision at or below {@code at}, in ascending order, including tombstones. */
     public IndexCursor cursorWithTombstones(KeyRange range, long at) {
-        return new IndexCursor(root, range, at, true);
+        return new IndexCursor(root, range, at, KeyRevision.ALL_SUBS, true);
     }
 }

@@ -96,13 +96,16 @@ final class KeyHistory {
     }
 
     /**
-     * Moves from the key's newest revision to the newest older one at or below {@code at}, which may be a tombstone.
-     * Returns false if the key was created later; {@code revision} is then undefined.
+     * Moves from the key's newest revision to the newest older one {@linkplain KeyRevision#isUpTo up to} a change,
+     * which may be a tombstone. Returns false if the key was created later; {@code revision} is then undefined.
      */
-    boolean read(long at, KeyRevision revision) {
-        if (new Deltas(recent).seek(at, revision)) return true;
-        Chunk chunk = chunkOf(at);
-        return chunk != null && new Deltas(chunk.deltas).seek(at, revision.blank());
+    boolean read(long at, int lastSub, KeyRevision revision) {
+        if (new Deltas(recent).seek(at, lastSub, revision)) return true;
+        // A transaction may change a key more than once, so its changes may lie in two chunks.
+        for (Chunk chunk = chunkOf(at); chunk != null; chunk = chunk.previous) {
+            if (new Deltas(chunk.deltas).seek(at, lastSub, revision.blank())) return true;
+        }
+        return false;
     }
 
     /** Moves from the key's newest revision through all older ones, and calls {@code each} at every one. */

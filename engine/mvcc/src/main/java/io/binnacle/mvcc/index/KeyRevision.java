@@ -11,6 +11,9 @@ public final class KeyRevision {
     /** Longs per packed revision. */
     static final int LONGS = 4;
 
+    /** In place of the last visible sub-revision: all changes of the transaction are visible. */
+    public static final int ALL_SUBS = Integer.MAX_VALUE;
+
     private static final int LENGTH_MASK = 0x7fffffff;
 
     private long main;
@@ -53,6 +56,11 @@ public final class KeyRevision {
     /** Whether the change deleted the key. */
     public boolean tombstone() {
         return tail < 0;
+    }
+
+    /** Whether this change came no later than change {@code lastSub} of transaction {@code at}. */
+    boolean isUpTo(long at, int lastSub) {
+        return main < at || (main == at && sub() <= lastSub);
     }
 
     public KeyRevision put(long newMain, int sub, long newCreate, long newVersion, int length, boolean leased) {

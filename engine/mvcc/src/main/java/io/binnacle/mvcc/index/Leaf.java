@@ -120,9 +120,14 @@ final class Leaf extends Node {
 
     /** Reads the key's newest revision at or below {@code at}, which may be a tombstone; without one, any other. */
     boolean read(int slot, long at, KeyRevision into) {
-        if (into.read(newest, slot).main() <= at) return true;
+        return read(slot, at, KeyRevision.ALL_SUBS, into);
+    }
+
+    /** The same, without the changes that transaction {@code at} made after {@code lastSub}. */
+    boolean read(int slot, long at, int lastSub, KeyRevision into) {
+        if (into.read(newest, slot).isUpTo(at, lastSub)) return true;
         KeyHistory history = older == null ? null : older[slot];
-        return history != null && history.read(at, into);
+        return history != null && history.read(at, lastSub, into);
     }
 
     /** About the heap that these keys take, with their histories. */

@@ -17,12 +17,27 @@ public final class ResponseWriter {
     private static final int RANGE_KVS = 2;
     private static final int RANGE_MORE = 3;
     private static final int RANGE_COUNT = 4;
-    private static final int PUT_PREV_KV = 2;
     private static final int DELETED = 2;
-    private static final int DELETED_PREV_KVS = 3;
     private static final int TXN_SUCCEEDED = 2;
     private static final int TXN_RESPONSES = 3;
-    private static final int RESPONSE_RANGE = 1;
+
+    /** The kinds of response. */
+    public enum Kind {
+        RANGE(1, RANGE_KVS),
+        PUT(2, 2),
+        DELETE_RANGE(3, 3),
+        TXN(4, 0);
+
+        /** Its field in ResponseOp. */
+        private final int field;
+        /** Its own field for pairs, or for previous pairs. A transaction has none. */
+        private final int pairField;
+
+        Kind(int field, int pairField) {
+            this.field = field;
+            this.pairField = pairField;
+        }
+    }
 
     private final ProtoWriter out;
 
@@ -41,13 +56,27 @@ public final class ResponseWriter {
         return Wire.sizeOfBytesField(HEADER, header.encodedLength());
     }
 
-    /** Range: one pair. */
-    public void rangePair(Bytes keyValue) {
-        out.bytesField(RANGE_KVS, keyValue);
+    /** DeleteRange: the number of deleted keys. */
+    public void deleted(long count) {
+        out.unlessZero(DELETED, count);
     }
 
-    /** The number of bytes {@link #rangePair} writes for a pair of this encoded length. */
-    public static int rangePairLength(int keyValueLength) {
+    public static int deletedLength(long count) {
+        return Wire.sizeUnlessZero(DELETED, count);
+    }
+
+    /** Opens one pair of a range, or one previous pair of a write. The encoded pair must follow. */
+    public void beginPair(Kind kind, int keyValueLength) {
+        out.message(kind.pairField, keyValueLength);
+    }
+
+    /** One whole pair. */
+    public void pair(Kind kind, Bytes keyValue) {
+        out.bytesField(kind.pairField, keyValue);
+    }
+
+    /** The number of bytes {@link #pair} writes for a pair of this encoded length, in any kind of response. */
+    public static int pairLength(int keyValueLength) {
         return Wire.sizeOfBytesField(RANGE_KVS, keyValueLength);
     }
 
@@ -57,36 +86,8 @@ public final class ResponseWriter {
         out.unlessZero(RANGE_COUNT, count);
     }
 
-    /**
-     * Txn: opens a range response and writes its header. A body of the given length must follow; no closing call is
-     * needed.
-     */
-    public void rangeResponse(ResponseHeader header, long bodyBytes) {
-        long answer = headerLength(header) + bodyBytes;
-        out.tag(TXN_RESPONSES, Wire.BYTES);
-        out.varint(Wire.sizeOfTag(RESPONSE_RANGE) + Wire.sizeOfVarint(answer) + answer);
-        out.tag(RESPONSE_RANGE, Wire.BYTES);
-        out.varint(answer);
-        header(header);
-    }
-
     public static int rangeTotalsLength(boolean more, long count) {
         return Wire.sizeUnlessFalse(RANGE_MORE, more) + Wire.sizeUnlessZero(RANGE_COUNT, count);
-    }
-
-    /** Put: the previous pair. */
-    public void putPrevious(Bytes keyValue) {
-        out.bytesField(PUT_PREV_KV, keyValue);
-    }
-
-    /** DeleteRange: the number of deleted keys. */
-    public void deleted(long count) {
-        out.unlessZero(DELETED, count);
-    }
-
-    /** DeleteRange: one previous pair. */
-    public void deletedPrevious(Bytes keyValue) {
-        out.bytesField(DELETED_PREV_KVS, keyValue);
     }
 
     /** Txn: which branch ran. */
@@ -94,31 +95,26 @@ public final class ResponseWriter {
         out.unlessFalse(TXN_SUCCEEDED, succeeded);
     }
 
-    /**
-     * Txn: opens the response to one operation. Write its header and body next; responses of a nested transaction may
-     * be opened inside it.
-     *
-     * @return the handle to pass to {@link #endResponse}
-     */
-    public Open beginResponse(Op op) {
-        long response = out.beginLong(TXN_RESPONSES);
-        return new Open(response, out.beginLong(op.field()));
+    public static int succeededLength(boolean succeeded) {
+        return Wire.sizeUnlessFalse(TXN_SUCCEEDED, succeeded);
     }
 
-    /** Txn: the response to an empty operation. */
-    public void emptyResponse() {
-        out.message(TXN_RESPONSES, 0);
+    /** Txn: opens the response to one operation and writes its header. A body of the given length must follow. */
+    public void beginResponse(Kind kind, ResponseHeader header, long bodyBytes) {
+        long response = headerLength(header) + bodyBytes;
+        out.tag(TXN_RESPONSES, Wire.BYTES);
+        out.varint(fieldLength(kind.field, response));
+        out.tag(kind.field, Wire.BYTES);
+        out.varint(response);
+        header(header);
     }
 
-    /** Txn: closes the response to one operation. */
-    public void endResponse(Open open) {
-        out.endLong(open.answer);
-        out.endLong(open.responseOp);
+    /** The number of bytes {@link #beginResponse} writes, plus the body. */
+    public static long responseLength(Kind kind, ResponseHeader header, long bodyBytes) {
+        return fieldLength(TXN_RESPONSES, fieldLength(kind.field, headerLength(header) + bodyBytes));
     }
 
-    /**
-     * An operation's open response: the positions of the length prefixes of the ResponseOp and of the response inside
-     * it.
-     */
-    public record Open(long responseOp, long answer) {}
+    private static long fieldLength(int field, long contentBytes) {
+        return Wire.sizeOfTag(field) + Wire.sizeOfVarint(contentBytes) + contentBytes;
+    }
 }

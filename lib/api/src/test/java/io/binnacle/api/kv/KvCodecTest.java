@@ -21,6 +21,7 @@ import io.binnacle.api.etcdserverpb.ResponseOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.kv.ResponseWriter.Kind;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.StrictWalkTest;
 import io.binnacle.base.Bytes;
@@ -148,49 +149,55 @@ class KvCodecTest {
         for (int turn = 0; turn < Seed.count(1_000); turn++) {
             TxnResponse wanted = parse(TxnResponse.getDefaultInstance(), encodings.of(TxnResponse.getDescriptor()));
             ProtoWriter writer = new ProtoWriter(0);
-            write(new ResponseWriter(writer), wanted);
+            new ResponseWriter(writer).header(header(wanted.getHeader()));
+            writer.raw(body(wanted));
             assertThat(parse(TxnResponse.getDefaultInstance(), writer.toBytes()))
                     .isEqualTo(withHeaders(wanted));
             assertThat(writer.take()).isEqualTo(bytes(withHeaders(wanted)));
         }
     }
 
-    private static void write(ResponseWriter to, TxnResponse txn) {
-        to.header(header(txn.getHeader()));
-        to.succeeded(txn.getSucceeded());
+    private static Bytes body(TxnResponse txn) {
+        ProtoWriter out = new ProtoWriter(0);
+        new ResponseWriter(out).succeeded(txn.getSucceeded());
+        assertThat(out.length()).isEqualTo(ResponseWriter.succeededLength(txn.getSucceeded()));
         for (ResponseOp response : txn.getResponsesList()) {
+            ProtoWriter body = new ProtoWriter(0);
+            ResponseWriter to = new ResponseWriter(body);
             switch (response.getResponseCase()) {
                 case RESPONSE_RANGE -> {
-                    var open = to.beginResponse(Range.decode(Bytes.EMPTY));
                     RangeResponse range = response.getResponseRange();
-                    to.header(header(range.getHeader()));
-                    range.getKvsList().forEach(pair -> to.rangePair(bytes(pair)));
+                    range.getKvsList().forEach(pair -> to.pair(Kind.RANGE, bytes(pair)));
                     to.rangeTotals(range.getMore(), range.getCount());
-                    to.endResponse(open);
+                    write(out, Kind.RANGE, header(range.getHeader()), body.take());
                 }
                 case RESPONSE_PUT -> {
-                    var open = to.beginResponse(Put.decode(Bytes.EMPTY));
                     PutResponse put = response.getResponsePut();
-                    to.header(header(put.getHeader()));
-                    if (put.hasPrevKv()) to.putPrevious(bytes(put.getPrevKv()));
-                    to.endResponse(open);
+                    if (put.hasPrevKv()) to.pair(Kind.PUT, bytes(put.getPrevKv()));
+                    write(out, Kind.PUT, header(put.getHeader()), body.take());
                 }
                 case RESPONSE_DELETE_RANGE -> {
-                    var open = to.beginResponse(DeleteRange.decode(Bytes.EMPTY));
                     DeleteRangeResponse deleted = response.getResponseDeleteRange();
-                    to.header(header(deleted.getHeader()));
                     to.deleted(deleted.getDeleted());
-                    deleted.getPrevKvsList().forEach(pair -> to.deletedPrevious(bytes(pair)));
-                    to.endResponse(open);
+                    assertThat(body.length()).isEqualTo(ResponseWriter.deletedLength(deleted.getDeleted()));
+                    deleted.getPrevKvsList().forEach(pair -> to.pair(Kind.DELETE_RANGE, bytes(pair)));
+                    write(out, Kind.DELETE_RANGE, header(deleted.getHeader()), body.take());
                 }
                 case RESPONSE_TXN -> {
-                    var open = to.beginResponse(Txn.decode(Bytes.EMPTY));
-                    write(to, response.getResponseTxn());
-                    to.endResponse(open);
+                    TxnResponse nested = response.getResponseTxn();
+                    write(out, Kind.TXN, header(nested.getHeader()), body(nested));
                 }
-                case RESPONSE_NOT_SET -> to.emptyResponse();
+                case RESPONSE_NOT_SET -> out.message(TxnResponse.RESPONSES_FIELD_NUMBER, 0); // no member writes one
             }
         }
+        return out.take();
+    }
+
+    private static void write(ProtoWriter out, Kind kind, ResponseHeader header, Bytes body) {
+        long before = out.length();
+        new ResponseWriter(out).beginResponse(kind, header, body.length());
+        out.raw(body);
+        assertThat(out.length() - before).isEqualTo(ResponseWriter.responseLength(kind, header, body.length()));
     }
 
     /** Returns a copy with every header present, since responses always have one. */

@@ -3,6 +3,7 @@ package io.binnacle.prove.limits;
 import static io.binnacle.prove.client.EtcdClient.nextOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
@@ -108,9 +109,8 @@ final class LargeValuesIT {
         }
     }
 
-    /** The responses do not fit, so any of the calls may fail. */
     @Test
-    void aMemberOutlivesConcurrentDeletionsThatReturnTheirValues() throws Exception {
+    void concurrentDeletionsReturnMoreValuesThanTheHeapHolds() throws Exception {
         int keys = 200;
         try (Cluster cluster = found(1, 128);
                 EtcdClient deleter = new EtcdClient(cluster.address(0), "")) {
@@ -125,7 +125,10 @@ final class LargeValuesIT {
                 call.halfClose();
             }
             cluster.process(0).resume();
-            for (OpenCall call : calls) call.receive(Duration.ofMinutes(1));
+            for (int number = 0; number < keys; number++) {
+                var deleted = calls.get(number).message(DeleteRangeResponse.parser(), Duration.ofMinutes(1));
+                assertThat(deleted.getPrevKvs(0).getKey().toStringUtf8()).isEqualTo(key(number));
+            }
             assertThat(cluster.client(0).write(Kv.put("after", ""))).isGreaterThan(keys + 2);
         }
     }

@@ -16,6 +16,7 @@ import io.binnacle.member.state.commands.EntryObserver;
 import io.binnacle.member.state.commands.SemVer;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.MvccStore;
+import io.binnacle.mvcc.MvccView;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.confchange.ConfChange;
 import java.io.IOException;
@@ -199,6 +200,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     public int doWork() throws Exception {
         int work = waits.take(published.appliedIndex());
         if (!waits.isEmpty()) waits.expire(clock.nanoTime());
+        if (replies.unread().keepsViews()) replies.unread().releaseViews(clock.nanoTime());
         if (install.underWay()) {
             SnapshotInstall.Result result = install.poll();
             if (result == null) return work; // the install owns the state until it finishes
@@ -248,12 +250,15 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     @Override
     public long nextDeadlineNanos() {
-        return install.underWay() ? Long.MAX_VALUE : owner.nextExpiryNanos();
+        return Math.min(
+                install.underWay() ? Long.MAX_VALUE : owner.nextExpiryNanos(),
+                replies.unread().nextDeadlineNanos());
     }
 
     /** Switches to the received database. Readers see the change atomically. */
     private void takeOver(SnapshotInstall.Result result) throws Exception {
         if (result.failure() != null) throw result.failure();
+        replies.unread().keep(published.kv(), clock.nanoTime());
         Replica old = machine.replace(
                 Check.present(result.replica()), Check.present(result.batch().snapshot()));
         publish(machine.store().scanDue());
@@ -298,6 +303,9 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     @Override
     public void compacting(MvccStore store) {
+        MvccView before = store.privateView();
+        replies.unread().keep(before, clock.nanoTime());
+        before.release();
         listener.compacting(store);
     }
 

@@ -8,6 +8,7 @@ import io.binnacle.member.state.commands.ConfChanges;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.mvcc.CompactionJob;
+import io.binnacle.mvcc.UnreadAnswers;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class Replies {
     private final List<PendingReply> changeAnswers = new ArrayList<>();
 
     private final PhysicalCompactions compactions;
+    private final UnreadAnswers unread = new UnreadAnswers();
     /** The size of the bodies in {@link #answers}. */
     private long heldBytes;
 
@@ -51,8 +53,10 @@ public final class Replies {
         CompactionJob physical = applied.physical();
         if (physical == null) {
             answers.add(answer);
-            if (applied.outcome() instanceof Outcome.Done done)
+            if (applied.outcome() instanceof Outcome.Done done) {
                 heldBytes += done.body().length();
+                if (done.answer() != null) unread.add(done.answer());
+            }
         } else if (!compactions.add(answer, physical)) {
             answers.add(answer.with(Refusal.TOO_MANY_REQUESTS));
         }
@@ -89,6 +93,11 @@ public final class Replies {
         return compactions;
     }
 
+    /** The responses whose pairs their callers have yet to read. */
+    UnreadAnswers unread() {
+        return unread;
+    }
+
     int size() {
         return answers.size() + changeAnswers.size() + compactions.size();
     }
@@ -100,6 +109,7 @@ public final class Replies {
         answers.clear();
         changeAnswers.clear();
         compactions.close();
+        unread.close();
     }
 
     private void tell(PendingReply answer, long nowNanos) {

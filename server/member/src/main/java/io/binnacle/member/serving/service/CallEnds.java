@@ -66,6 +66,7 @@ final class CallEnds {
     }
 
     private static Content contentOf(UnaryCall call, boolean answered) {
+        if (call.hasDroppedRequest()) return NOT_LOOKED_AT;
         Bytes request = call.requestMessage();
         Bytes response = call.responseMessage();
         try {

@@ -26,7 +26,6 @@ import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.Outcome;
 import io.binnacle.mvcc.RequestCheck;
-import io.binnacle.mvcc.ReturnedValues;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -52,7 +51,7 @@ public final class KvService {
     public static final int LOOP_KEYS_MAX = 10_000;
 
     /** A read of more keys is a list, and gives way to other requests. */
-    private static final int PROMPT_KEYS_MAX = 16;
+    static final int PROMPT_KEYS_MAX = 16;
 
     /** A read up to this size passes its connection's backlog. Most of Kubernetes' objects are smaller. */
     private static final int PROMPT_BYTES_MAX = 64 << 10;
@@ -123,9 +122,7 @@ public final class KvService {
     private boolean isPrompt(Call call, Op read, long keys) {
         return keys <= PROMPT_KEYS_MAX
                 && (!call.loop().hasBacklog()
-                        || ReturnedValues.readBy(read)
-                                        .estimateBytes(
-                                                services.member().published().kv())
+                        || KvExecutor.valueBytes(services.member().published().kv(), read, PROMPT_KEYS_MAX)
                                 <= PROMPT_BYTES_MAX);
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.member.serving.service;
 
 import io.binnacle.member.replication.applyloop.Published;
+import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.RangeBody;
 import io.binnacle.rpc.Call;
 import java.util.concurrent.TimeUnit;
@@ -14,8 +15,6 @@ import java.util.function.Supplier;
 final class LongAnswer {
 
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** How long a client may tie up shared resources. */
-    static final long KEPT_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
     private final Supplier<Published> hold;
     private final Call call;
@@ -42,7 +41,8 @@ final class LongAnswer {
         if (body.closed()) return;
         long now = call.loop().nanoTime();
         if (goesOnFromNewest()) keepsSinceNanos = now;
-        if (now - keepsSinceNanos > KEPT_NANOS_MAX) body.close(); // a client that resumes reading gets an error
+        if (now - keepsSinceNanos > MvccView.KEPT_NANOS_MAX)
+            body.close(); // a client that resumes reading gets an error
         later();
     }
 

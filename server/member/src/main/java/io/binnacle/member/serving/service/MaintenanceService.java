@@ -108,7 +108,12 @@ public final class MaintenanceService {
         if (raises && !services.memory().admitsRecord(call, Alarms.ALARM_BYTES)) return;
         boolean asksForSpace = request.getAlarm() == AlarmType.NONE || request.getAlarm() == AlarmType.NOSPACE;
         UnaryOperator<Outcome> shown = onlyShown && asksForSpace ? this::withFullMemory : UnaryOperator.identity();
-        services.propose(call, Kind.ALARM, Bytes.of(request.toByteArray()), who, shown);
+        services.propose(
+                call,
+                Kind.ALARM,
+                Bytes.of(request.toByteArray()),
+                who,
+                outcome -> services.replyOutcome(call, shown.apply(outcome)));
     }
 
     /**
@@ -116,7 +121,8 @@ public final class MaintenanceService {
      * programs know. It is not stored: that would stop vital keys too, and all other members.
      */
     private Outcome withFullMemory(Outcome listed) {
-        if (!(listed instanceof Outcome.Done(long revision, Bytes stored))) return listed;
+        if (!(listed instanceof Outcome.Done done)) return listed;
+        Bytes stored = done.body();
         LocalMember member = services.member();
         AlarmMember own = AlarmMember.newBuilder()
                 .setMemberID(member.id())
@@ -127,7 +133,7 @@ public final class MaintenanceService {
         ProtoWriter all = new ProtoWriter(stored.length());
         all.raw(stored);
         all.raw(Services.encode(AlarmResponse.newBuilder().addAlarms(own)));
-        return new Outcome.Done(revision, all.take());
+        return new Outcome.Done(done.revision(), all.take());
     }
 
     private void status(Call call, StatusRequest request) {

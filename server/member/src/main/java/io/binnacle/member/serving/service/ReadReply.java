@@ -6,6 +6,7 @@ import io.binnacle.member.state.commands.KvRefusals;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.Outcome;
 import io.binnacle.mvcc.RangeBody;
+import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
 
 /**
@@ -21,37 +22,55 @@ record ReadReply(Services services, UnaryCall call, Runnable again, Runnable sen
     private static final int HELD_BYTES_MAX = 2 << 20;
 
     void send(Outcome outcome) {
+        if (outcome instanceof Outcome.Done done && done.body() instanceof RangeBody ranges && !isTooLong(done)) {
+            sendWhenThereIsRoom(done.headerRevision(), ranges);
+            attend(ranges);
+        } else {
+            sendOrRepeat(outcome);
+        }
+    }
+
+    /** Drops even a large response if there is no room, so that not even its view is held during the wait. */
+    void sendOrRepeat(Outcome outcome) {
         switch (outcome) {
             case Outcome.Refused(KvRefusal why) -> Services.refuse(call, KvRefusals.of(why));
             case Outcome.Done done
-            when done.body() instanceof RangeBody ranges -> {
-                sendLarge(done.headerRevision(), ranges);
-                return;
+            when isTooLong(done) -> {
+                done.body().close();
+                call.finish(RefusalStatus.answerTooLong(lengthBytes(done), Call.MESSAGE_BYTES_MAX));
             }
             case Outcome.Done done -> {
-                if (!call.room().admits(done.body().lengthBytes(), again)) return;
+                if (!admits(done.body(), again)) {
+                    done.body().close();
+                    return;
+                }
                 services.reply(call, done.headerRevision(), done.body());
+                if (done.body() instanceof RangeBody ranges) attend(ranges);
             }
         }
         sent.run();
     }
 
-    private void sendLarge(long revision, RangeBody ranges) {
-        long length = ResponseWriter.headerLength(services.header(revision)) + ranges.lengthBytes();
-        if (length > Call.MESSAGE_BYTES_MAX) {
-            ranges.close();
-            call.finish(RefusalStatus.answerTooLong(length, Call.MESSAGE_BYTES_MAX));
-            sent.run();
-            return;
-        }
-        sendWhenThereIsRoom(revision, ranges);
-        LongAnswer.attend(services.member().database()::hold, call, ranges);
+    private boolean isTooLong(Outcome.Done done) {
+        return done.body() instanceof RangeBody && lengthBytes(done) > Call.MESSAGE_BYTES_MAX;
+    }
+
+    private long lengthBytes(Outcome.Done done) {
+        return ResponseWriter.headerLength(services.header(done.headerRevision()))
+                + done.body().lengthBytes();
     }
 
     private void sendWhenThereIsRoom(long revision, RangeBody ranges) {
-        long heldBytes = Math.min(ranges.lengthBytes(), HELD_BYTES_MAX);
-        if (!call.room().admits(heldBytes, () -> sendWhenThereIsRoom(revision, ranges))) return;
+        if (!admits(ranges, () -> sendWhenThereIsRoom(revision, ranges))) return;
         services.reply(call, revision, ranges);
         sent.run();
+    }
+
+    private boolean admits(ResponseBody body, Runnable later) {
+        return call.room().admits(Math.min(body.lengthBytes(), HELD_BYTES_MAX), later);
+    }
+
+    private void attend(RangeBody ranges) {
+        LongAnswer.attend(services.member().database()::hold, call, ranges);
     }
 }

@@ -35,8 +35,8 @@ import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +47,6 @@ public final class Services {
 
     /** The gRPC layer's allowance on top of {@code --max-request-bytes}. */
     public static final int GRPC_OVERHEAD_BYTES = 512 * 1024;
-
-    /** Responses up to this size are bounded by the limit on calls. */
-    private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
     private static final String API_VERSION = "client-api-version";
 
@@ -64,8 +61,6 @@ public final class Services {
     private final TrafficCounters traffic;
     private final WaitingRequests waiting;
     private final ClientRequests clients = new ClientRequests();
-    /** The larger responses to writes, until their event loops take them. Any one response fits. */
-    private final Allowance queuedBytes = new Allowance(HeapShares.PROCESS.responseBytes());
 
     /** Takes the member, how to identify callers, and the limits. Calls over {@code slowNanos} are logged. */
     public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps, long slowNanos) {
@@ -401,15 +396,15 @@ public final class Services {
 
     /** Proposes a request under the given identity and responds to the call with its outcome. */
     void propose(Call call, Kind kind, Bytes request, Identity who) {
-        propose(call, kind, request, who, UnaryOperator.identity());
+        propose(call, kind, request, who, outcome -> replyOutcome(call, outcome));
     }
 
-    /** Proposes a request; {@code mapper} transforms the outcome before it is sent to the client. */
-    void propose(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> mapper) {
+    /** Proposes a request; {@code then} gets its outcome, on any thread, and responds. */
+    void propose(Call call, Kind kind, Bytes request, Identity who, Consumer<Outcome> then) {
         if (anonymous.isAnonymous(who)) {
-            anonymous.admit(call, kind, request, () -> enter(call, kind, request, who, mapper));
+            anonymous.admit(call, kind, request, () -> enter(call, kind, request, who, then));
         } else {
-            enter(call, kind, request, who, mapper);
+            enter(call, kind, request, who, then);
         }
     }
 
@@ -425,13 +420,13 @@ public final class Services {
         }
     }
 
-    private void enter(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> mapper) {
+    private void enter(Call call, Kind kind, Bytes request, Identity who, Consumer<Outcome> then) {
         call.trace().begins(kind.name(), request);
         call.trace().reaches("Send raft proposal");
         member.proposals().propose(kind, request, who, maxRequestBytes, new Completion() {
             @Override
             public void complete(Outcome outcome) {
-                replyOutcome(call, mapper.apply(outcome));
+                then.accept(outcome);
             }
 
             @Override
@@ -443,18 +438,10 @@ public final class Services {
 
     /** Responds with a command's outcome on the call's event loop. May be called from any thread. */
     void replyOutcome(Call call, Outcome outcome) {
-        int bytes = outcome instanceof Outcome.Done done ? done.body().length() : 0;
-        boolean large = bytes > SMALL_RESPONSE_BYTES;
-        if (large && !queuedBytes.hasRoom()) {
-            replyOutcome(call, new Outcome.Refused(Refusal.ANSWER_TOO_LONG));
-            return;
-        }
-        if (large) queuedBytes.take(bytes);
         call.loop().execute(() -> {
-            if (large) queuedBytes.give(bytes);
             call.trace().reaches("Receive raft result");
             switch (outcome) {
-                case Outcome.Done(long revision, Bytes body) -> reply(call, revision, body);
+                case Outcome.Done done -> reply(call, done.revision(), done.body());
                 case Outcome.Refused(Refusal why) -> refuse(call, why);
             }
         });

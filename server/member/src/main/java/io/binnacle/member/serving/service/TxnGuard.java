@@ -3,12 +3,11 @@ package io.binnacle.member.serving.service;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
-import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
-import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.SemVer;
+import io.binnacle.mvcc.WriteAnswer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class TxnGuard {
 
     private static final SemVer ALIKE_FROM = new SemVer(3, 7, 0);
-    private static final int SUCCEEDED = 2 << 3 | Wire.VARINT;
 
     private TxnGuard() {}
 
@@ -58,19 +56,12 @@ final class TxnGuard {
 
     /** Strips the guard's result from the outcome before it is sent to the client. */
     static Outcome unguarded(Outcome outcome, Txn request) {
-        if (!(outcome instanceof Outcome.Done(long revision, Bytes body))) return outcome;
-        ProtoReader reader = new ProtoReader(body);
-        boolean succeeded = false;
-        int last = reader.position();
-        for (int from = last, tag; (tag = reader.next()) != 0; from = reader.position()) {
-            if (tag == SUCCEEDED) {
-                succeeded = reader.varint() != 0;
-            } else {
-                last = from;
-                reader.skip(tag);
-            }
+        WriteAnswer answer = outcome instanceof Outcome.Done done ? done.answer() : null; // a guard always reads
+        if (answer != null
+                && !guard(answer.succeeded() ? request.success() : request.failure())
+                        .isEmpty()) {
+            answer.dropLastResponse();
         }
-        if (guard(succeeded ? request.success() : request.failure()).isEmpty()) return outcome;
-        return new Outcome.Done(revision, body.slice(0, last - body.offset()));
+        return outcome;
     }
 }

@@ -30,6 +30,7 @@ final class UnaryCall implements ForwardingCall, HeldCall {
     private final Services.Unary then;
     private final long beganNanos;
     private Bytes request = Bytes.EMPTY;
+    private int requestBytes;
     /** Whether some member would decode the request's bytes differently. */
     private boolean ambiguous;
     /** The response, if it was sent in one piece. */
@@ -86,6 +87,17 @@ final class UnaryCall implements ForwardingCall, HeldCall {
         return request;
     }
 
+    /** Lets go of a large request that has been applied, since no budget counts it while its response waits. */
+    void dropRequest() {
+        if (requestBytes < LARGE_BYTES) return;
+        request = Bytes.EMPTY;
+        if (!ended()) sendHeaders(); // so that the audit log lets go of it too
+    }
+
+    boolean hasDroppedRequest() {
+        return request.length() < requestBytes;
+    }
+
     /** The bytes to put in the log: the client's own, or a re-encoding if those are ambiguous. */
     Bytes loggable(Supplier<Bytes> reencoded) {
         return ambiguous ? reencoded.get() : request;
@@ -137,6 +149,7 @@ final class UnaryCall implements ForwardingCall, HeldCall {
 
     private void begin(Bytes message) {
         request = message;
+        requestBytes = message.length();
         StrictWalk.Verdict verdict = walk.judge(message);
         if (verdict instanceof StrictWalk.Malformed(String reason)) {
             finish(RefusalStatus.unreadable(reason));
@@ -195,7 +208,7 @@ final class UnaryCall implements ForwardingCall, HeldCall {
             case TXN -> services.member().applying().slow().readTxn(request, error, nanos, response, responseBytes);
         }
         services.ends().ended(this, status, nanos);
-        services.traffic().ended(call, error != null, request.length(), responseBytes, now);
+        services.traffic().ended(call, error != null, requestBytes, responseBytes, now);
         response = Bytes.EMPTY; // the stream may outlive what the transport has accounted for
     }
 }

@@ -6,7 +6,6 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.HeapShares;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.serving.admission.IndexMemory;
 import io.binnacle.member.serving.admission.RefusalStatus;
@@ -15,8 +14,6 @@ import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Permissions;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.mvcc.MvccView;
-import io.binnacle.mvcc.ReturnedValues;
-import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import java.net.URLEncoder;
@@ -25,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Proposes a client's write whose turn has come, if there is space for it. Runs on the call's event loop. */
+/** Proposes a client's write whose turn has come, if there is space, and responds. Runs on the call's event loop. */
 final class Writes {
 
     /** The trailer that explains a refusal, percent-encoded like the status message. */
@@ -60,31 +57,15 @@ final class Writes {
     }
 
     /**
-     * Proposes a write, unless the heap could not hold it. Old values that it needs are brought into memory first,
-     * because all later entries would wait while apply reads them.
+     * Proposes a write, unless the heap could not hold it. Old values that it compares or keeps, or whose lease it
+     * needs, are brought into memory first, because all later entries would wait while apply reads them.
      */
     void propose(UnaryCall call, Op write, Kind kind, Bytes request, UnaryOperator<Outcome> mapper) {
         Identity who = services.identify(call);
         if (who == null) return;
-        Runnable propose =
-                () -> withRoomForResponse(call, who, write, () -> propose(call, who, write, kind, request, mapper));
+        Runnable propose = () -> propose(call, who, write, kind, request, mapper);
         boolean mayWait = member.published().kv().backend().isCold() && loadingBytes.get() < LOADING_BYTES_MAX;
         if (!mayWait || !isPermitted(who, write) || !loadsFirst(call, write, request.length(), propose)) propose.run();
-    }
-
-    /** Once a write is applied, its response cannot wait. A large write does not wait here, as it holds the intake. */
-    private void withRoomForResponse(UnaryCall call, Identity who, Op write, Runnable propose) {
-        ReturnedValues previous = ReturnedValues.previousOf(write);
-        if (!previous.ranges().isEmpty() && isPermitted(who, write)) {
-            if (call.ended()) return;
-            long bytes = Math.min(previous.estimateBytes(member.published().kv()), HeapShares.PROCESS.responseBytes());
-            boolean mayWait = call.requestMessage().length() < Call.LARGE_BYTES;
-            if (mayWait && !call.room().admitsExpected(bytes, () -> withRoomForResponse(call, who, write, propose)))
-                return;
-            call.loop().expects(bytes);
-            call.onEnd(succeeded -> call.loop().expects(-bytes));
-        }
-        propose.run();
     }
 
     private boolean loadsFirst(UnaryCall call, Op write, int bytes, Runnable then) {
@@ -106,17 +87,19 @@ final class Writes {
         IndexMemory memory = services.memory();
         long reserved = memory.mayRefuse(write) && isPermitted(who, write) ? memory.reserve(call, write) : 0;
         if (reserved < 0) return;
-        services.propose(
-                call,
-                kind,
-                request,
-                who,
-                reserved == 0
-                        ? mapper
-                        : outcome -> {
-                            memory.bytes().give(reserved);
-                            return mapper.apply(outcome);
-                        });
+        services.propose(call, kind, request, who, outcome -> {
+            if (reserved > 0) memory.bytes().give(reserved);
+            reply(call, mapper.apply(outcome));
+        });
+    }
+
+    /** May be called from any thread. */
+    private void reply(UnaryCall call, Outcome outcome) {
+        if (outcome instanceof Outcome.Done done && done.answer() != null) {
+            call.loop().execute(new WriteReply(services, longReads, call, done.answer())::begin);
+        } else {
+            services.replyOutcome(call, outcome);
+        }
     }
 
     /** A write that apply will deny must neither use up a limit nor learn of one. */

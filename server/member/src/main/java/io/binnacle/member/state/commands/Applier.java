@@ -246,17 +246,15 @@ public final class Applier {
             case io.binnacle.mvcc.Outcome.Refused(var why) -> new Outcome.Refused(KvRefusals.of(why));
             case io.binnacle.mvcc.Outcome.Done done -> {
                 if (!done.events().isEmpty()) events.changed(done.events());
-                yield done.body() instanceof ResponseBody.TooLong
-                        ? new Outcome.Refused(Refusal.ANSWER_TOO_LONG)
-                        : new Outcome.Done(done.headerRevision(), KvRefusals.whole(done.body()));
+                yield new Outcome.Done(
+                        done.headerRevision(), ((ResponseBody.Whole) done.body()).bytes(), done.answer());
             }
         };
     }
 
     /** A write that exceeds the quota is still applied, but its client gets a no-space error. */
     private Applied afterWrite(Outcome outcome, boolean room) {
-        boolean done = !(outcome instanceof Outcome.Refused(Refusal why)) || why == Refusal.ANSWER_TOO_LONG;
-        if (room || !done) return new Applied(outcome);
+        if (room || outcome instanceof Outcome.Refused) return new Applied(outcome);
         if (!alarms.active().noSpace()) events.quotaExceeded();
         return refused(Refusal.NO_SPACE);
     }

@@ -1,10 +1,8 @@
 package io.binnacle.member.state.commands;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.KvRefusal;
-import io.binnacle.mvcc.ResponseBody;
 
-/** Converts the store's results to the member's types. */
+/** Converts the store's rejections to the member's. */
 public final class KvRefusals {
 
     private KvRefusals() {}
@@ -29,19 +27,5 @@ public final class KvRefusals {
             case STREAM_SORT, STREAM_FILTER ->
                 throw new IllegalArgumentException(why + " must be handled by the service");
         };
-    }
-
-    /** Reads a response body from the apply loop into a single buffer. */
-    static Bytes whole(ResponseBody body) {
-        try (body) {
-            if (body instanceof ResponseBody.Whole whole) return whole.bytes();
-            byte[] all = new byte[Math.toIntExact(body.lengthBytes())];
-            int at = 0;
-            for (Bytes piece = body.next(1 << 16); !piece.isEmpty(); piece = body.next(1 << 16)) {
-                piece.copyTo(all, at);
-                at += piece.length();
-            }
-            return Bytes.of(all);
-        }
     }
 }

@@ -13,6 +13,7 @@ import io.binnacle.base.text.GoDuration;
 import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
+import io.binnacle.mvcc.WriteAnswer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -139,9 +140,10 @@ public final class SlowRequests {
     private String response(Kind kind, Outcome outcome) {
         ResponseHeader header = headers.get();
         int whole = Wire.sizeOfBytesField(HEADER_FIELD, header.encodedLength());
-        if (!(outcome instanceof Outcome.Done(long revision, Bytes body))) {
+        if (!(outcome instanceof Outcome.Done(long revision, Bytes body, WriteAnswer answer))) {
             return kind == Kind.LEASE_REVOKE ? "size:" + whole : "";
         }
+        if (answer != null) return ""; // its pairs are read later
         return switch (kind) {
             case CLUSTER_VERSION_SET,
                     CLUSTER_MEMBER_ATTR_SET,

@@ -158,12 +158,12 @@ class LongReadsTest {
                         .setRevision(member.published().kv().revision())
                         .build()));
 
-        slow.loop().jump(LongAnswer.KEPT_NANOS_MAX);
+        slow.loop().jump(MvccView.KEPT_NANOS_MAX);
         slow.take(Long.MAX_VALUE);
         assertThat(RangeResponse.parseFrom(slow.taken.toByteArray()).getKvsCount())
                 .isEqualTo(LARGE_KEYS);
 
-        stuck.loop().jump(LongAnswer.KEPT_NANOS_MAX + 1);
+        stuck.loop().jump(MvccView.KEPT_NANOS_MAX + 1);
         assertThat(asked.acquire()).as("held by anybody").isFalse();
         assertThatThrownBy(() -> stuck.take(1 << 20))
                 .isInstanceOf(IllegalStateException.class)
@@ -179,11 +179,11 @@ class LongReadsTest {
         assertThat(refused.message())
                 .matches("grpc: trying to send message larger than max \\(22817\\d{5} vs\\. 2147483647\\)");
 
-        int reaching = (int) ((Runtime.getRuntime().maxMemory() / 8 / LARGE_KEYS) >> 20) + 1;
-        TxnRequest.Builder writes = TxnRequest.newBuilder().addSuccess(write("written"));
-        for (int read = 0; read < reaching; read++) writes.addSuccess(read(EVERYTHING));
-        assertThat(done(begin("Txn", writes.build())).status)
-                .isEqualTo(new Status(Code.RESOURCE_EXHAUSTED, "grpc: trying to send message larger than max"));
+        assertThat(done(begin("Txn", reads.setSuccess(0, write("written")).build())).status)
+                .as("as in etcd, after the write has taken effect")
+                .extracting(Status::message)
+                .asString()
+                .matches("grpc: trying to send message larger than max \\(22639\\d{5} vs\\. 2147483647\\)");
         SlowClient written = done(begin(
                 "Range",
                 RangeRequest.newBuilder()

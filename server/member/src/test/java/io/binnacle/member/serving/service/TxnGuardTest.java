@@ -20,6 +20,7 @@ import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.MvccConfig;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.ResponseBody;
+import io.binnacle.mvcc.WriteAnswer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -69,17 +70,22 @@ class TxnGuardTest {
             new Txn(List.of(), List.of(read(2), put("3")), List.of()),
             new Txn(List.of(), List.of(put("3")), List.of(read(2)))
         }) {
-            Outcome asked = answer(kv.txn(request, true));
+            Outcome asked = read(answer(kv.txn(request, true)));
             Outcome answered = answer(kv.txn(guarded(request), true));
 
             assertThat(store.view().revision()).isEqualTo(((Outcome.Done) answered).revision());
-            assertThat(headless(TxnGuard.unguarded(answered, request))).isEqualTo(headless(asked));
+            assertThat(headless(read(TxnGuard.unguarded(answered, request)))).isEqualTo(headless(asked));
         }
     }
 
     private static Outcome answer(io.binnacle.mvcc.Outcome outcome) {
         io.binnacle.mvcc.Outcome.Done done = (io.binnacle.mvcc.Outcome.Done) outcome;
-        return new Outcome.Done(done.headerRevision(), ((ResponseBody.Whole) done.body()).bytes());
+        return new Outcome.Done(done.headerRevision(), ((ResponseBody.Whole) done.body()).bytes(), done.answer());
+    }
+
+    private Outcome read(Outcome outcome) {
+        WriteAnswer answer = ((Outcome.Done) outcome).answer();
+        return answer == null ? outcome : answer(answer.read(store.view(), () -> true));
     }
 
     /** Strips the nested headers, which contain revisions. */
