@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * @param compacted the latest compaction that any role has asked for
  */
-record Callers(Role.Calls role, String prefix, AtomicLong compacted) implements Player {
+record Callers(Role.Calls role, String prefix, AtomicLong compacted) implements Clients {
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(100);
     private static final int TXN_PUTS_MAX = 128;
 
@@ -38,7 +38,7 @@ record Callers(Role.Calls role, String prefix, AtomicLong compacted) implements 
     }
 
     @Override
-    public void play(Group group, GrpcConnection writer, Tally tally) {
+    public void run(Group group, GrpcConnection writer, Tally tally) {
         Group.together(role.callers(), caller -> {
             for (int round = 0; round < role.rounds() && !Thread.currentThread().isInterrupted(); round++) {
                 if (round > 0) Waiting.pause(BETWEEN_ROUNDS);

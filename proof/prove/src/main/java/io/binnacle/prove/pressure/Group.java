@@ -20,7 +20,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The connections and threads of one role's clients, from the moment at which the crowd begins. */
+/** The connections and threads of one role's clients, from the moment at which the workload begins. */
 final class Group implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(3);
     /** HTTP/2's initial window, which a client keeps on a slow link. */

@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Grants leases and renews them as etcd's client does: at once, and then a third of their time to live after each
  * response. A lease is served if a renewal still finds it after more than that time.
  */
-record LeaseHolders(Role.Leases role) implements Player {
+record LeaseHolders(Role.Leases role) implements Clients {
     private static final Duration TIME_TO_LIVE = Duration.ofSeconds(5);
     private static final Duration HELD = TIME_TO_LIVE.plusSeconds(1);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final int GRANTS_AT_ONCE = 128;
 
     @Override
-    public void play(Group group, GrpcConnection writer, Tally tally) {
+    public void run(Group group, GrpcConnection writer, Tally tally) {
         int holders = role.access().connections();
         Group.together(holders, number -> {
             new Holder((GrpcConnection) group.connection(number), role.leases() / holders, tally).hold();
@@ -62,7 +62,7 @@ record LeaseHolders(Role.Leases role) implements Player {
         private void renew() throws IOException, InterruptedException {
             var stream = connection.open("Lease/LeaseKeepAlive", LeaseKeepAliveResponse.getDefaultInstance());
             while (granters.get() > 0 || !dueNanosById.isEmpty()) {
-                Thread.sleep(BETWEEN_LOOKS);
+                Thread.sleep(POLL_INTERVAL);
                 long nowNanos = System.nanoTime();
                 List<Long> due = dueNanosById.entrySet().stream()
                         .filter(lease -> lease.getValue() <= nowNanos)

@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client beside the crowd that puts a small value, awaits its event, gets it, and renews a lease. It has an event
- * loop of its own, so that the crowd does not delay it within this process. For one thread at a time.
+ * A client beside the workload that puts a small value, awaits its event, gets it, and renews a lease. It has an event
+ * loop of its own, so that the workload does not delay it within this process. For one thread at a time.
  */
 final class LightClient implements AutoCloseable {
     private static final String KEY = "light";
@@ -52,7 +52,7 @@ final class LightClient implements AutoCloseable {
         renewals = connection.open("Lease/LeaseKeepAlive", LeaseKeepAliveResponse.getDefaultInstance());
     }
 
-    /** Makes a first round that is not timed, since a server's first call of each kind is slow without any crowd. */
+    /** Makes a first round that is not timed, since a server's first call of each kind is slow without any workload. */
     void prepare() throws IOException, InterruptedException {
         events.next();
         var grant = Kv.grant(0, LEASE_SECONDS).build();

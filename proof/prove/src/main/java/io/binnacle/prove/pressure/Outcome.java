@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a crowd got from one server.
+ * What a workload got from one server.
  *
  * @param tallies by the words for each role, and for the light client
  * @param outage why the server did not stay up
@@ -46,7 +46,8 @@ record Outcome(
 
     @Override
     public String toString() {
-        return outage.orElse("stayed up") + "; the crowd took " + took.toMillis() + " ms; " + LIGHT + " waited at most "
+        return outage.orElse("stayed up") + "; the workload took " + took.toMillis() + " ms; " + LIGHT
+                + " waited at most "
                 + longest
                 + tallies.entrySet().stream()
                         .filter(entry -> !entry.getValue().isFlawless())

@@ -2,7 +2,7 @@ package io.binnacle.prove.pressure;
 
 import java.util.Locale;
 
-/** A group of like clients in a crowd. Its text says in words what they do. */
+/** A group of like clients in a workload. Its text says in words what they do. */
 sealed interface Role {
 
     /** How clients take their responses. All read at full speed in the end, so that a seed stays short. */

@@ -3,7 +3,7 @@ package io.binnacle.prove.pressure;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
-import io.binnacle.prove.pressure.Crowd.Route;
+import io.binnacle.prove.pressure.Workload.Route;
 import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.MemoryCgroup;
 import io.binnacle.prove.process.ProxyProcess;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The processes of one server that a crowd needs, each in a memory cgroup of its own. Not thread-safe. */
+/** The processes of one server that a workload needs, each in a memory cgroup of its own. Not thread-safe. */
 final class Site implements AutoCloseable {
     private static final int LOG_LINES_SHOWN = 5;
     private static final Pattern SLOW_CALL = Pattern.compile("took too long|request stats");
@@ -82,7 +82,7 @@ final class Site implements AutoCloseable {
         }
         try (EtcdClient client = new EtcdClient(entrance, "")) {
             return client.get("afterwards") instanceof CallResult.Failed<?> failed
-                    ? Optional.of("a get after the crowd failed: " + failed.message())
+                    ? Optional.of("a get after the workload failed: " + failed.message())
                     : Optional.empty();
         }
     }

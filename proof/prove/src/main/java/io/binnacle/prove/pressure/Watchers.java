@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * <p>Fast watchers keep up on any machine, because the writer waits until they have got one write before it makes the
  * next. So no compaction may cancel them. The others lag on purpose, and are also served by such a cancellation.
  */
-final class Watchers implements Player {
+final class Watchers implements Clients {
     private static final int TXN_PUTS_MAX = 128;
 
     private final Script script;
@@ -92,7 +92,7 @@ final class Watchers implements Player {
     }
 
     @Override
-    public void play(Group group, GrpcConnection writer, Tally tally) {
+    public void run(Group group, GrpcConnection writer, Tally tally) {
         Group.together(progress.size() + (past ? 0 : 1), client -> {
             if (client < progress.size()) {
                 tally.count(() -> watch(group, client));

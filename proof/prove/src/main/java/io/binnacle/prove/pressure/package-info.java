@@ -1,6 +1,6 @@
 /**
- * Plays one seeded crowd of clients on real etcd and on a server with default settings, both under a real memory limit.
- * Whatever etcd serves, that server must serve too, and a light client beside the crowd must hardly be later.
+ * Runs one seeded workload of clients on real etcd and on a server with default settings, both under a real memory limit.
+ * Whatever etcd serves, that server must serve too, and a light client beside the workload must hardly be later.
  *
  * <p>Entry point: {@code PressureProof}. Each client has its own thread, and an interrupt ends it. Uses only processes
  * and their ports.

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /** A machine, and the clients that meet on it. Every server process gets such a machine to itself. */
-record Crowd(Hardware hardware, Route route, List<Role> roles) {
+record Workload(Hardware hardware, Route route, List<Role> roles) {
 
     /** etcd's limit on a request, less room for its keys. */
     private static final int VALUE_BYTES_MAX = (3 << 19) - 512;
@@ -36,7 +36,7 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
         }
     }
 
-    private enum Theme {
+    private enum Kind {
         DELETIONS,
         GETS,
         PAUSED_WATCHERS,
@@ -51,7 +51,7 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
     /** 512 is the chart's. A large heap has faults of its own, since it allows larger responses. */
     private static final List<Integer> LIMITS_MIB = List.of(256, 512, 4096, 512, 1024);
 
-    /** Seven routes, five limits and nine themes, so that 63 consecutive seeds pair each with each. */
+    /** Seven routes, five limits and nine kinds, so that 63 consecutive seeds pair each with each. */
     private static final List<Route> ROUTES =
             List.of(Route.FOLLOWER, Route.DIRECT, Route.DIRECT, Route.DIRECT, Route.DIRECT, Route.JSON, Route.PROXY);
 
@@ -59,7 +59,7 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
      * The first role is heavy: it moves more bytes than a member has buffers for. One or two lighter ones of any size
      * join it, and often leases.
      */
-    static Crowd drawn(long seed) {
+    static Workload drawn(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Route route = ROUTES.get(Math.floorMod(seed, ROUTES.size()));
         Dice dice = new Dice(random, route);
@@ -69,19 +69,19 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
         // Half of the smallest machine is often too much for etcd.
         if (memoryMiB == 256 && route != Route.FOLLOWER) share = dice.oneOf(2, 2, share);
         int heavyBytes = (int) Math.min(((long) memoryMiB << 20) / share, HEAVY_BYTES_MAX);
-        Theme[] themes = Theme.values();
+        Kind[] kinds = Kind.values();
         List<Role> roles = new ArrayList<>();
-        roles.add(dice.role(themes[Math.floorMod(seed, themes.length)], true, heavyBytes));
+        roles.add(dice.role(kinds[Math.floorMod(seed, kinds.length)], true, heavyBytes));
         for (int more = dice.oneOf(1, 2); more > 0; more--) {
             // two that compact would refuse each other's revisions
             boolean compacts = roles.stream().anyMatch(Role.Deletions.class::isInstance);
-            roles.add(dice.role(themes[random.nextInt(compacts ? 1 : 0, themes.length)], false, 8 << 20));
+            roles.add(dice.role(kinds[random.nextInt(compacts ? 1 : 0, kinds.length)], false, 8 << 20));
         }
         if (route == Route.FOLLOWER || random.nextBoolean()) {
             int leases = route == Route.FOLLOWER ? dice.oneOf(500, 1000) : dice.between(10, 1000);
             roles.add(new Role.Leases(new Access(dice.oneOf(1, 1, 8), false, Pace.FAST), leases));
         }
-        return new Crowd(hardware, route, List.copyOf(roles));
+        return new Workload(hardware, route, List.copyOf(roles));
     }
 
     @Override
@@ -95,15 +95,15 @@ record Crowd(Hardware hardware, Route route, List<Role> roles) {
                 List.of(Pace.FAST, Pace.FAST, Pace.FAST, Pace.FAST, Pace.SLOW, Pace.PAUSED);
 
         /** A role that moves about so many bytes. */
-        Role role(Theme theme, boolean heavy, int bytes) {
+        Role role(Kind kind, boolean heavy, int bytes) {
             int size = heavy ? oneOf(60_000, 200_000, 1_000_000, VALUE_BYTES_MAX) : between(8, VALUE_BYTES_MAX);
             int listed = Math.min(size * oneOf(1, 4), LIST_BYTES_MAX);
-            return switch (theme) {
+            return switch (kind) {
                 case GETS -> calls(Request.GET, heavy, bytes, 1, size);
                 case LISTS -> calls(Request.LIST, heavy, bytes, oneOf(4, 100), listed);
                 case STREAMED_LISTS ->
                     route == Route.PROXY // which offers none
-                            ? role(Theme.LISTS, heavy, bytes)
+                            ? role(Kind.LISTS, heavy, bytes)
                             : calls(Request.STREAMED_LIST, heavy, bytes, oneOf(20, 500), 2 * listed);
                 case PUTS -> calls(Request.PUT, heavy, bytes * 2 / 3, 1, size);
                 case TXNS -> calls(Request.TXN, heavy, bytes * 2 / 3, 4, size);

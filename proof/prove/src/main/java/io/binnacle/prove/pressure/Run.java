@@ -15,14 +15,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
-/** One crowd and the light client on one site. For one thread, which starts those of the clients. */
-final class Performance implements AutoCloseable {
-    /** Several times what a crowd needs on a busy machine. */
+/** One workload and the light client on one site. For one thread, which starts those of the clients. */
+final class Run implements AutoCloseable {
+    /** Several times what a workload needs on a busy machine. */
     private static final Duration PHASE_MAX = Duration.ofSeconds(60);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    private record Part(Role role, Player player, GrpcConnection writer, Tally tally) {}
+    private record Part(Role role, Clients clients, GrpcConnection writer, Tally tally) {}
 
     private final Site site;
     private final InetSocketAddress address;
@@ -31,14 +31,14 @@ final class Performance implements AutoCloseable {
     private final Tally lightTally = new Tally();
     private final LightClient light;
 
-    Performance(Crowd crowd, Site site, InetSocketAddress address) {
+    Run(Workload workload, Site site, InetSocketAddress address) {
         this.site = site;
         this.address = address;
         AtomicLong compacted = new AtomicLong();
-        for (Role role : crowd.roles()) {
+        for (Role role : workload.roles()) {
             String name = "role " + (parts.size() + 1);
             String prefix = "/" + name + "/";
-            Player player = switch (role) {
+            Clients clients = switch (role) {
                 case Role.Calls calls -> new Callers(calls, prefix, compacted);
                 case Role.Watches watches -> Watchers.of(watches, prefix, compacted);
                 case Role.Deletions deletions -> Watchers.of(deletions, prefix, compacted);
@@ -46,62 +46,62 @@ final class Performance implements AutoCloseable {
             };
             Tally tally = new Tally();
             tallies.put(name + ", " + role, tally);
-            parts.add(new Part(role, player, new GrpcConnection(address, grpc -> grpc, tally::loseConnection), tally));
+            parts.add(new Part(role, clients, new GrpcConnection(address, grpc -> grpc, tally::loseConnection), tally));
         }
         tallies.put(Outcome.LIGHT, lightTally);
         // etcd's proxy answers a renewal only with the next of its own, a third of the time to live later.
-        light = new LightClient(address, crowd.route() != Crowd.Route.PROXY, lightTally);
+        light = new LightClient(address, workload.route() != Workload.Route.PROXY, lightTally);
     }
 
     /** Writes the roles' data, one request at a time. */
     void prepare() throws IOException {
         Tally tally = new Tally();
         Runnable all = () -> tally.count(() -> {
-            for (Part part : parts) part.player.prepare(part.writer);
+            for (Part part : parts) part.clients.prepare(part.writer);
             light.prepare();
         });
-        run(List.of(all));
-        if (!tally.isFlawless()) throw new IOException("before the crowd began, it " + tally + site.warnings());
+        runAll(List.of(all));
+        if (!tally.isFlawless()) throw new IOException("before the workload began, it " + tally + site.warnings());
     }
 
-    Outcome play() throws IOException {
-        AtomicLong playing = new AtomicLong(parts.size());
-        Runnable crowd = () -> Group.together(parts.size(), number -> {
-            play(parts.get(number));
-            playing.decrementAndGet();
+    Outcome run() throws IOException {
+        AtomicLong running = new AtomicLong(parts.size());
+        Runnable workload = () -> Group.together(parts.size(), number -> {
+            run(parts.get(number));
+            running.decrementAndGet();
         });
         long beganNanos = System.nanoTime();
-        run(List.of(crowd, () -> lightTally.count(() -> accompany(() -> playing.get() > 0))));
+        runAll(List.of(workload, () -> lightTally.count(() -> accompany(() -> running.get() > 0))));
         Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
         boolean allRead = parts.stream().noneMatch(part -> part.role.access().pace() == Role.Pace.PAUSED);
         return new Outcome(
                 tallies, took, light.longest(), site.outage(), allRead && site.hasEvicted(), site.warnings());
     }
 
-    private void play(Part part) {
+    private void run(Part part) {
         try (Group group = new Group(address, part.role.access(), part.tally)) {
-            part.player.play(group, part.writer, part.tally);
+            part.clients.run(group, part.writer, part.tally);
         } catch (IOException noRelay) {
             throw new UncheckedIOException(noRelay);
         }
     }
 
-    private void accompany(BooleanSupplier playing) throws IOException, InterruptedException {
+    private void accompany(BooleanSupplier running) throws IOException, InterruptedException {
         do {
             light.round();
-            Thread.sleep(BETWEEN_LOOKS);
-        } while (playing.getAsBoolean());
+            Thread.sleep(POLL_INTERVAL);
+        } while (running.getAsBoolean());
     }
 
     /** Runs each task on a platform thread. Interrupts them when the time is up or a server process has ended. */
-    private void run(List<Runnable> tasks) {
+    private void runAll(List<Runnable> tasks) {
         List<? extends Future<?>> running;
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             running = tasks.stream().map(threads::submit).toList();
             threads.shutdown();
             long endNanos = System.nanoTime() + PHASE_MAX.toNanos();
             while (!threads.isTerminated() && site.isRunning() && System.nanoTime() < endNanos) {
-                Waiting.pause(BETWEEN_LOOKS);
+                Waiting.pause(POLL_INTERVAL);
             }
             threads.shutdownNow();
         }
