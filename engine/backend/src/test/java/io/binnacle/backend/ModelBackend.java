@@ -22,7 +22,7 @@ public final class ModelBackend implements Backend {
     private record Write(Bucket bucket, Bytes key, @Nullable Bytes value) {}
 
     private final BackendCounts counts = BackendCounts.none();
-    private final LongAdder scanned = new LongAdder();
+    private final LongAdder reads = new LongAdder();
     private final Map<Bucket, NavigableMap<Bytes, Bytes>> durable = new EnumMap<>(Bucket.class);
     private final List<Write> sinceLastEntry = new ArrayList<>();
     private long appliedIndex;
@@ -84,12 +84,12 @@ public final class ModelBackend implements Backend {
         Map<Bucket, NavigableMap<Bytes, Bytes>> copy = new EnumMap<>(durable);
         copy.replaceAll((bucket, pairs) -> new TreeMap<>(pairs));
         applyWrites(copy);
-        return new ModelView(copy, scanned);
+        return new ModelView(copy, reads);
     }
 
-    /** The number of pairs that scans of its views have visited. */
-    public long scanned() {
-        return scanned.sum();
+    /** The number of pairs that its views have visited in scans or read by revision. */
+    public long reads() {
+        return reads.sum();
     }
 
     @Override

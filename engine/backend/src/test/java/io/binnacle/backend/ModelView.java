@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ModelView implements BackendView {
     private final Map<Bucket, NavigableMap<Bytes, Bytes>> buckets;
-    private final LongAdder scanned;
+    private final LongAdder reads;
     private final AtomicInteger holds = new AtomicInteger(1);
 
-    ModelView(Map<Bucket, NavigableMap<Bytes, Bytes>> buckets, LongAdder scanned) {
-        this.scanned = scanned;
+    ModelView(Map<Bucket, NavigableMap<Bytes, Bytes>> buckets, LongAdder reads) {
+        this.reads = reads;
         this.buckets = buckets;
     }
 
@@ -41,7 +41,7 @@ final class ModelView implements BackendView {
     public void scan(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor) {
         for (Map.Entry<Bytes, Bytes> pair : pairs(bucket).tailMap(from).entrySet()) {
             if (to != null && pair.getKey().compareTo(to) >= 0) return;
-            scanned.increment();
+            reads.increment();
             if (!visitor.accept(pair.getKey(), pair.getValue())) return;
         }
     }
@@ -53,7 +53,10 @@ final class ModelView implements BackendView {
 
     @Override
     public RevisionReader revisions() {
-        return (main, sub) -> get(Bucket.KEY, RevisionKey.put(main, sub));
+        return (main, sub) -> {
+            reads.increment();
+            return get(Bucket.KEY, RevisionKey.put(main, sub));
+        };
     }
 
     private NavigableMap<Bytes, Bytes> pairs(Bucket bucket) {

@@ -18,11 +18,10 @@ record CatchUpRound(List<Entry> entries, Consumer<Result> then) {
     /**
      * A watcher's requirements at the time the round was created.
      *
-     * @param watcher only passed back, since it is owned by its shard's loop
-     * @param until the watcher has no use for this revision or later ones yet
+     * @param watcher owned by its shard's loop, so only its final fields are read
      * @param compacted the store's compact revision when the watcher was created
      */
-    record Entry(Watcher watcher, KeyRange range, int flavor, long next, long until, long compacted) {}
+    record Entry(Watcher watcher, KeyRange range, int flavor, long next, long compacted) {}
 
     /** Whether an earlier view has events or previous pairs that a watcher is owed, and the newest has lost. */
     boolean needs(MvccView earlier, MvccView newest) {

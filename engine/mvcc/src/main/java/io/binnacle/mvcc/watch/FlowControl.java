@@ -38,7 +38,19 @@ final class FlowControl {
 
     /** The same for a response of this size. One write can have more watchers than memory has room for its copies. */
     boolean roomFor(long bytes) {
-        if (!room()) return false;
+        return room() && hasMemoryFor(bytes);
+    }
+
+    /**
+     * The same for a response that a catch-up round has read, and that would otherwise be read again. A round begins
+     * while there is room, and reads {@link WatchLimits#waitingBytes} for a stream, so the stream may hold twice that.
+     */
+    boolean takesRead(long bytes) {
+        boolean fits = hasRoom() || waitingBytes < 2 * limits.waitingBytes();
+        return longAnswer == null && !awaitsMemory && fits && hasMemoryFor(bytes);
+    }
+
+    private boolean hasMemoryFor(long bytes) {
         awaitsMemory = !sink.hasMemoryFor(bytes);
         return !awaitsMemory;
     }
@@ -82,7 +94,7 @@ final class FlowControl {
         sink.send(message);
     }
 
-    /** Starts a long response, which requires {@link #room}. {@link #goOn} sends the rest. */
+    /** Starts a long response, which requires {@link #takesRead}. {@link #goOn} sends the rest. */
     void send(LongAnswer answer) {
         longAnswer = answer;
         if (!answer.watcher.fragment) sink.send(answer);

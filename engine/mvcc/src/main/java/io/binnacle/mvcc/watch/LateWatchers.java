@@ -77,12 +77,7 @@ final class LateWatchers {
             watcher.become(State.SCANNED);
             each.remove();
             entries.add(new CatchUpRound.Entry(
-                    watcher,
-                    watcher.group.range,
-                    watcher.flavor,
-                    watcher.next,
-                    watcher.next + watcher.stride,
-                    watcher.compacted));
+                    watcher, watcher.group.range, watcher.flavor, watcher.next, watcher.compacted));
         }
         count = waiting.size() + entries.size();
         if (entries.isEmpty()) return;
@@ -106,10 +101,8 @@ final class LateWatchers {
     }
 
     private void give(Watcher watcher, CatchUpRound.Found found, long revision) {
-        long from = watcher.next;
         for (Payload payload : found.payloads()) {
-            if (!watcher.stream.roomFor(payload.eventBytes())) {
-                watcher.stride = Math.max(payload.firstRevision - from, limits.responseRevisions());
+            if (!watcher.stream.takesRead(payload.eventBytes())) {
                 watcher.next = payload.firstRevision;
                 watcher.stream.lags(watcher);
                 return;
@@ -118,9 +111,8 @@ final class LateWatchers {
             watcher.stream.send(watcher, payload);
             if (!watcher.is(State.SCANNED)) return; // the client disconnected
         }
-        watcher.stride = Math.min(2 * watcher.stride, Integer.MAX_VALUE);
         watcher.next = Math.max(watcher.next, found.reached());
-        if (found.longer() != null && !watcher.stream.roomFor(heldBytes(found.longer()))) {
+        if (found.longer() != null && !watcher.stream.takesRead(heldBytes(found.longer()))) {
             watcher.stream.lags(watcher);
         } else if (found.longer() != null) {
             watcher.seen = Math.max(watcher.seen, revision);

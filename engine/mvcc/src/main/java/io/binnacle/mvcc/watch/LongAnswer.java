@@ -1,5 +1,6 @@
 package io.binnacle.mvcc.watch;
 
+import io.binnacle.api.kv.Event;
 import io.binnacle.api.kv.WatchResponse;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
@@ -93,17 +94,17 @@ public final class LongAnswer {
      */
     Bytes fragment(int limitBytes) {
         Bytes head = Payload.head(events.header(), watcher.id, true);
-        List<Bytes> fields = read(Math.min(STEP_BYTES, limitBytes - head.length()));
+        List<Event> fields = read(Math.min(STEP_BYTES, limitBytes - head.length()));
         if (fields.isEmpty()) return Bytes.EMPTY;
         return joined(isWhole() ? Payload.head(events.header(), watcher.id, false) : head, fields);
     }
 
-    private static Bytes joined(Bytes head, List<Bytes> fields) {
+    private static Bytes joined(Bytes head, List<Event> fields) {
         int bytes = head.length();
-        for (Bytes field : fields) bytes += field.length();
+        for (Event field : fields) bytes += field.fieldLength();
         ProtoWriter out = new ProtoWriter(bytes);
         out.raw(head);
-        for (Bytes field : fields) out.raw(field);
+        for (Event field : fields) field.encodeField(out);
         return out.take();
     }
 
@@ -111,8 +112,8 @@ public final class LongAnswer {
      * Reads the next events as fields of a {@link WatchResponse}: always at least one, and more while the total stays
      * below the limit. Returns an empty list if the events no longer exist.
      */
-    private List<Bytes> read(int bytesMax) {
-        List<Bytes> fields = new ArrayList<>();
+    private List<Event> read(int bytesMax) {
+        List<Event> fields = new ArrayList<>();
         MvccView view = hold();
         try (PreviousPairs pairs = new PreviousPairs(view)) {
             int[] bytes = {0};
@@ -120,11 +121,11 @@ public final class LongAnswer {
             boolean[] full = {overtaken};
             while (!full[0] && run < events.places().count()) {
                 LongRevision.scan(view, events.revision(), sub, events.places().to(run), event -> {
-                    Bytes field = event.field(events.flavor(), pairs);
-                    full[0] = !fields.isEmpty() && bytes[0] + field.length() >= bytesMax;
+                    Event field = event.field(events.flavor(), pairs);
+                    full[0] = !fields.isEmpty() && bytes[0] + field.fieldLength() >= bytesMax;
                     if (full[0]) return false;
                     fields.add(field);
-                    bytes[0] += field.length();
+                    bytes[0] += field.fieldLength();
                     sub = event.sub + 1;
                     return true;
                 });

@@ -27,7 +27,7 @@ record LongRevision(long revision, int flavor, Bytes header, Runs places, long e
                 scan(view, revision, places.from(run), places.to(run), event -> {
                     if (!event.passes(flavor)) return true;
                     found.add(event.sub);
-                    bytes[0] += event.field(flavor, pairs).length();
+                    bytes[0] += event.field(flavor, pairs).fieldLength();
                     return true;
                 });
             }

@@ -1,5 +1,6 @@
 package io.binnacle.mvcc.watch;
 
+import io.binnacle.api.kv.Event;
 import io.binnacle.api.kv.WatchResponse;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
@@ -9,7 +10,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The encoded events of one response, shared by all watchers that receive exactly these events. Only the watch id
+ * The events of one response, shared by all watchers that receive exactly these events. Only the watch id
  * differs, and if that matches too (most streams have a single watcher with id 0), the whole message is shared. Use
  * from one thread at a time.
  */
@@ -24,7 +25,7 @@ final class Payload {
     final long firstRevision;
 
     private final Bytes header;
-    private final List<Bytes> events;
+    private final List<Event> events;
     private final int eventBytes;
     private Bytes message = Bytes.EMPTY;
     private long messageId;
@@ -33,15 +34,15 @@ final class Payload {
      * Creates the content of a response.
      *
      * @param header the encoded header
-     * @param events one or more encoded fields; the payload takes ownership of the list
+     * @param events one or more; the payload takes ownership of the list
      */
-    Payload(long firstRevision, Bytes header, List<Bytes> events) {
+    Payload(long firstRevision, Bytes header, List<Event> events) {
         this.firstRevision = firstRevision;
         this.header = header;
         this.events = events;
         int bytes = 0;
         for (int at = 0; at < events.size(); at++) {
-            bytes = Math.addExact(bytes, events.get(at).length());
+            bytes = Math.addExact(bytes, events.get(at).fieldLength());
         }
         this.eventBytes = bytes;
     }
@@ -76,9 +77,9 @@ final class Payload {
         int from = 0;
         while (from < events.size()) {
             int to = from + 1;
-            int bytes = events.get(from).length();
-            while (to < events.size() && overhead + bytes + events.get(to).length() < limitBytes) {
-                bytes += events.get(to++).length();
+            int bytes = events.get(from).fieldLength();
+            while (to < events.size() && overhead + bytes + events.get(to).fieldLength() < limitBytes) {
+                bytes += events.get(to++).fieldLength();
             }
             pieces.add(piece(watchId, from, to, bytes, to < events.size()));
             from = to;
@@ -101,7 +102,7 @@ final class Payload {
         out.bytesField(HEADER_FIELD, header);
         out.unlessZero(WATCH_ID_FIELD, watchId);
         out.unlessFalse(FRAGMENT_FIELD, fragment);
-        for (int at = from; at < to; at++) out.raw(events.get(at));
+        for (int at = from; at < to; at++) events.get(at).encodeField(out);
         return out.take();
     }
 }

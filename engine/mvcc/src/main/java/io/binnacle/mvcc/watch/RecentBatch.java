@@ -146,7 +146,7 @@ final class RecentBatch {
     }
 
     private @Nullable Payload make(Matched of, int flavor) {
-        List<Bytes> fields = new ArrayList<>(of.count);
+        var fields = new ArrayList<io.binnacle.api.kv.Event>(of.count);
         int at = 0;
         try (PreviousPairs pairs = new PreviousPairs(source)) {
             for (; at < of.count && pairs.bytes() <= limits.recentBytes(); at++) {

@@ -2,18 +2,14 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.backend.StoreDamage;
 import io.binnacle.io.Agent;
-import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.mvcc.MvccView;
-import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 
 /**
  * The agent that reads the history that watchers missed. Each shard has at most one round pending, and each iteration
- * runs one round. The first starts immediately. After one round of each shard that had asked, the agent pauses for as
- * long as they took, so catch-up never takes more than half a thread away from synced watchers, and watchers that
- * arrive in the meantime share one read.
+ * runs one round. The watchers that arrive during a shard's round share its next one.
  */
 final class WatchCatchUp implements Agent {
 
@@ -21,23 +17,14 @@ final class WatchCatchUp implements Agent {
 
     private final WatchSource source;
     private final WatchLimits limits;
-    private final Clock clock;
     private final Waker waker;
     private final Queue<CatchUpRound> inbox;
-    private final ArrayDeque<CatchUpRound> waiting = new ArrayDeque<>();
-    /** How many of the waiting rounds run before the next pause. */
-    private int due;
-
-    private long begunNanos;
-    private long notBeforeNanos;
-    private boolean paused;
     private long expiryNanos = Long.MAX_VALUE;
 
-    WatchCatchUp(WatchSource source, WatchLimits limits, Clock clock, Waker waker, int shards, EarlierViews earlier) {
+    WatchCatchUp(WatchSource source, WatchLimits limits, Waker waker, int shards, EarlierViews earlier) {
         this.earlier = earlier;
         this.source = source;
         this.limits = limits;
-        this.clock = clock;
         this.waker = waker;
         this.inbox = new MpscVarHandleArrayQueue<>(Math.max(2, 2 * shards));
     }
@@ -62,19 +49,9 @@ final class WatchCatchUp implements Agent {
     @Override
     public int doWork() {
         expiryNanos = earlier.expire();
-        for (CatchUpRound round = inbox.poll(); round != null; round = inbox.poll()) waiting.add(round);
-        if (waiting.isEmpty()) return 0;
-        if (due == 0) {
-            begunNanos = clock.nanoTime();
-            if (paused && begunNanos - notBeforeNanos < 0) return 0;
-            due = waiting.size();
-        }
-        run(waiting.remove());
-        if (--due == 0) {
-            long ended = clock.nanoTime();
-            notBeforeNanos = ended + Math.max(limits.pauseNanos(), ended - begunNanos);
-            paused = true;
-        }
+        CatchUpRound round = inbox.poll();
+        if (round == null) return 0;
+        run(round);
         return 1;
     }
 
@@ -97,7 +74,7 @@ final class WatchCatchUp implements Agent {
 
     @Override
     public long nextDeadlineNanos() {
-        return waiting.isEmpty() ? expiryNanos : notBeforeNanos;
+        return expiryNanos;
     }
 
     @Override

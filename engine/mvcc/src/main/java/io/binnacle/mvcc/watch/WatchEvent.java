@@ -6,7 +6,7 @@ import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** One change, encoded on first use and then shared by all watchers. Use from one thread at a time. */
+/** One change, whose previous pair is read on first use and then shared by all watchers. Use from one thread at a time. */
 final class WatchEvent {
 
     final long revision;
@@ -15,8 +15,8 @@ final class WatchEvent {
     final Bytes key;
     private final boolean create;
     private final Bytes record;
-    private @Nullable Bytes plain;
-    private @Nullable Bytes withPrevious;
+    private @Nullable Event plain;
+    private @Nullable Event withPrevious;
 
     /**
      * Creates an event.
@@ -52,7 +52,7 @@ final class WatchEvent {
         return put ? !Flavor.noPut(flavor) : !Flavor.noDelete(flavor);
     }
 
-    /** Whether the field for this flavor has already been encoded. */
+    /** Whether the field for this flavor has already been made. */
     boolean isMade(int flavor) {
         return (!Flavor.previous(flavor) || create ? plain : withPrevious) != null;
     }
@@ -62,15 +62,13 @@ final class WatchEvent {
         return Flavor.previous(flavor) && !create && withPrevious == null && pairs.isCold(key, revision - 1);
     }
 
-    /** The event as a field of a response, for a watcher of this flavor. */
-    Bytes field(int flavor, PreviousPairs pairs) {
+    /** The event as a field of a response, for a watcher of this flavor. It copies no pair. */
+    Event field(int flavor, PreviousPairs pairs) {
         if (!Flavor.previous(flavor) || create) {
-            if (plain == null) plain = new Event(!put, keyValue(), null).encodedField();
+            if (plain == null) plain = new Event(!put, keyValue(), null);
             return plain;
         }
-        if (withPrevious == null) {
-            withPrevious = new Event(!put, keyValue(), pairs.at(key, revision - 1)).encodedField();
-        }
+        if (withPrevious == null) withPrevious = new Event(!put, keyValue(), pairs.at(key, revision - 1));
         return withPrevious;
     }
 

@@ -30,7 +30,7 @@ public final class WatchHub {
                 clock,
                 () -> lowest(WatchShard::servedRevision),
                 () -> source.defragmenting() ? Long.MAX_VALUE : lowest(WatchShard::offeredRevision));
-        this.catchUp = new WatchCatchUp(source, limits, clock, waker, loops.size(), earlier);
+        this.catchUp = new WatchCatchUp(source, limits, waker, loops.size(), earlier);
         List<WatchShard> made = new ArrayList<>();
         for (WatchLoop loop : loops) {
             made.add(new WatchShard(loop, source, limits, catchUp, counts, watcherBytes, clock));

@@ -11,15 +11,13 @@ import io.binnacle.base.HeapShares;
  * @param recentBatches batches that a shard caches for watchers that are slightly behind
  * @param recentBytes record bytes in those batches
  * @param waitingResponses event responses that a stream buffers while its client is not reading
- * @param waitingBytes bytes of those responses; the first response may exceed this
+ * @param waitingBytes bytes of those responses, which the last may exceed; also what a round reads for one stream
  * @param roundWatchers watchers served by one catch-up round
  * @param roundRecords records a round reads before stopping at the next revision boundary
- * @param roundBytes record bytes a round reads before stopping at the next revision boundary
+ * @param roundBytes the same in bytes, of records or of previous pairs
  * @param responseRevisions revisions per response for a watcher that is catching up
  * @param fragmentBytes responses of at least this size are split for watchers that request fragments
  * @param turnSteps responses and batches a shard processes before yielding its loop
- * @param pauseNanos the minimum pause between a shard's rounds, in nanoseconds; the last round's duration is used if
- *     longer
  * @param responseBytes a watcher that does not accept fragments is cancelled if a streamed response would be larger
  * @param previousBytes bytes of previous pairs that a shard reads for one batch; watchers that need more catch up from
  *     the store
@@ -37,7 +35,6 @@ public record WatchLimits(
         int responseRevisions,
         int fragmentBytes,
         int turnSteps,
-        long pauseNanos,
         int responseBytes,
         long previousBytes) {
 
@@ -67,7 +64,6 @@ public record WatchLimits(
                 1000,
                 fragmentBytes,
                 512,
-                5_000_000,
                 Integer.MAX_VALUE,
                 Long.MAX_VALUE);
     }
@@ -102,7 +98,6 @@ public record WatchLimits(
                 responseRevisions,
                 fragmentBytes,
                 turnSteps,
-                pauseNanos,
                 responseBytes,
                 previousBytes);
     }

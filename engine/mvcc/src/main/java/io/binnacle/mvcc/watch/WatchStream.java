@@ -349,7 +349,12 @@ public final class WatchStream {
         return flow.roomFor(bytes);
     }
 
-    /** Sends events; to be called only when there is {@link #room}. */
+    /** See {@link FlowControl#takesRead}. */
+    boolean takesRead(long bytes) {
+        return flow.takesRead(bytes);
+    }
+
+    /** Sends events; to be called only after {@link #roomFor} or {@link #takesRead} has agreed. */
     void send(Watcher watcher, Payload payload) {
         watcher.sent = true;
         long began = shard.nanoTime();

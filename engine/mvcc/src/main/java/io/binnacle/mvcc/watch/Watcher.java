@@ -44,11 +44,6 @@ final class Watcher {
      * something is sent.
      */
     long next;
-    /**
-     * How many revisions a catch-up round should read for it. This follows what its stream takes at a time, since the
-     * rest of a round is dropped and read again.
-     */
-    long stride = Integer.MAX_VALUE;
     /** The highest revision in any of the watcher's responses. Progress notifications never report a lower one. */
     long seen;
     /** Whether it was sent events since the last progress tick. */

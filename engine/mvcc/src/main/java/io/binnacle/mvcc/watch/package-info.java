@@ -6,7 +6,7 @@
  * {@link io.binnacle.mvcc.watch.WatchStream}s, and one agent reads the history that watchers missed. Nothing here can
  * block the apply thread: each shard's queue is bounded, and any overflow is read from the store later.
  *
- * <p>The path of a revision: published → queued on the shard → matched and encoded once for all the shard's watchers →
+ * <p>The path of a revision: published → queued on the shard → matched and built once for all the shard's watchers →
  * sent as long as the client keeps reading. A watcher that could not be served records the first revision it still
  * needs and resumes from the shard's recent batches or, failing that, from the store.
  *

@@ -16,13 +16,13 @@ class PayloadTest {
 
     private static final Bytes HEADER = new ResponseHeader(1, 2, 9, 3).encoded();
 
-    private static Bytes event(int valueBytes) {
+    private static Event event(int valueBytes) {
         KeyValue pair = new KeyValue(Bytes.utf8("k"), 9, 9, 1, Bytes.of(new byte[valueBytes]), 0);
-        return new Event(false, pair.encoded(), null).encodedField();
+        return new Event(false, pair.encoded(), null);
     }
 
     private static Payload payload(int... valueBytes) {
-        List<Bytes> events = new ArrayList<>();
+        List<Event> events = new ArrayList<>();
         for (int bytes : valueBytes) events.add(event(bytes));
         return new Payload(9, HEADER, events);
     }

@@ -92,7 +92,6 @@ class WatchHistoryTest {
                             1 + random.nextInt(3),
                             80,
                             1 + random.nextInt(4),
-                            5,
                             Integer.MAX_VALUE,
                             random.nextInt(100))
                     : new WatchLimits(
@@ -108,7 +107,6 @@ class WatchHistoryTest {
                             10,
                             120,
                             512,
-                            5,
                             Integer.MAX_VALUE,
                             Long.MAX_VALUE);
             for (int loop = 0; loop < 2; loop++) loops.add(new ArrayDeque<>());

@@ -97,7 +97,7 @@ class WatchShardRaceTest {
                 views.add(store.view());
             }
             WatchLimits limits = new WatchLimits(
-                    4, queueBytes, 4, 1000, 8, 1000, 8, 50, 10_000, 10, 1000, 3, 0, Integer.MAX_VALUE, Long.MAX_VALUE);
+                    4, queueBytes, 4, 1000, 8, 1000, 8, 50, 10_000, 10, 1000, 3, Integer.MAX_VALUE, Long.MAX_VALUE);
             WatchLoop loop = tasks::add;
             hub = new WatchHub(List.of(loop), source, limits, new SimClock(new SimTime(), 0), () -> {});
             stream = hub.shard(0).open(client, (key, end) -> null);

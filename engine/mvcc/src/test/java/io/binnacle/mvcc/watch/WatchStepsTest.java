@@ -290,26 +290,6 @@ class WatchStepsTest {
                 .allMatch(response -> response.getEventsCount() == 1 || response.getSerializedSize() < (2 << 20) + 100);
     }
 
-    @Test
-    void historyIsNotReadOverAndOverForAClientThatTakesLessThanARound() throws Exception {
-        int revisions = 1_000;
-        bed = new WatchBed(
-                new WatchLimits(8, 1 << 20, 1, 1, 1, 1, 8, 200, 1 << 20, 10, 1 << 20, 512, 0, 1 << 20, Long.MAX_VALUE));
-        for (int put = 0; put < revisions; put++) bed.put("k", "v");
-        WatchStream stream = watch(all(1, true, false));
-        long before = bed.backend.scanned();
-
-        for (int pause = 0; pause < revisions && client.events < revisions; pause++) {
-            client.reads = false;
-            mostAtOnce(client, stream);
-            client.reads = true;
-            stream.writable();
-        }
-
-        assertThat(client.events).isEqualTo(revisions);
-        assertThat(bed.backend.scanned() - before).isBetween((long) revisions, 2L * revisions);
-    }
-
     @ParameterizedTest
     @CsvSource({"100000, false, true", "100000, true, false", "10000000, false, false"})
     void aRevisionOverTheSizeLimitCancelsOnlyWatchersWithoutFragments(int limit, boolean fragment, boolean cancelled)

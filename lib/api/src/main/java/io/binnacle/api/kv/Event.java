@@ -27,15 +27,21 @@ public record Event(
         if (previous != null) to.bytesField(3, previous);
     }
 
-    /**
-     * Encodes the event as a {@link WatchResponse} field, including tag and length, so it can be built once and sent to
-     * every watcher.
-     */
+    /** Its size as a field of a {@link WatchResponse}, including tag and length. */
+    public int fieldLength() {
+        return Wire.sizeOfBytesField(WatchResponse.EVENTS_FIELD, encodedLength());
+    }
+
+    /** Writes it as that field. */
+    public void encodeField(ProtoWriter to) {
+        to.message(WatchResponse.EVENTS_FIELD, encodedLength());
+        encode(to);
+    }
+
+    /** That field alone. */
     public Bytes encodedField() {
-        int length = encodedLength();
-        ProtoWriter writer = new ProtoWriter(Wire.sizeOfBytesField(WatchResponse.EVENTS_FIELD, length));
-        writer.message(WatchResponse.EVENTS_FIELD, length);
-        encode(writer);
+        ProtoWriter writer = new ProtoWriter(fieldLength());
+        encodeField(writer);
         return writer.take();
     }
 }

@@ -65,7 +65,7 @@ public final class Life implements PeerPort {
     private static final int LOG_BUFFER_BYTES = 64 << 10;
     /** Limits so low that watchers fall behind, take many rounds to catch up, and receive fragmented responses. */
     private static final WatchLimits TIGHT = new WatchLimits(
-            8, 32 << 10, 4, 16 << 10, 4, 8 << 10, 3, 40, 16 << 10, 7, 2 << 10, 3, 5_000_000, Integer.MAX_VALUE, 512);
+            8, 32 << 10, 4, 16 << 10, 4, 8 << 10, 3, 40, 16 << 10, 7, 2 << 10, 3, Integer.MAX_VALUE, 512);
 
     private final World world;
     private final Host host;
