@@ -1,5 +1,8 @@
 package io.binnacle.bench.load;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
+import io.binnacle.api.kv.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientCall;
@@ -13,12 +16,14 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One HTTP/2 connection to a server on loopback. Thread-safe. */
@@ -149,6 +154,31 @@ public final class Connection implements AutoCloseable {
 
     /** Reads a server stream to its end and returns the total size of its messages in bytes. */
     public long drain(Request request, long secondsMax) throws IOException, InterruptedException {
+        return read(request, _ -> false, secondsMax);
+    }
+
+    /** Watches until so many events have arrived, and returns the total size of the responses in bytes. */
+    public long replay(Request watch, long events, long secondsMax) throws IOException, InterruptedException {
+        long[] left = {events};
+        return read(watch, response -> (left[0] -= eventsIn(response)) <= 0, secondsMax);
+    }
+
+    /** Parses no event, so that the client takes little of the machine. */
+    private static int eventsIn(byte[] watchResponse) {
+        CodedInputStream fields = CodedInputStream.newInstance(watchResponse);
+        int events = 0;
+        try {
+            for (int tag = fields.readTag(); tag != 0 && fields.skipField(tag); tag = fields.readTag()) {
+                if (WireFormat.getTagFieldNumber(tag) == WatchResponse.EVENTS_FIELD) events++;
+            }
+        } catch (IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        }
+        return events;
+    }
+
+    private long read(Request request, Predicate<byte[]> isLast, long secondsMax)
+            throws IOException, InterruptedException {
         CompletableFuture<Long> done = new CompletableFuture<>();
         ClientCall<byte[], byte[]> call = stream(request.method());
         call.start(
@@ -158,7 +188,12 @@ public final class Connection implements AutoCloseable {
                     @Override
                     public void onMessage(byte[] message) {
                         bytes += message.length;
-                        call.request(1);
+                        if (isLast.test(message)) {
+                            done.complete(bytes);
+                            call.cancel("all has arrived", null);
+                        } else {
+                            call.request(1);
+                        }
                     }
 
                     @Override
@@ -174,7 +209,7 @@ public final class Connection implements AutoCloseable {
                 new Metadata());
         call.request(2);
         call.sendMessage(request.message());
-        call.halfClose();
+        if (request.method() != Method.WATCH) call.halfClose();
         return get(done, secondsMax);
     }
 

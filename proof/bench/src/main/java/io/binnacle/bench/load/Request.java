@@ -106,10 +106,16 @@ public final class Request {
 
     /** Creates a watcher on all keys under the prefix, which may ask for previous values as Kubernetes does. */
     public static Request watch(String prefix, boolean previous) {
+        return watch(prefix, previous, 0);
+    }
+
+    /** The same from this revision on. */
+    public static Request watch(String prefix, boolean previous, long startRevision) {
         ProtoWriter writer = new ProtoWriter(64);
         int create = writer.begin(1);
         writer.bytesField(1, Bytes.utf8(prefix));
         writer.bytesField(2, Range.prefixEnd(Bytes.utf8(prefix)));
+        writer.unlessZero(3, startRevision);
         if (previous) writer.varintField(6, 1);
         writer.end(create);
         return new Request(Method.WATCH, writer.take());

@@ -11,13 +11,7 @@ final class Lists implements Scenario {
     private static final String PREFIX = "/registry/pods/";
     private static final long KEYS = 100_000;
     private static final int VALUE_BYTES = 2048;
-    private static final int ROUNDS = 5;
     private static final long SECONDS_MAX = 120;
-
-    /** Reads all objects once, and returns the bytes received. */
-    private interface Listing {
-        long run() throws IOException, InterruptedException;
-    }
 
     @Override
     public String name() {
@@ -36,10 +30,10 @@ final class Lists implements Scenario {
         Figures figures = new Figures();
         try (MeasuredServer server = bed.seeded("lists", Bed.Seeding.of(Request.put(PREFIX, VALUE_BYTES), keys));
                 Connection client = Connection.to(server.clientPort())) {
-            Run run = new Run(server, keys, figures);
-            run.measure("pages of 500", () -> paged(client, keys, 500));
-            run.measure("pages of 10,000", () -> paged(client, keys, 10_000));
-            run.measure("stream", () -> client.drain(Request.stream(PREFIX), SECONDS_MAX));
+            BulkReads reads = new BulkReads(server, keys * VALUE_BYTES, figures);
+            reads.measure("pages of 500", () -> paged(client, keys, 500));
+            reads.measure("pages of 10,000", () -> paged(client, keys, 10_000));
+            reads.measure("stream", () -> client.drain(Request.stream(PREFIX), SECONDS_MAX));
         }
         return figures;
     }
@@ -49,22 +43,5 @@ final class Lists implements Scenario {
         long bytes = 0;
         for (long first = 0; first < keys; first += pairs) bytes += client.await(page.at(first), SECONDS_MAX).length;
         return bytes;
-    }
-
-    private record Run(MeasuredServer server, long keys, Figures figures) {
-        void measure(String how, Listing listing) throws IOException, InterruptedException {
-            double[] millis = new double[ROUNDS];
-            double[] cpuMillis = new double[ROUNDS];
-            for (int round = 0; round < ROUNDS; round++) {
-                long cpuNanos = server.reading().cpuNanos();
-                long began = System.nanoTime();
-                long bytes = listing.run();
-                millis[round] = (System.nanoTime() - began) / 1e6;
-                cpuMillis[round] = (server.reading().cpuNanos() - cpuNanos) / 1e6;
-                figures.check(bytes > keys * VALUE_BYTES, how + ": only " + bytes + " bytes arrived");
-            }
-            figures.less(how + ": ms", Figures.median(millis));
-            figures.less(how + ": server CPU ms", Figures.median(cpuMillis));
-        }
     }
 }

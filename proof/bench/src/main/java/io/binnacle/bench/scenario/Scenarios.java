@@ -86,6 +86,7 @@ public final class Scenarios {
                         "put-lone", "h2load, 1 × 1, puts of 256 bytes to one key, server warm", PUT, 20_000, true),
                 new MillionKeys(),
                 new Lists(),
+                new Replays(),
                 new ClusterStart(),
                 new Disks(),
                 new KubernetesLoad(),
