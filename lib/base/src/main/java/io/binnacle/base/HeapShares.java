@@ -35,11 +35,11 @@ public record HeapShares(long heapBytes) {
     }
 
     /**
-     * For large writes, from their first byte until they are applied. They pass through {@link #bufferBytes} and
-     * {@link #proposalBytes}, and leave room in both. More than 16 MiB would only delay the small writes behind them.
+     * The part of {@link #proposalBytes} that large writes may take in one term. More than 16 MiB would only delay the
+     * small writes behind them.
      */
-    public long intakeBytes() {
-        return Math.min(Math.min(bufferBytes() / 5, proposalBytes() / 2), 16 * MIB);
+    public long backlogBytes() {
+        return Math.min(proposalBytes() / 2, 16 * MIB);
     }
 
     /** For entries that have arrived from other members. */
@@ -68,7 +68,7 @@ public record HeapShares(long heapBytes) {
         return heapBytes / 8;
     }
 
-    /** For unfinished requests and unread responses, including those of connections that are being closed. */
+    /** For requests until they are answered, and responses until they are read. Their overdraft may take as much again. */
     public long bufferBytes() {
         return clientBytes() / 5 * 2;
     }

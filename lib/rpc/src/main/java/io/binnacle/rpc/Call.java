@@ -15,9 +15,6 @@ public interface Call {
     /** The longest message that is sent, as in etcd. No client accepts more. */
     int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
 
-    /** A smaller message fits the memory that each connection and stream has to itself, so it never waits for room. */
-    int LARGE_BYTES = 2048;
-
     /** The path of the request: {@code /service/method}. */
     String path();
 
@@ -72,6 +69,18 @@ public interface Call {
 
     /** False while the bytes queued for this client exceed the high-water mark; see {@link CallReceiver#writable}. */
     boolean writable();
+
+    /**
+     * Whether the server has memory for a message of this size, which must then be sent at once. If not, {@code again}
+     * runs on the loop once it has, or once the call has ended. It should ask again, and need hold no values until then.
+     * Of several that are given during one wait, only the last runs.
+     */
+    default boolean admits(long bytes, Runnable again) {
+        return true;
+    }
+
+    /** Stops counting the request against the server's memory, because the service counts it from now on. */
+    default void releaseRequest() {}
 
     /** Requests this many more messages from the client. Any data beyond them stays within the flow control window. */
     void request(int messages);

@@ -84,6 +84,16 @@ public interface ForwardingCall extends Call {
     }
 
     @Override
+    default boolean admits(long bytes, Runnable again) {
+        return delegate().admits(bytes, again);
+    }
+
+    @Override
+    default void releaseRequest() {
+        delegate().releaseRequest();
+    }
+
+    @Override
     default void request(int messages) {
         delegate().request(messages);
     }

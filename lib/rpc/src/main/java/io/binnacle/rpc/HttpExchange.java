@@ -97,7 +97,7 @@ public interface HttpExchange {
     boolean writable();
 
     /**
-     * Accounts for heap that the handler retains for this exchange; a negative amount gives it back.
+     * Accounts for heap that the handler retains of the request; a negative amount gives it back.
      *
      * @return false if the connection is being closed to free memory, in which case the handler must release it now
      */
@@ -105,8 +105,33 @@ public interface HttpExchange {
         return true;
     }
 
-    /** Sets how much of a response will be written as soon as the client has room, so that memory is kept for it. */
-    default void coming(long bytes) {}
+    /**
+     * Reserves memory for a body of this length, until {@link #release}. If it returns false, the handler should pause
+     * the body until {@code then} runs, which also happens if it releases first.
+     */
+    default boolean reserve(int bodyBytes, Runnable then) {
+        return true;
+    }
+
+    /** Tells that the body has become a request of this length, which stays reserved while it is served. */
+    default void serves(int requestBytes) {}
+
+    /** See {@link Call#admits}. */
+    default boolean admits(long bytes, Runnable again) {
+        return true;
+    }
+
+    /**
+     * Sets how much of a response will be written as the client takes it, and what its producer holds meanwhile.
+     *
+     * @return as {@link #holds}
+     */
+    default boolean produces(long comingBytes, int loadedBytes) {
+        return true;
+    }
+
+    /** Gives back what was reserved or admitted and is not in use, and ends the waits for it. */
+    default void release() {}
 
     /** Called each time {@link #writable} becomes true again. */
     void onWritable(Runnable resumed);

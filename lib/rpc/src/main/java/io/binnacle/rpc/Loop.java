@@ -28,37 +28,11 @@ public interface Loop {
     }
 
     /**
-     * Whether the server's buffers have room for a message of this size. A sender that can wait should do so otherwise,
-     * since connections are closed when they overflow. Call only on the loop.
-     *
-     * @param waitedNanos how long the message has waited; the longer, the less room it must leave for others
-     */
-    default boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return true;
-    }
-
-    /**
-     * Whether many responses are queued for this request's connection already. Its response then gains nothing by
-     * haste, and should {@link #giveWay}. Call only on the loop.
+     * Whether over a MiB of responses waits for this request's connection. Another long one then gains nothing by haste,
+     * and should {@link #giveWay}. Call only on the loop.
      */
     default boolean hasBacklog() {
         return false;
-    }
-
-    /** Whether this request's connection buffers over a MiB of requests and responses. Call only on the loop. */
-    default boolean holdsMuch() {
-        return false;
-    }
-
-    /**
-     * Announces a response that will not be able to wait; a negative amount takes that back, which must follow in a
-     * bounded time, whatever the client does. Only {@link #hasRoomToExpect} counts it. Call only on the loop.
-     */
-    default void expects(long moreBytes) {}
-
-    /** As {@link #hasRoomFor}, if all responses that are {@linkplain #expects expected} had come. */
-    default boolean hasRoomToExpect(long messageBytes, long waitedNanos) {
-        return true;
     }
 
     /** Whether the caller runs on this loop. */

@@ -34,8 +34,13 @@ public final class FakeExchange implements HttpExchange {
     public final List<Long> chunks = new ArrayList<>();
 
     private long chunkedBytes;
+    private int loadedBytes;
     public long heldBytes;
     public boolean paused;
+    /** The bytes that were reserved for the body. */
+    public int reservedBytes;
+    /** If not null, a reservation waits, and adds its callback here. */
+    public @Nullable List<Runnable> reserving;
     /** Unless a test sets this, {@link #abort} fails it. */
     public boolean mayAbort;
     /** It is writable while the body is shorter. */
@@ -161,6 +166,30 @@ public final class FakeExchange implements HttpExchange {
     public void readUpTo(long bytes) {
         readBytes = bytes;
         resumed.run();
+    }
+
+    @Override
+    public boolean reserve(int bodyBytes, Runnable then) {
+        reservedBytes = bodyBytes;
+        if (reserving != null) reserving.add(then);
+        return reserving == null;
+    }
+
+    @Override
+    public void serves(int requestBytes) {
+        reservedBytes = requestBytes;
+    }
+
+    @Override
+    public boolean produces(long comingBytes, int loadedBytes) {
+        heldBytes += loadedBytes - this.loadedBytes;
+        this.loadedBytes = loadedBytes;
+        return true;
+    }
+
+    @Override
+    public void release() {
+        reservedBytes = 0;
     }
 
     @Override

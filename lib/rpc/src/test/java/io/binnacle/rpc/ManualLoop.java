@@ -19,12 +19,6 @@ public final class ManualLoop implements Loop {
     private final boolean inTurns;
     private long passedNanos;
 
-    /** Whether its buffers have room. */
-    public boolean hasRoom = true;
-
-    /** Whether the connection buffers over a MiB. */
-    public boolean holdsMuch;
-
     /** Whether many responses are queued for the connection. Work that gives way then waits for a {@link #turn}. */
     public boolean hasBacklog;
 
@@ -74,16 +68,6 @@ public final class ManualLoop implements Loop {
     /** How many tasks and timers wait. */
     public int pending() {
         return waiting.size();
-    }
-
-    @Override
-    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return hasRoom;
-    }
-
-    @Override
-    public boolean holdsMuch() {
-        return holdsMuch;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.binnacle.rpc;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.rpc.flow.Buffers;
 import java.io.ByteArrayOutputStream;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -13,6 +14,8 @@ public class RecordingCall implements Call {
     private final Metadata headers;
     private final ManualLoop loop;
     protected String path = "";
+    private boolean hasMemory = true;
+    private @Nullable Runnable waiter;
 
     /** The latest message. */
     public Bytes answer = Bytes.EMPTY;
@@ -91,6 +94,21 @@ public class RecordingCall implements Call {
     @Override
     public boolean writable() {
         return reads;
+    }
+
+    /** Sets whether the server has memory for a message that is not small. If so, one that waits is told. */
+    public void hasMemory(boolean now) {
+        hasMemory = now;
+        Runnable told = waiter;
+        waiter = now ? null : told;
+        if (now && told != null) loop.execute(told);
+    }
+
+    @Override
+    public boolean admits(long bytes, Runnable again) {
+        if (hasMemory || ended() || bytes < Buffers.SMALL_BYTES) return true;
+        waiter = again;
+        return false;
     }
 
     @Override

@@ -217,7 +217,7 @@ public final class Server implements AutoCloseable {
     }
 
     private Metrics metrics(PeerSeries peerSeries) {
-        var limits = new LimitSeries(shares, loops.buffers(), new SystemClock())
+        var limits = new LimitSeries(shares, loops.memory(), new SystemClock())
                 .ofMember(
                         shares.peers().connections(),
                         wired.watches().watcherBytes(),

@@ -33,7 +33,6 @@ final class CallAnswer {
     private @Nullable Bytes only; // a unary response, held until the call ends
     private @Nullable Pass sending; // a large message
     private @Nullable Pass measuring; // the same message, until its length is known
-    private int bodyHeldBytes;
     private @Nullable Status ending; // follows the large message
 
     /** One conversion of a message, from its first byte to its last. */
@@ -176,10 +175,7 @@ final class CallAnswer {
     private boolean bodyHolds() {
         int bytes =
                 (sending == null ? 0 : sending.body.heldBytes()) + (measuring == null ? 0 : measuring.body.heldBytes());
-        int more = bytes - bodyHeldBytes;
-        bodyHeldBytes = bytes;
-        exchange.coming(sending == null ? 0 : sending.bytesLeft);
-        return exchange.holds(more);
+        return exchange.produces(sending == null ? 0 : sending.bytesLeft, bytes);
     }
 
     void closeBody() {

@@ -14,8 +14,10 @@ import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.flow.Buffers;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,8 @@ final class JsonCall implements Call, HttpBody {
     private static final Status LEFT = new Status(Code.CANCELLED, "context canceled");
     private static final Status LATE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
 
+    private static final Pattern LENGTH = Pattern.compile("[0-9]{1,9}");
+
     private final HttpExchange exchange;
     private final Route route;
     private final Metadata metadata;
@@ -36,10 +40,10 @@ final class JsonCall implements Call, HttpBody {
     private final int messageBytesMax;
     private final JsonValues values;
     private final CallAnswer answer;
-    private final PacedBody pacing;
     private Loop.@Nullable Timer timer;
     private @Nullable CallReceiver receiver; // null until the call has begun
     private @Nullable Bytes only; // the request of a single-request call
+    private boolean reserved; // memory for that request has been asked for
     private boolean bodyEnded;
     private int requested;
     private boolean delivering;
@@ -54,7 +58,6 @@ final class JsonCall implements Call, HttpBody {
         this.exchange = exchange;
         this.route = route;
         this.metadata = headers.metadata();
-        this.pacing = new PacedBody(exchange, route.method().intake(), messageBytesMax);
         this.slots = slots;
         this.messageBytesMax = messageBytesMax;
         this.values = new JsonValues(JsonApi.jsonBytesMax(messageBytesMax));
@@ -95,8 +98,33 @@ final class JsonCall implements Call, HttpBody {
             deliver();
         } else {
             readOnly();
-            if (!ended) pacing.arrived(bytes.length(), heldBytes);
+            if (!ended && !reserved && heldBytes >= Buffers.SMALL_BYTES) reserve();
         }
+    }
+
+    /** A body of unknown length counts as the longest message. */
+    private void reserve() {
+        reserved = true;
+        String declared = exchange.headers().get("content-length");
+        int bytes = declared != null && LENGTH.matcher(declared).matches()
+                ? Math.min(Integer.parseInt(declared), JsonApi.jsonBytesMax(messageBytesMax))
+                : messageBytesMax;
+        pause(!exchange.reserve(bytes, this::granted));
+    }
+
+    private void granted() {
+        if (ended) return;
+        paused = false;
+        exchange.pauseBody(false);
+        if (bodyEnded) serve();
+    }
+
+    /** Only the request is kept of the body. */
+    private void serve() {
+        exchange.serves(Check.present(only).length());
+        values.discard();
+        hold(0);
+        call();
     }
 
     /** Returns false if the connection is being closed to free memory. */
@@ -116,7 +144,7 @@ final class JsonCall implements Call, HttpBody {
             return;
         }
         if (only == null) readOnly();
-        if (!ended) pacing.complete(this::call);
+        if (!ended && !paused) serve();
     }
 
     /** Reads the request of a single-request call. A body with no value is an empty message. */
@@ -154,6 +182,7 @@ final class JsonCall implements Call, HttpBody {
         if (ended) return;
         over();
         answer.refuse(why);
+        exchange.release();
     }
 
     /** Starts the call unless its deadline has passed. This is the first deadline check. */
@@ -223,6 +252,8 @@ final class JsonCall implements Call, HttpBody {
             }
         }
         delivering = false;
+        values.shrink();
+        hold(values.heldBytes());
         pause(requested == 0 && !halfCloseTold);
     }
 
@@ -244,6 +275,7 @@ final class JsonCall implements Call, HttpBody {
         over(why.code());
         if (current != null) current.cancelled(why);
         answer.finish(why);
+        exchange.release();
     }
 
     private void over(Code code) {
@@ -257,7 +289,6 @@ final class JsonCall implements Call, HttpBody {
     private void over() {
         ended = true;
         if (timer != null) timer.cancel();
-        pacing.end();
         // An idle connection may keep referring to its last call.
         only = null;
         values.discard();
@@ -347,10 +378,21 @@ final class JsonCall implements Call, HttpBody {
     }
 
     @Override
+    public boolean admits(long bytes, Runnable again) {
+        return ended || exchange.admits(bytes, again);
+    }
+
+    @Override
+    public void releaseRequest() {
+        exchange.serves(0);
+    }
+
+    @Override
     public void finish(Status status, Metadata trailers) {
         if (ended) return;
         over(status.code());
         answer.finish(status);
+        exchange.release();
     }
 
     @Override

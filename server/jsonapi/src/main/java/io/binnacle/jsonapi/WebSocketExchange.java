@@ -247,8 +247,18 @@ final class WebSocketExchange implements HttpExchange {
     }
 
     @Override
-    public void coming(long bytes) {
-        outer.coming(bytes);
+    public boolean admits(long bytes, Runnable again) {
+        return outer.admits(bytes, again);
+    }
+
+    @Override
+    public boolean produces(long comingBytes, int loadedBytes) {
+        return outer.produces(comingBytes, loadedBytes);
+    }
+
+    @Override
+    public void release() {
+        outer.release();
     }
 
     @Override

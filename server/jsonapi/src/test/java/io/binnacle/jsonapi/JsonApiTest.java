@@ -14,16 +14,15 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpBody;
-import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -152,24 +151,34 @@ class JsonApiTest {
     }
 
     @Test
-    void aLargeRequestWaitsForItsTurnAndASmallOneOfUnknownLengthDoesNot() {
-        Intake intake = new Intake(4000);
-        List<RpcMethod> paced = JsonMethods.of(this::start).stream()
-                .map(each -> new RpcMethod(each.service(), each.method(), each.kind(), each.handler(), intake))
-                .toList();
-        JsonApi gateway = new JsonApi(paced, RpcObserver.NONE, 1, 10_000, 0);
-        String large = "{}" + " ".repeat(4998);
-        intake.hold(4000); // which also leaves no room for a modest request to pass
-
-        post(gateway, "/v3/kv/put", large, "Content-Length: 5000").leave();
-        post(gateway, "/v3/kv/put", large, "Content-Length: 5000");
-        post(gateway, "/v3/kv/put", large, "Transfer-Encoding: chunked");
-        post(gateway, "/v3/kv/put", "{}", "Transfer-Encoding: chunked");
+    void aLargeBodyWaitsForMemoryAndASmallOneOfUnknownLengthDoesNot() {
+        JsonApi gateway = new JsonApi(JsonMethods.of(this::start), RpcObserver.NONE, 1, 10_000, 0);
+        String large = "{\"key\":\"YWJj\"}" + " ".repeat(4986);
+        List<Runnable> grants = new ArrayList<>();
+        BiFunction<String, Metadata, FakeExchange> put = (body, headers) -> {
+            FakeExchange exchange = new FakeExchange("POST", "/v3/kv/put", headers, Bytes.utf8(body));
+            exchange.reserving = grants;
+            gateway.handle(exchange, exchange.path());
+            return exchange;
+        };
+        FakeExchange gone = put.apply(large, Metadata.of("Content-Length", "5000"));
+        FakeExchange declared = put.apply(large, Metadata.of("Content-Length", "5000"));
+        FakeExchange chunked = put.apply(large, Metadata.EMPTY);
+        put.apply("{}", Metadata.EMPTY);
+        gone.leave();
         assertThat(calls).hasSize(1);
+        assertThat(List.of(gone, declared, chunked))
+                .extracting(each -> each.reservedBytes)
+                .containsExactly(0, 5000, 10_000);
+        assertThat(declared.paused).isTrue();
 
-        intake.release(4000);
+        grants.forEach(Runnable::run);
         assertThat(calls).hasSize(3);
-        assertThat(intake.isOpen()).isTrue();
+        assertThat(declared.paused).isFalse();
+        assertThat(declared.heldBytes).isZero();
+        assertThat(declared.reservedBytes).as("the message").isEqualTo(5);
+        calls.get(1).call.reply(Bytes.EMPTY);
+        assertThat(declared.reservedBytes).isZero();
     }
 
     @Test

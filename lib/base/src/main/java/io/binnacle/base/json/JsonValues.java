@@ -71,8 +71,10 @@ public final class JsonValues {
     private static final byte OBJECT_VALUE = 2;
     private static final byte ARRAY = 3;
 
+    private static final int FIRST_BYTES = 512;
+
     private final int bytesMax;
-    private byte[] buffer = new byte[512];
+    private byte[] buffer = new byte[FIRST_BYTES];
     private int start; // start of the current value
     private int at; // next byte to scan
     private int end;
@@ -94,17 +96,26 @@ public final class JsonValues {
     public void feed(Bytes piece) {
         if (end + piece.length() > buffer.length) {
             int kept = end - start;
-            byte[] target = kept + piece.length() <= buffer.length
-                    ? buffer
-                    : new byte[Math.max(2 * kept, kept + piece.length())];
-            System.arraycopy(buffer, start, target, 0, kept);
-            buffer = target;
-            at -= start;
-            start = 0;
-            end = kept;
+            moveTo(
+                    kept + piece.length() <= buffer.length
+                            ? buffer
+                            : new byte[Math.max(2 * kept, kept + piece.length())]);
         }
         piece.copyTo(buffer, end);
         end += piece.length();
+    }
+
+    private void moveTo(byte[] target) {
+        System.arraycopy(buffer, start, target, 0, end - start);
+        buffer = target;
+        at -= start;
+        end -= start;
+        start = 0;
+    }
+
+    /** Lets go of a buffer that has grown for values that were taken. */
+    public void shrink() {
+        if (buffer.length > FIRST_BYTES && end - start <= FIRST_BYTES) moveTo(new byte[FIRST_BYTES]);
     }
 
     /** The size of the input buffer. */

@@ -24,6 +24,7 @@ public final class ResponseBuffer extends Buffer {
     private long loadedBytes;
     private long heldBytes;
     private long creditBytes;
+    private long backlogBytes;
     private Runnable again = () -> {};
     private Loop.@Nullable Timer expiry;
 
@@ -76,16 +77,17 @@ public final class ResponseBuffer extends Buffer {
 
     /** What waits for the client, unless that is too little to count. */
     public long backlogBytes() {
-        return heldBytes < SMALL_BYTES ? 0 : heldBytes;
+        return backlogBytes;
     }
 
     private void count() {
-        long before = backlogBytes();
         long bytes = Math.max(queuedBytes, Math.min(queuedBytes + comingBytes, REFILL_BYTES_MAX)) + loadedBytes;
         long growth = Math.max(0, bytes - heldBytes);
         long uncovered = Math.max(0, growth - creditBytes);
         heldBytes = bytes;
-        if (backlogBytes() != before) account.awaits(0, backlogBytes() - before);
+        long backlog = bytes < SMALL_BYTES ? 0 : queuedBytes;
+        if (backlog != backlogBytes) account.awaits(0, backlog - backlogBytes);
+        backlogBytes = backlog;
         credit(Math.max(0, creditBytes - growth));
         if (uncovered > 0 && heldBytes >= SMALL_BYTES) account.overdrew(uncovered);
     }
@@ -93,6 +95,6 @@ public final class ResponseBuffer extends Buffer {
     @Override
     void credit(long bytes) {
         creditBytes = bytes;
-        count(bytes > 0 ? heldBytes + bytes : backlogBytes());
+        count(bytes == 0 && heldBytes < SMALL_BYTES ? 0 : heldBytes + bytes);
     }
 }

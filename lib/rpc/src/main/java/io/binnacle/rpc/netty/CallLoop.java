@@ -1,6 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.flow.Buffers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 record CallLoop(
         NettyLoop whole,
         Owner owner,
-        BufferBudget.@Nullable Account account,
+        Buffers.@Nullable Account account,
         @Nullable Burst burst) implements Loop {
+
+    /** Sending this much takes a loop about a millisecond. */
+    private static final int BACKLOG_BYTES = 1 << 20;
 
     /** A request whose tasks run on a loop. */
     interface Owner {
@@ -76,28 +80,8 @@ record CallLoop(
     }
 
     @Override
-    public boolean hasRoomFor(long messageBytes, long waitedNanos) {
-        return account == null || account.hasRoomFor(messageBytes, waitedNanos);
-    }
-
-    @Override
-    public boolean hasRoomToExpect(long messageBytes, long waitedNanos) {
-        return account == null || account.hasRoomToExpect(messageBytes, waitedNanos);
-    }
-
-    @Override
     public boolean hasBacklog() {
-        return account != null && account.hasBacklog();
-    }
-
-    @Override
-    public boolean holdsMuch() {
-        return account != null && account.holdsMuch();
-    }
-
-    @Override
-    public void expects(long moreBytes) {
-        if (account != null) account.expects(moreBytes);
+        return account != null && account.backlogBytes() > BACKLOG_BYTES;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.binnacle.base.Check;
 import io.binnacle.base.Code;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.flow.ResponseBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** Sends one call's messages and tracks how many bytes are queued for the client. Owned by the call's loop. */
 final class CallOutput {
 
-    private static final int PIECE_BYTES = 64 * 1024;
     private static final int COPY_BYTES_MAX = 4096; // shorter messages share one buffer with their prefix
 
     private final GrpcCall call;
@@ -23,11 +23,10 @@ final class CallOutput {
     private final Http2Stream stream;
     private final boolean gzip;
     private final boolean unary;
-    private final QueuedOutput queued; // handed to the connection, not yet to the socket
+    private final ResponseBuffer queued; // handed to the connection, not yet to the socket
     private boolean refill; // not writable; the service is waiting to be notified
     private @Nullable MessageBody body; // the message that is being pulled
     private long bodyLeft;
-    private int bodyHeldBytes;
 
     CallOutput(GrpcCall call, GrpcConnection connection, Http2Stream stream, boolean gzip, boolean unary) {
         this.call = call;
@@ -35,7 +34,17 @@ final class CallOutput {
         this.stream = stream;
         this.gzip = gzip;
         this.unary = unary;
-        this.queued = new QueuedOutput(connection.account());
+        this.queued = new ResponseBuffer(connection.account());
+    }
+
+    /** See {@link io.binnacle.rpc.Call#admits}. */
+    boolean admits(long bytes, Runnable again) {
+        return queued.admits(bytes, call.loop(), again);
+    }
+
+    /** Call when the call has ended. */
+    void cancel() {
+        queued.cancel();
     }
 
     /** Sends a whole message. */
@@ -49,6 +58,7 @@ final class CallOutput {
         if (small) buffer.writeBytes(payload.array(), payload.offset(), length);
         write(buffer);
         if (!small) write(payload);
+        queued.sent();
     }
 
     /** Takes ownership of a message of known length, to be pulled in chunks. Call {@link #begin} next. */
@@ -66,6 +76,7 @@ final class CallOutput {
         prefix.writeByte(0).writeInt((int) bodyLeft);
         write(prefix);
         pull();
+        queued.sent();
     }
 
     /** Whether a message is still being pulled. */
@@ -78,8 +89,8 @@ final class CallOutput {
         MessageBody source = body;
         if (source == null) return;
         int high = RpcConfig.QUEUE_BYTES_HIGH;
-        while (bodyLeft > 0 && queued.bytes() < high && !connection.givenUp()) {
-            int bytesMax = (int) Math.min(bodyLeft, PIECE_BYTES);
+        while (bodyLeft > 0 && queued.queuedBytes() < high && !connection.givenUp()) {
+            int bytesMax = (int) Math.min(bodyLeft, DirectMemory.PIECE_BYTES);
             Bytes piece;
             try {
                 piece = source.next(bytesMax);
@@ -96,7 +107,7 @@ final class CallOutput {
             write(piece);
         }
         if (bodyLeft > 0) {
-            bodyHolds(body == null ? 0 : source.heldBytes());
+            if (body != null) queued.produce(bodyLeft, source.heldBytes());
             if (connection.givenUp()) close();
             return;
         }
@@ -104,18 +115,12 @@ final class CallOutput {
         call.pulled();
     }
 
-    private void bodyHolds(int bytes) {
-        connection.holds(bytes - bodyHeldBytes);
-        bodyHeldBytes = bytes;
-        queued.coming(body == null ? 0 : bodyLeft);
-    }
-
     /** Releases the message being pulled. */
     void close() {
         MessageBody source = body;
         body = null;
         if (source == null) return;
-        bodyHolds(0);
+        queued.produce(0, 0);
         try {
             source.close();
         } catch (RuntimeException | Error thrown) { // the body is no longer needed
@@ -131,21 +136,16 @@ final class CallOutput {
         ChannelPromise written = connection.promise();
         if (!unary || buffer.readableBytes() > COPY_BYTES_MAX) {
             int bytes = buffer.readableBytes();
-            queued(bytes);
-            if (queued.bytes() >= RpcConfig.QUEUE_BYTES_HIGH) refill = true;
+            queued.queue(bytes);
+            if (queued.queuedBytes() >= RpcConfig.QUEUE_BYTES_HIGH) refill = true;
             written.addListener((ChannelFutureListener) unused -> drained(bytes));
         }
-        connection.writeData(stream, buffer, written);
-    }
-
-    private void queued(int more) {
-        queued.add(more);
-        if (unary) connection.account().responses(more);
+        connection.writeData(stream, buffer, false, written);
     }
 
     private void drained(int bytes) {
-        queued(-bytes);
-        if (refill && queued.bytes() <= RpcConfig.QUEUE_BYTES_LOW && !call.gone()) {
+        queued.queue(-bytes);
+        if (refill && queued.queuedBytes() <= RpcConfig.QUEUE_BYTES_LOW && !call.gone()) {
             refill = false;
             // not from within a write
             if (pulls()) {
@@ -158,7 +158,7 @@ final class CallOutput {
 
     /** Whether the client can accept more data; see {@link io.binnacle.rpc.Call#writable}. */
     boolean writable() {
-        if (queued.bytes() >= RpcConfig.QUEUE_BYTES_HIGH || body != null || connection.givenUp()) {
+        if (queued.queuedBytes() >= RpcConfig.QUEUE_BYTES_HIGH || body != null || connection.givenUp()) {
             refill = true;
             return false;
         }

@@ -17,16 +17,16 @@ import io.netty.handler.codec.http2.Http2HeadersDecoder;
  */
 final class ClientFrames extends DefaultHttp2FrameReader {
 
-    private final BufferBudget budget;
+    private final ServerMemory memory;
     private int aheadBytes; // from the reader's place in the input to the first frame not yet counted
     private long blockBytes; // the size of the latest header block, without its END_HEADERS frame
     private boolean blockEnds; // whether the END_HEADERS frame has begun to arrive
     private long countedBytes;
     private boolean refused;
 
-    ClientFrames(Http2HeadersDecoder headers, BufferBudget budget) {
+    ClientFrames(Http2HeadersDecoder headers, ServerMemory memory) {
         super(headers);
-        this.budget = budget;
+        this.memory = memory;
     }
 
     @Override
@@ -44,7 +44,7 @@ final class ClientFrames extends DefaultHttp2FrameReader {
         }
         if (!count(blockEnds && aheadBytes == 0 ? 0 : blockBytes)) {
             refused = true;
-            budget.evicted(ctx.channel(), blockBytes);
+            memory.evicted(ctx.channel(), blockBytes);
             close(); // now, since the connection may stay until the client reads the error
             throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many unfinished header blocks");
         }
@@ -68,7 +68,7 @@ final class ClientFrames extends DefaultHttp2FrameReader {
     private boolean count(long bytes) {
         long more = bytes - countedBytes;
         countedBytes = bytes;
-        return more == 0 || budget.inHeaderBlocks(more);
+        return more == 0 || memory.direct.inHeaderBlocks(more);
     }
 
     @Override

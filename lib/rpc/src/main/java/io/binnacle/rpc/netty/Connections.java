@@ -146,16 +146,16 @@ final class Connections {
         RpcServer.Encryption tls = encryption;
         if (tls != null) tls.encrypt(pipeline);
         ReadGate gate = new ReadGate(sizes);
-        WriteGate writes =
-                new WriteGate(loops.buffers(), config.receiveBytesMax(), limits.peers(), loop.clock()::nanos);
+        WriteGate writes = new WriteGate(loops.memory(), loop.ticker(limits.peers()));
         pipeline.addLast(writes);
         pipeline.addLast(gate);
-        pipeline.addLast(new ProtocolSniffer(timer, new PartialInput(writes), () -> shedding, (ctx, protocol) -> {
-            switch (protocol) {
-                case HTTP2 -> http2(ctx, loop, writes);
-                case HTTP1 -> http1(ctx, loop, writes, gate, timer);
-            }
-        }));
+        pipeline.addLast(new ProtocolSniffer(
+                timer, new PartialInput(writes.account()), () -> shedding, (ctx, protocol) -> {
+                    switch (protocol) {
+                        case HTTP2 -> http2(ctx, loop, writes);
+                        case HTTP1 -> http1(ctx, loop, writes, gate, timer);
+                    }
+                }));
         if (draining) channel.close(); // the drain may have run before this channel was in the set
     }
 
@@ -169,7 +169,7 @@ final class Connections {
         }
         // plaintext HTTP/2 is only for gRPC; over TLS every kind of client uses HTTP/2
         HttpHandler others = peer.secure() ? handler : null;
-        Http2Codec codec = Http2Codec.of(config, peer.secure(), limits.callBytes(), loops.buffers());
+        Http2Codec codec = Http2Codec.of(config, peer.secure(), limits.callBytes(), loops.memory());
         ctx.pipeline().addLast(codec.batch());
         ctx.pipeline().addLast(new GrpcConnection(codec, config, loop, writes, tables.get(loop.index()), peer, others));
         ctx.pipeline().addLast(new CloseOnHalfClose());
@@ -181,8 +181,8 @@ final class Connections {
             ctx.close();
             return;
         }
-        HttpCodec codec = new HttpCodec(
-                new RequestDecoder(config.headerBytesMax(), ReadSizes.BYTES_MAX, timer, new PartialInput(writes)));
+        HttpCodec codec = new HttpCodec(new RequestDecoder(
+                config.headerBytesMax(), ReadSizes.BYTES_MAX, timer, new PartialInput(writes.account())));
         ctx.pipeline().addLast(codec);
         ctx.pipeline()
                 .addLast(new HttpConnection(

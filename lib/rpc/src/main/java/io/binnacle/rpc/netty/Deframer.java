@@ -20,7 +20,7 @@ final class Deframer {
 
     static final int PREFIX_BYTES = 5;
 
-    private static final int FIRST_ARRAY_BYTES = 64 * 1024; // the most allocated on a declared length alone
+    private static final int FIRST_ARRAY_BYTES = 64 * 1024; // the most allocated for a length that has no permit
     /** An array just over a power of two would occupy twice its size in the collector's regions. */
     private static final int ARRAY_HEADER_BYTES = 32;
 
@@ -43,10 +43,10 @@ final class Deframer {
          *
          * @param whole whether all of it has arrived
          */
-        void expects(int bytes, boolean whole);
+        void expects(int bytes, boolean compressed, boolean whole);
 
-        /** Accounts for additional heap bytes holding undelivered data. */
-        void holds(int more);
+        /** Sets the heap bytes that hold undelivered data. */
+        void holds(int bytes);
     }
 
     private final Target target;
@@ -62,7 +62,6 @@ final class Deframer {
     private int requested;
     private final ArrayDeque<ByteBuf> held = new ArrayDeque<>(0); // unparsed, heap copies
     private int heldBytes; // total size of those copies
-    private int reportedBytes; // heap bytes reported to the target
     private boolean endSeen;
     private boolean stopped; // nothing more is delivered
     private boolean busy; // parsing; the target may call back reentrantly
@@ -93,10 +92,7 @@ final class Deframer {
 
     private void report() {
         byte[] begun = message;
-        int bytes = heldBytes + (begun == null ? 0 : begun.length);
-        int more = bytes - reportedBytes;
-        reportedBytes = bytes;
-        if (more != 0) target.holds(more);
+        target.holds(heldBytes + (begun == null ? 0 : begun.length));
     }
 
     /** Lets the call's only message be read. */
@@ -194,7 +190,7 @@ final class Deframer {
         declared = true;
         if (single) {
             requested = 0;
-            target.expects(messageLength, messageLength <= in.readableBytes());
+            target.expects(messageLength, flag == 1, messageLength <= in.readableBytes());
         }
         return requested > 0 && !stopped;
     }
@@ -207,7 +203,7 @@ final class Deframer {
     private void fill(ByteBuf in) {
         byte[] array = message;
         if (array == null) {
-            array = new byte[Math.min(messageLength, FIRST_ARRAY_BYTES)];
+            array = new byte[single ? messageLength : Math.min(messageLength, FIRST_ARRAY_BYTES)];
             message = array;
             declared = false;
         }

@@ -5,12 +5,12 @@ import io.binnacle.base.Code;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RequestFailure;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.flow.RequestBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -27,6 +27,9 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     static final Status DEADLINE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
     static final Status CANCELLED = new Status(Code.CANCELLED, "context canceled");
+    /** The most that gzip can make of a byte. */
+    private static final int INFLATION_MAX = 1032;
+
     private static final Status BROKEN = new Status(Code.INTERNAL, "internal error; see the server log for details");
 
     private final GrpcConnection connection;
@@ -39,11 +42,11 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private final long deadlineNanos;
     private final long startedNanos;
     private final Deframer inbound;
+    private final RequestBuffer input;
     private final CallOutput output;
     private final CallLoop loop;
     private final CallLimits.Aside aside;
     private @Nullable Metadata metadata; // built lazily; a race is benign
-    private Uploads.@Nullable Upload upload; // until the service has seen a request that needs a turn
     private @Nullable CallReceiver receiver; // null until the handler has returned
     private Metadata head = Metadata.EMPTY;
     private boolean headSent;
@@ -72,6 +75,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         // Capped at half the range so that time differences cannot overflow; a timeout over 146 years means no
         // deadline.
         this.deadlineNanos = timeout < 0 || timeout > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : startedNanos + timeout;
+        this.input = new RequestBuffer(connection.account());
         this.inbound = new Deframer(
                 this,
                 connection.config().receiveBytesMax(),
@@ -137,9 +141,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     public int data(ByteBuf data, boolean end) {
         clientDone |= end;
         int consumed = inbound.data(data, end);
-        if (upload != null && !upload.arrived(inbound.heldBytes(), end)) {
-            connection.reset(stream, Http2Error.REFUSED_STREAM);
-        }
+        connection.windows().refuseIfStrained(stream, input);
         return consumed;
     }
 
@@ -191,7 +193,8 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private void over(Code code) {
         ended = true;
         inbound.stop();
-        endUpload();
+        input.cancel();
+        output.cancel();
         if (deadlineNanos != Long.MAX_VALUE) connection.loop().removeDeadline(this);
         method.observer().handled(code, connection.loop().nanoTime() - startedNanos);
     }
@@ -212,12 +215,12 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         }
         CallReceiver current = receiver;
         if (current == null || ended) return;
+        if (!method.method().kind().clientStreams()) input.serve(message.length());
         try {
             current.message(message);
         } catch (RuntimeException | Error thrown) {
             broken(thrown);
         }
-        endUpload();
     }
 
     @Override
@@ -242,34 +245,25 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     }
 
     @Override
-    public void expects(int bytes, boolean whole) {
-        Intake intake = method.method().intake();
-        Uploads uploads = connection.uploads();
-        if (intake == null || bytes < Call.LARGE_BYTES || (whole && !uploads.anyWaits() && intake.isOpen())) {
+    public void expects(int bytes, boolean compressed, boolean whole) {
+        int inflatedBytes = compressed
+                ? (int) Math.min(
+                        (long) INFLATION_MAX * bytes, connection.config().receiveBytesMax())
+                : bytes;
+        if (connection.windows().reserve(input, inflatedBytes, loop, () -> read(bytes, inbound.heldBytes() >= bytes))) {
             read(bytes, whole);
-        } else {
-            upload = uploads.new Upload(intake, loop, bytes, gzip, () -> read(bytes, inbound.heldBytes() >= bytes));
         }
     }
 
     private void read(int bytes, boolean whole) {
-        try {
-            if (!whole) connection.windows().expect(stream, bytes);
-            inbound.admit();
-        } catch (RuntimeException | Error thrown) { // this may run within another call
-            broken(thrown);
-        }
-    }
-
-    private void endUpload() {
-        Uploads.Upload ending = upload;
-        upload = null;
-        if (ending != null) ending.end();
+        if (ended) return;
+        if (!whole) connection.windows().expect(stream, bytes);
+        inbound.admit();
     }
 
     @Override
-    public void holds(int more) {
-        connection.holds(more);
+    public void holds(int bytes) {
+        input.hold(bytes);
     }
 
     // Called by the service.
@@ -402,6 +396,16 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     @Override
     public boolean writable() {
         return output.writable();
+    }
+
+    @Override
+    public boolean admits(long bytes, Runnable again) {
+        return over() || output.admits(bytes, again);
+    }
+
+    @Override
+    public void releaseRequest() {
+        input.cancel();
     }
 
     @Override

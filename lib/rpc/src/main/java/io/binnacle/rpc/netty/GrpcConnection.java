@@ -5,6 +5,7 @@ import io.binnacle.base.Code;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.flow.Buffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -51,7 +52,6 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private final WriteGate gate;
     private final PartialInput undecoded;
     private final ReceiveWindows windows;
-    private final Uploads uploads;
     private final Burst burst;
     private @Nullable ChannelHandlerContext context;
     private boolean reading;
@@ -81,9 +81,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         this.limits = codec.limits();
         this.memory = codec.memory();
         this.gate = gate;
-        this.undecoded = new PartialInput(gate);
-        this.windows = new ReceiveWindows(this);
-        this.uploads = new Uploads(windows, gate.account());
+        this.undecoded = new PartialInput(gate.account());
+        this.windows = new ReceiveWindows(this, gate.account());
         this.lastReadNanos = loop.nanoTime();
         codec.decoder().frameListener(new GrpcFrames(this));
         connection().addListener(new Http2ConnectionAdapter() {
@@ -121,10 +120,6 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     Burst burst() {
         return burst;
-    }
-
-    Uploads uploads() {
-        return uploads;
     }
 
     String localAddress() {
@@ -374,16 +369,12 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         if (call == null) return;
         memory.give(call.heapBytes());
         call.streamClosed();
+        gate.count();
     }
 
     // Writes made by calls. None of these methods flush.
 
-    /** Accounts for additional heap bytes held for the client: queued responses, or incomplete or unread requests. */
-    void holds(long more) {
-        account().add(more);
-    }
-
-    BufferBudget.Account account() {
+    Buffers.Account account() {
         return gate.account();
     }
 
@@ -401,22 +392,11 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
                 .writeHeaders(context(), stream.id(), headers, 0, end, context().newPromise());
     }
 
-    void writeData(Http2Stream stream, ByteBuf data, ChannelPromise promise) {
+    void writeData(Http2Stream stream, ByteBuf data, boolean end, ChannelPromise promise) {
         if (givenUp()) {
             data.release(); // the promise stays pending, which keeps the stream's producer paused
         } else {
-            encoder().writeData(context(), stream.id(), data, 0, false, promise);
-        }
-    }
-
-    /** Writes data that ends our side of the stream. */
-    void writeLast(Http2Stream stream, ByteBuf data) {
-        int bytes = data.readableBytes();
-        holds(bytes);
-        if (givenUp()) {
-            data.release();
-        } else {
-            encoder().writeData(context(), stream.id(), data, 0, true, promise().addListener(unused -> holds(-bytes)));
+            encoder().writeData(context(), stream.id(), data, 0, end, promise);
         }
     }
 

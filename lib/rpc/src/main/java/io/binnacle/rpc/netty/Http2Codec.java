@@ -28,7 +28,7 @@ record Http2Codec(
         CallLimits limits,
         CallMemory memory) {
 
-    static Http2Codec of(RpcConfig config, boolean secure, Allowance callBytes, BufferBudget budget) {
+    static Http2Codec of(RpcConfig config, boolean secure, Allowance callBytes, ServerMemory memory) {
         Http2Connection connection = new DefaultHttp2Connection(true);
         // The connection window is replenished on arrival, so that a call that is not being read cannot stall the
         // others.
@@ -52,7 +52,7 @@ record Http2Codec(
         Http2ConnectionDecoder decoder = new DefaultHttp2ConnectionDecoder(
                 connection,
                 encoder,
-                new ClientFrames(headers, budget),
+                new ClientFrames(headers, memory),
                 Http2PromisedRequestVerifier.ALWAYS_VERIFY,
                 true,
                 true,

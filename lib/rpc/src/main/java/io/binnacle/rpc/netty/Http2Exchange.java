@@ -2,18 +2,15 @@ package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.rpc.Call;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpHandler;
-import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.flow.ResponseBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelPromise;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -23,7 +20,6 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A non-gRPC request on an HTTP/2 connection, as browsers and curl send over TLS. Owned by the connection's loop. Body
@@ -35,25 +31,16 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
     /** Fields that belong to HTTP/1 connections and may not be sent here (RFC 9113 §8.2.2). */
     private static final Set<String> HOP_BY_HOP = Set.of("connection", "keep-alive", "transfer-encoding", "upgrade");
 
-    /** Added to the initial flow control window once the body is being read. */
-    private static final int WINDOW_BYTES = 1 << 20;
-
     private static final Bytes BROKEN = Bytes.utf8("Internal Server Error\n");
 
     private final GrpcConnection connection;
     private final Http2Stream stream;
-    private final QueuedOutput queued;
     private final int heapBytes;
-    private final long declaredBytes;
     private final long startedNanos;
     private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
     private int unreadWindow; // window bytes occupied by unread data
     private boolean bodyEnded;
     private boolean bodyEndTold;
-    private long readBytes;
-    private long grownBytes; // added to a narrow window
-    private boolean widened;
-    private Uploads.@Nullable Body upload;
 
     Http2Exchange(GrpcConnection connection, Http2Stream stream, Http2Headers head, int heapBytes) {
         super(
@@ -62,12 +49,11 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
                 headers(head),
                 connection.peer(),
                 connection.loop(),
-                connection.account());
+                connection.account(),
+                new ResponseBuffer(connection.account()));
         this.heapBytes = heapBytes;
-        this.declaredBytes = head.getLong(HttpHeaderNames.CONTENT_LENGTH, 0);
         this.connection = connection;
         this.stream = stream;
-        this.queued = new QueuedOutput(connection.account());
         this.startedNanos = loop.nanoTime();
     }
 
@@ -121,9 +107,10 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
         if (ended || left) return length; // discarded
         unread.writeBytes(ByteBufUtil.getBytes(data));
         unreadWindow += length;
-        connection.holds(length);
+        input.add(length);
         bodyEnded |= end;
         guarded(this::deliver);
+        connection.windows().refuseIfStrained(stream, input);
         return 0;
     }
 
@@ -141,37 +128,17 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
             unread.reset();
             giveBack();
             receiver.chunk(chunk);
-            readBytes += chunk.length();
         }
-        if (!widened && !paused && !bodyEnded && !ended && !left) widen();
         if (!bodyEnded || bodyEndTold || ended || left) return;
         bodyEndTold = true;
         receiver.end();
-        if (!paused) endUpload();
-    }
-
-    /** A handler may pause at any chunk of the beginning, so until then a narrow window only doubles. */
-    private void widen() {
-        widened = readBytes >= Intake.SAMPLE_BYTES;
-        if (widened) {
-            connection.windows().widen(stream, WINDOW_BYTES);
-        } else if (readBytes > grownBytes && connection.windows().isNarrow()) {
-            connection.windows().widen(stream, (int) (readBytes - grownBytes));
-            grownBytes = readBytes;
-        }
-    }
-
-    private void endUpload() {
-        Uploads.Body ending = upload;
-        upload = null;
-        if (ending != null) ending.end();
     }
 
     private void giveBack() {
         int held = unreadWindow;
         unreadWindow = 0;
         if (held == 0) return;
-        connection.holds(-held);
+        input.add(-held);
         connection.windows().consumed(stream, held);
     }
 
@@ -189,7 +156,6 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
     public void streamClosed() {
         if (body instanceof WholeBody whole) whole.drop();
         giveBack();
-        endUpload();
         if (ended || left) return;
         left = true;
         tellGone();
@@ -224,17 +190,25 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
     public void read(HttpBody receiver) {
         Check.that(body == null, "the body is already being read");
         body = receiver;
-        if (declaredBytes >= Call.LARGE_BYTES && !ended()) upload = connection.uploads().new Body();
         loop.execute(this::deliver);
+    }
+
+    @Override
+    public boolean reserve(int bodyBytes, Runnable then) {
+        Runnable widen = () -> {
+            if (!bodyEnded && !ended()) connection.windows().expect(stream, bodyBytes);
+        };
+        boolean granted = connection.windows().reserve(input, bodyBytes, loop, () -> {
+            widen.run();
+            then.run();
+        });
+        if (granted) widen.run();
+        return granted;
     }
 
     @Override
     public void pauseBody(boolean pause) {
         paused = pause;
-        boolean waits = pause && !started && !ended(); // later, only a client that does not read is paused
-        if (waits && upload == null) upload = connection.uploads().new Body();
-        if (upload != null) upload.pause(waits);
-        if (!pause && bodyEndTold) endUpload();
         if (!pause) loop.execute(this::deliver);
     }
 
@@ -248,7 +222,7 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
         boolean bare = content.isEmpty() || method().equals("HEAD");
         started = true;
         connection.writeHeaders(stream, head, bare);
-        if (!bare) connection.writeLast(stream, wrapped(content));
+        if (!bare) writeData(content, true);
         over();
     }
 
@@ -271,7 +245,6 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
         if (ended || left) return;
         Http2Headers head = head(status, fields);
         started = true;
-        endUpload();
         connection.writeHeaders(stream, head, false);
         connection.touch();
     }
@@ -280,15 +253,20 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
     public void write(Bytes bytes) {
         if (ended || left || bytes.isEmpty() || method().equals("HEAD")) return;
         Check.that(started, "the response has not started");
+        writeData(bytes, false);
+    }
+
+    private void writeData(Bytes bytes, boolean last) {
         int length = bytes.length();
-        queued.add(length);
+        output.queue(length);
+        output.sent();
         ChannelPromise written = connection.promise();
         written.addListener((ChannelFutureListener) unused -> {
             boolean was = writable();
-            queued.add(-length);
+            output.queue(-length);
             if (!was && writable()) loop.execute(this::resume);
         });
-        connection.writeData(stream, wrapped(bytes), written);
+        connection.writeData(stream, wrapped(bytes), last, written);
         connection.touch();
     }
 
@@ -299,32 +277,20 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
 
     @Override
     public boolean writable() {
-        return !left && queued.bytes() < RpcConfig.QUEUE_BYTES_HIGH;
-    }
-
-    @Override
-    public void coming(long bytes) {
-        queued.coming(bytes);
-    }
-
-    @Override
-    public boolean holds(int moreBytes) {
-        connection.holds(moreBytes);
-        return !connection.givenUp();
+        return !left && output.queuedBytes() < RpcConfig.QUEUE_BYTES_HIGH;
     }
 
     @Override
     public void end() {
         if (ended || left) return;
         Check.that(started, "the response has not started");
-        connection.writeLast(stream, Unpooled.EMPTY_BUFFER);
+        writeData(Bytes.EMPTY, true);
         over();
     }
 
     private void over() {
         ended = true;
         giveBack();
-        endUpload();
         connection.touch();
     }
 

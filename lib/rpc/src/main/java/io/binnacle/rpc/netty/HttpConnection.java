@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.flow.RequestBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -54,11 +55,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private final HttpCodec codec;
     private final BodyTimer bodyTimer;
     private final ArrayDeque<Object> ahead = new ArrayDeque<>();
+    private final RequestBuffer aheadInput; // counts that queue
     private @Nullable ChannelHandlerContext context;
     private @Nullable NettyExchange exchange; // the exchange whose response or request body is incomplete
     private boolean bodyEnded = true;
     private long bodyBytes; // what has arrived of an unfinished body
-    private long aheadBytes; // the heap for that queue, as counted against the connection
     private boolean keepAlive;
     private boolean paused;
     private boolean reading;
@@ -84,6 +85,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         this.gate = gate;
         this.writes = writes;
         this.codec = codec;
+        this.aheadInput = new RequestBuffer(writes.account());
         this.bodyTimer = new BodyTimer(loop, bodySilenceNanos, this::bodyCut);
     }
 
@@ -154,7 +156,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             ahead.poll();
             ReferenceCountUtil.release(next);
         }
-        if (ahead.isEmpty()) countAhead(0);
+        if (ahead.isEmpty()) aheadInput.hold(0);
         NettyExchange present = exchange;
         boolean open = !closing && !upgraded;
         bodyTimer.await(
@@ -162,6 +164,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
                 present == null ? 0 : present.patienceNanos());
         // Once a pipelined request is queued, stop reading until it is handled.
         gate.wanted(closing || (!paused && ahead.isEmpty()));
+        writes.account().listens(!paused && ahead.isEmpty());
         if (open && inputShut && ahead.isEmpty()) inputOver();
     }
 
@@ -321,6 +324,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         reading = false;
+        writes.account().received();
         if (!ahead.isEmpty()) settleAhead();
         ctx.flush();
     }
@@ -343,7 +347,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             }
             ahead.add(message);
         }
-        countAhead(bytes);
+        aheadInput.hold(bytes);
     }
 
     private static long heapBytes(HttpHeaders fields) {
@@ -354,12 +358,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
                     + field.getValue().length();
         }
         return bytes;
-    }
-
-    private void countAhead(long bytes) {
-        long more = bytes - aheadBytes;
-        aheadBytes = bytes;
-        if (more != 0) writes.account().add(more);
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The time in which an event loop has been able to serve. The clock stands still while the loop is late for its tick,
- * as when the process is stopped or short of CPU. Stalls and handshakes are timed by it, since a client can do nothing
+ * as when the process is stopped or short of CPU. Handshakes are timed by it, since a client can do nothing
  * meanwhile. Only the loop ticks, and any thread may read.
  */
 final class LoopClock {

@@ -33,7 +33,6 @@ final class NettyExchange extends ServedExchange {
     private static final int BAD_REQUEST = 400;
 
     private final HttpConnection connection;
-    private final WriteGate gate;
     private final boolean http10;
     private final boolean headRequest;
     private boolean continueAwaited;
@@ -50,9 +49,9 @@ final class NettyExchange extends ServedExchange {
                 HttpFields.metadata(request.headers()),
                 connection.peer(),
                 connection.loop(),
-                connection.writes().account());
+                connection.writes().account(),
+                connection.writes().output());
         this.connection = connection;
-        this.gate = connection.writes();
         this.http10 = http10;
         this.headRequest = request.method().equals(HttpMethod.HEAD);
         this.continueAwaited = HttpUtil.is100ContinueExpected(request);
@@ -129,9 +128,13 @@ final class NettyExchange extends ServedExchange {
     }
 
     @Override
+    public boolean reserve(int bodyBytes, Runnable then) {
+        return input.reserve(bodyBytes, loop, then);
+    }
+
+    @Override
     public void pauseBody(boolean pause) {
         paused = pause;
-        gate.account().waits(pause && !started); // later, only a client that does not read is paused
         connection.bodyWanted(pause);
     }
 
@@ -148,7 +151,6 @@ final class NettyExchange extends ServedExchange {
     void chunk(ByteBuf bytes) {
         HttpBody receiver = body;
         if (receiver == null || ended || left) return;
-        gate.account().progressed();
         try {
             receiver.chunk(bytes.retain().nioBuffer(), bytes::release);
         } catch (RuntimeException | Error thrown) {
@@ -260,6 +262,7 @@ final class NettyExchange extends ServedExchange {
         } else if (!headRequest) {
             connection.context().write(new DefaultHttpContent(wrapped(bytes)));
         }
+        output.sent();
         connection.touch();
     }
 
@@ -288,17 +291,6 @@ final class NettyExchange extends ServedExchange {
         return !left && connection.context().channel().isWritable();
     }
 
-    @Override
-    public void coming(long bytes) {
-        gate.coming(bytes);
-    }
-
-    @Override
-    public boolean holds(int moreBytes) {
-        gate.account().add(moreBytes);
-        return !gate.givenUp();
-    }
-
     /** Called when the socket has drained the queued data. */
     void resumed() {
         Runnable callback = resumed;
@@ -320,7 +312,6 @@ final class NettyExchange extends ServedExchange {
 
     private void complete() {
         ended = true;
-        gate.account().waits(false);
         connection.touch();
         connection.answered(this);
     }

@@ -1,6 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.flow.Buffers;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
@@ -31,6 +32,8 @@ final class NettyLoop implements Loop {
     private final int index;
     private final EventLoop eventLoop;
     private final LoopClock clock;
+    private final Buffers.Ticker clients;
+    private final Buffers.Ticker peers;
     private final Consumer<Throwable> failures;
     private final MpscUnboundedVarHandleArrayQueue<Runnable> tasks = new MpscUnboundedVarHandleArrayQueue<>(CHUNK);
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -52,11 +55,25 @@ final class NettyLoop implements Loop {
         void flushNow();
     }
 
-    NettyLoop(int index, EventLoop eventLoop, LoopClock clock, Consumer<Throwable> failures) {
+    NettyLoop(int index, EventLoop eventLoop, LoopClock clock, ServerMemory memory, Consumer<Throwable> failures) {
         this.index = index;
         this.eventLoop = eventLoop;
         this.clock = clock;
+        this.clients = memory.clients.new Ticker();
+        this.peers = memory.peers.new Ticker();
         this.failures = failures;
+    }
+
+    /** Call every {@link LoopClock#TICK_NANOS}. */
+    void tick() {
+        clock.tick();
+        run(clients::tick);
+        run(peers::tick);
+    }
+
+    /** Where the connections of other members, or of clients, open their accounts. */
+    Buffers.Ticker ticker(boolean ofPeers) {
+        return ofPeers ? peers : clients;
     }
 
     LoopClock clock() {

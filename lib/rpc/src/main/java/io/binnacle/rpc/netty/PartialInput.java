@@ -1,5 +1,7 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.rpc.flow.Buffers;
+import io.binnacle.rpc.flow.RequestBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -19,11 +21,15 @@ final class PartialInput {
      */
     private static final int FIXED_BYTES_MAX = 2 * RpcConfig.FRAME_BYTES_MAX;
 
-    private final WriteGate gate;
-    private long countedBytes;
+    private final Buffers.Account account;
+    private final RequestBuffer input;
+    private final RequestBuffer other;
 
-    PartialInput(WriteGate gate) {
-        this.gate = gate;
+    PartialInput(Buffers.Account account) {
+        this.account = account;
+        this.input = new RequestBuffer(account);
+        this.other = new RequestBuffer(account);
+        other.serve(0); // it outlasts the request, so it says nothing about the client
     }
 
     /**
@@ -34,29 +40,26 @@ final class PartialInput {
      */
     void settle(ByteToMessageDecoder decoder, ChannelHandlerContext ctx, ByteBuf left, long otherBytes)
             throws Exception {
+        account.received();
+        other.hold(otherBytes);
         if (!left.isReadable()) {
-            count(otherBytes);
+            input.hold(0);
         } else if (!left.isDirect()) {
-            count(otherBytes + left.capacity());
+            input.hold(left.capacity());
         } else {
             int length = left.readableBytes();
             ByteBuf copy = length <= FIXED_BYTES_MAX
                     ? Unpooled.wrappedBuffer(ByteBufUtil.getBytes(left))
                     : Unpooled.copiedBuffer(left);
             left.skipBytes(length);
-            count(otherBytes + length);
+            input.hold(length);
             decoder.channelRead(ctx, copy); // replaces the emptied buffer, and is as incomplete as that was
         }
     }
 
     /** Call when the decoder leaves the pipeline. */
     void release() {
-        count(0);
-    }
-
-    private void count(long bytes) {
-        long more = bytes - countedBytes;
-        countedBytes = bytes;
-        if (more != 0) gate.account().add(more);
+        input.hold(0);
+        other.hold(0);
     }
 }

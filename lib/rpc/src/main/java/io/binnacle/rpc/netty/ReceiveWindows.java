@@ -2,27 +2,53 @@ package io.binnacle.rpc.netty;
 
 import static io.netty.handler.codec.http2.Http2CodecUtil.DEFAULT_WINDOW_SIZE;
 
-import io.binnacle.rpc.Call;
+import io.binnacle.base.Allowance;
+import io.binnacle.rpc.Loop;
+import io.binnacle.rpc.flow.Buffers;
+import io.binnacle.rpc.flow.RequestBuffer;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 
-/** Tells the client of one HTTP/2 connection how much it may send. Owned by the connection's loop. */
+/**
+ * Tells the client of one HTTP/2 connection how much it may send.
+ *
+ * <ul>
+ *   <li>A request that has its permit gets a window for all of it.
+ *   <li>While one waits, the windows of all streams are narrow, so that the others stay in the client. The socket is
+ *       still read, since it also carries renewals of leases.
+ *   <li>The client hears of that after at most one window of the connection, so this bounds its overdraft. One that has
+ *       needed more than the protocol's default gets wide windows, as long as the overdraft could cover them all.
+ * </ul>
+ *
+ * Owned by the connection's loop.
+ */
 final class ReceiveWindows {
 
-    /** The window that all streams share. It is refilled on arrival, so it costs no memory. */
-    private static final int CONNECTION_BYTES = 16 << 20;
-    /** A request that needs no turn still fits, with its prefix. */
-    static final int NARROW_BYTES = Call.LARGE_BYTES + Deframer.PREFIX_BYTES;
+    /** The window that all streams share. It is refilled on arrival, so that no stream holds up another. */
+    private static final int CONNECTION_BYTES = 1 << 20;
+    /** The most that this becomes, as in etcd. */
+    private static final int WIDE_BYTES_MAX = 16 << 20;
+    /** At least this many connections can have wide windows. */
+    private static final int WIDE_CONNECTIONS_MIN = 8;
+    /** A small request still fits, with its prefix. */
+    private static final int NARROW_BYTES = Buffers.SMALL_BYTES - 1 + Deframer.PREFIX_BYTES;
 
     private final GrpcConnection connection;
+    private final Buffers.Account account;
     private boolean opened;
-    private boolean narrow;
+    private int waiting;
+    /** The connection's window if it is wide, and otherwise 0. */
+    private int wideBytes;
 
-    ReceiveWindows(GrpcConnection connection) {
+    private int announcedBytes = DEFAULT_WINDOW_SIZE;
+
+    ReceiveWindows(GrpcConnection connection, Buffers.Account account) {
         this.connection = connection;
+        this.account = account;
     }
 
     private Http2LocalFlowController controller() {
@@ -36,10 +62,50 @@ final class ReceiveWindows {
         widen(connection.connection().connectionStream(), CONNECTION_BYTES - DEFAULT_WINDOW_SIZE);
     }
 
-    /** Lets the client send the rest of a stream's only message at once. */
-    void expect(Http2Stream stream, int messageBytes) {
+    /** As {@link RequestBuffer#reserve}, and sets the windows accordingly. */
+    boolean reserve(RequestBuffer request, int lengthBytes, Loop loop, Runnable then) {
+        if (lengthBytes < Buffers.SMALL_BYTES) return true;
+        boolean granted = request.reserve(lengthBytes, loop, () -> {
+            waiting--;
+            announce();
+            then.run();
+        });
+        if (!granted) waiting++;
+        announce();
+        return granted;
+    }
+
+    /** Call after a frame of a request. A client that sends the request again finds narrow windows. */
+    void refuseIfStrained(Http2Stream stream, RequestBuffer request) {
+        if (request.overdraws() && account.buffers().isStrained()) connection.reset(stream, Http2Error.REFUSED_STREAM);
+    }
+
+    private void announce() {
+        ChannelHandlerContext ctx = connection.context();
+        if (!ctx.channel().isActive()) return;
+        if (wideBytes == 0 && waiting == 0 && account.requestBytes() > DEFAULT_WINDOW_SIZE) becomeWide();
+        // Netty refills a window when half of it is used, so only half is certain to be free.
+        int bytes = waiting > 0 ? NARROW_BYTES : Math.max(DEFAULT_WINDOW_SIZE, wideBytes / 2);
+        if (bytes == announcedBytes) return;
+        announcedBytes = bytes;
+        Http2Settings settings = new Http2Settings().initialWindowSize(bytes);
+        var unused = connection.encoder().writeSettings(ctx, settings, ctx.newPromise());
+        connection.touch();
+    }
+
+    private void becomeWide() {
+        Allowance windows = account.buffers().windows();
+        int bytes = (int) Math.min(windows.max() / WIDE_CONNECTIONS_MIN, WIDE_BYTES_MAX);
+        if (bytes <= CONNECTION_BYTES || !windows.tryTake(bytes)) return;
+        wideBytes = bytes;
+        widen(connection.connection().connectionStream(), bytes - CONNECTION_BYTES);
+        connection.context().channel().closeFuture().addListener(unused -> windows.give(bytes));
+    }
+
+    /** Lets the client send the rest of a request that has its permit, even if the windows are narrowed meanwhile. */
+    void expect(Http2Stream stream, int lengthBytes) {
         // Netty announces only an increase that at least doubles a window.
-        if (narrow || messageBytes > DEFAULT_WINDOW_SIZE) widen(stream, Math.max(messageBytes, DEFAULT_WINDOW_SIZE));
+        if (lengthBytes >= Buffers.SMALL_BYTES) widen(stream, Math.max(lengthBytes, DEFAULT_WINDOW_SIZE));
     }
 
     /** Returns the bytes of a buffered message to the stream's window. */
@@ -52,20 +118,6 @@ final class ReceiveWindows {
         }
     }
 
-    boolean isNarrow() {
-        return narrow;
-    }
-
-    /** Sets whether the windows of all streams, open or future, are narrow or of the protocol's default size. */
-    void narrow(boolean wanted) {
-        ChannelHandlerContext ctx = connection.context();
-        if (wanted == narrow || !ctx.channel().isActive()) return;
-        narrow = wanted;
-        Http2Settings settings = new Http2Settings().initialWindowSize(wanted ? NARROW_BYTES : DEFAULT_WINDOW_SIZE);
-        var unused = connection.encoder().writeSettings(ctx, settings, ctx.newPromise());
-        connection.touch();
-    }
-
     /** Call when the client has applied new settings. A narrowed window may be used up, with no more data to come. */
     void refill() throws Http2Exception {
         connection.connection().forEachActiveStream(stream -> {
@@ -74,8 +126,7 @@ final class ReceiveWindows {
         });
     }
 
-    /** Enlarges a stream's window. */
-    void widen(Http2Stream stream, int bytes) {
+    private void widen(Http2Stream stream, int bytes) {
         try {
             controller().incrementWindowSize(stream, bytes);
             connection.touch();

@@ -49,13 +49,13 @@ public final class RpcLoops implements AutoCloseable {
     private final boolean epoll;
     private final MultiThreadIoEventLoopGroup group;
     private final List<NettyLoop> loops;
-    private final BufferBudget buffers;
+    private final ServerMemory memory;
 
-    private RpcLoops(boolean epoll, MultiThreadIoEventLoopGroup group, List<NettyLoop> loops, BufferBudget buffers) {
+    private RpcLoops(boolean epoll, MultiThreadIoEventLoopGroup group, List<NettyLoop> loops, ServerMemory memory) {
         this.epoll = epoll;
         this.group = group;
         this.loops = loops;
-        this.buffers = buffers;
+        this.memory = memory;
     }
 
     /**
@@ -70,29 +70,34 @@ public final class RpcLoops implements AutoCloseable {
         // Only used in channel ids, which we never read. If it is unset, Netty scans all network interfaces for one and
         // logs a warning if it finds none.
         if (System.getProperty(MACHINE_ID) == null) System.setProperty(MACHINE_ID, "02:00:00:00:00:00");
-        return start(Epoll.isAvailable(), count, threadName, System::nanoTime, failures);
+        return start(Epoll.isAvailable(), count, threadName, ServerMemory.ofProcess(), System::nanoTime, failures);
     }
 
     /** Starts loops on the JDK's sockets. Loads no native library and sets no system property. */
     public static RpcLoops startPureJava(int count, String threadName, Consumer<Throwable> failures) {
-        return start(false, count, threadName, System::nanoTime, failures);
+        return start(false, count, threadName, ServerMemory.ofProcess(), System::nanoTime, failures);
     }
 
     /** {@code nanoTime} drives only the {@link LoopClock}s. */
     static RpcLoops start(
-            boolean epoll, int count, String threadName, LongSupplier nanoTime, Consumer<Throwable> failures) {
+            boolean epoll,
+            int count,
+            String threadName,
+            ServerMemory memory,
+            LongSupplier nanoTime,
+            Consumer<Throwable> failures) {
         Check.that(count >= 1, "at least one event loop is required");
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         MultiThreadIoEventLoopGroup group =
                 new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(threadName, true), io);
-        BufferBudget buffers = BufferBudget.ofProcess();
         List<NettyLoop> loops = new ArrayList<>();
         for (EventExecutor executor : group) {
-            LoopClock clock = new LoopClock(nanoTime);
-            var unused = executor.scheduleWithFixedDelay(clock::tick, 0, LoopClock.TICK_NANOS, TimeUnit.NANOSECONDS);
-            loops.add(new NettyLoop(loops.size(), (EventLoop) executor, clock, failures));
+            NettyLoop loop =
+                    new NettyLoop(loops.size(), (EventLoop) executor, new LoopClock(nanoTime), memory, failures);
+            var unused = executor.scheduleWithFixedDelay(loop::tick, 0, LoopClock.TICK_NANOS, TimeUnit.NANOSECONDS);
+            loops.add(loop);
         }
-        return new RpcLoops(epoll, group, List.copyOf(loops), buffers);
+        return new RpcLoops(epoll, group, List.copyOf(loops), memory);
     }
 
     /** The loops, by index. */
@@ -101,8 +106,8 @@ public final class RpcLoops implements AutoCloseable {
     }
 
     /** What all connections on these loops may buffer. */
-    public BufferBudget buffers() {
-        return buffers;
+    public ServerMemory memory() {
+        return memory;
     }
 
     NettyLoop at(int index) {

@@ -6,6 +6,9 @@ import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RequestFailure;
+import io.binnacle.rpc.flow.Buffers;
+import io.binnacle.rpc.flow.RequestBuffer;
+import io.binnacle.rpc.flow.ResponseBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.DateFormatter;
@@ -24,7 +27,10 @@ abstract sealed class ServedExchange implements HttpExchange, CallLoop.Owner per
     private final String target;
     private final Metadata headers;
     private final Peer peer;
+    private final Buffers.Account account;
     final CallLoop loop;
+    final RequestBuffer input;
+    final ResponseBuffer output;
     Metadata always = Metadata.EMPTY;
     boolean started;
     boolean ended;
@@ -41,12 +47,21 @@ abstract sealed class ServedExchange implements HttpExchange, CallLoop.Owner per
     Runnable gone;
 
     ServedExchange(
-            String method, String target, Metadata headers, Peer peer, NettyLoop owner, BufferBudget.Account account) {
+            String method,
+            String target,
+            Metadata headers,
+            Peer peer,
+            NettyLoop owner,
+            Buffers.Account account,
+            ResponseBuffer output) {
         this.method = method;
         this.target = target;
         this.headers = headers;
         this.peer = peer;
+        this.account = account;
         this.loop = new CallLoop(owner, this, account, null);
+        this.input = new RequestBuffer(account);
+        this.output = output;
     }
 
     /** Reports an exception thrown for this request to the owner of the loops. */
@@ -101,6 +116,34 @@ abstract sealed class ServedExchange implements HttpExchange, CallLoop.Owner per
     @Override
     public final void addToAnswer(Metadata fields) {
         always = always.and(fields);
+    }
+
+    @Override
+    public final boolean holds(int moreBytes) {
+        input.add(moreBytes);
+        return !account.isClosing();
+    }
+
+    @Override
+    public final void serves(int requestBytes) {
+        input.serve(requestBytes);
+    }
+
+    @Override
+    public final boolean admits(long bytes, Runnable again) {
+        return ended() || output.admits(bytes, loop, again);
+    }
+
+    @Override
+    public final boolean produces(long comingBytes, int loadedBytes) {
+        output.produce(comingBytes, loadedBytes);
+        return !account.isClosing();
+    }
+
+    @Override
+    public final void release() {
+        input.cancel();
+        output.cancel();
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.List;
  * @param closesIdle whether connections without a request are closed while that limit is reached
  * @param callBytes the heap that open HTTP/2 streams take; further ones are refused, except a few per connection
  * @param probes the beginnings of the paths that are served even beyond the limit on connections
- * @param peers whether the callers are other members, whom the {@link BufferBudget} shelters from clients
+ * @param peers whether the callers are other members, who have {@linkplain ServerMemory buffers of their own}
  */
 public record ServerLimits(
         Allowance connections, boolean closesIdle, Allowance callBytes, List<String> probes, boolean peers) {

@@ -52,7 +52,8 @@ final class WholeRecords extends ByteToMessageDecoder {
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
         if (undecoded == null && internalBuffer().isReadable()) {
-            undecoded = new PartialInput(Check.present(ctx.pipeline().get(WriteGate.class)));
+            undecoded = new PartialInput(
+                    Check.present(ctx.pipeline().get(WriteGate.class)).account());
         }
         if (undecoded != null) undecoded.settle(this, ctx, internalBuffer(), 0);
         super.channelReadComplete(ctx);

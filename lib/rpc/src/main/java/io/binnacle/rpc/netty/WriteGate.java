@@ -1,6 +1,8 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Check;
+import io.binnacle.rpc.flow.Buffers;
+import io.binnacle.rpc.flow.ResponseBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -9,10 +11,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.AbstractNioChannel;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +27,14 @@ final class WriteGate extends ChannelDuplexHandler {
 
     private static final int WRITABILITY = 1; // this handler's writability flag on the channel
     private static final int DATA_BYTES_MIN = 1024; // less may be a ping's answer, which passes a shut window
-    private static final int LOOK_MILLIS = 500;
+    private static final long LOOK_MILLIS = 500;
 
-    private final BufferBudget budget;
-    private final BufferBudget.Account account;
+    private final ServerMemory memory;
+    private final DirectMemory direct;
+    private final Buffers.Account account;
     private final ArrayDeque<Held> queue = new ArrayDeque<>(0);
-    private final QueuedOutput queued;
+    private final ResponseBuffer output;
+    private long queuedBytes;
     private long given; // bytes handed to the socket and possibly still pending
     private boolean slow; // the socket has a backlog and notifies us when drained
     private boolean watching;
@@ -39,10 +43,11 @@ final class WriteGate extends ChannelDuplexHandler {
 
     private record Held(ByteBuf bytes, ChannelPromise promise) {}
 
-    WriteGate(BufferBudget budget, int requestBytesMax, boolean peer, LongSupplier loopNanos) {
-        this.budget = budget;
-        this.account = budget.new Account(requestBytesMax, peer, loopNanos, this::giveUp);
-        this.queued = new QueuedOutput(account);
+    WriteGate(ServerMemory memory, Buffers.Ticker ticker) {
+        this.memory = memory;
+        this.direct = memory.direct;
+        this.account = ticker.open(this::giveUp);
+        this.output = new ResponseBuffer(account);
     }
 
     @Override
@@ -50,13 +55,19 @@ final class WriteGate extends ChannelDuplexHandler {
         context = ctx;
     }
 
-    BufferBudget.Account account() {
+    Buffers.Account account() {
         return account;
     }
 
-    /** See {@link QueuedOutput#coming}. */
-    void coming(long bytes) {
-        queued.coming(bytes);
+    /** Counts this queue. On HTTP/1 it is the only one, and so also that of each response. */
+    ResponseBuffer output() {
+        return output;
+    }
+
+    /** HTTP/2's streams count their data until it has left this queue, so only the rest counts here. */
+    void count() {
+        long streamsBytes = account.backlogBytes() - output.backlogBytes();
+        output.queue(Math.max(0, queuedBytes - streamsBytes) - output.queuedBytes());
     }
 
     /** Schedules the connection to close, never from within a write. Runs on any loop. */
@@ -65,32 +76,33 @@ final class WriteGate extends ChannelDuplexHandler {
         long bytes = account.bytes();
         NettyLoop.submit(own.executor(), () -> {
             if (!own.channel().isOpen()) return;
-            budget.evicted(own.channel(), bytes);
+            memory.evicted(own.channel(), bytes);
             own.pipeline().firstContext().close(); // skips the TLS shutdown, which would stall too
         });
     }
 
     /** Whether the connection is being closed to free memory, so that nothing more may be buffered for it. */
     boolean givenUp() {
-        return account.closing();
+        return account.isClosing();
     }
 
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         ByteBuf bytes = (ByteBuf) message;
         int length = bytes.readableBytes();
-        if (!givenUp() && queue.isEmpty() && given + length <= budget.pieceBytes()) {
+        if (!givenUp() && queue.isEmpty() && given + length <= direct.pieceBytes()) {
             given += length;
             if (length >= DATA_BYTES_MIN) account.progressed();
-            if (slow) budget.inSockets(length);
+            if (slow) direct.inSockets(length);
             ctx.write(bytes, promise);
             return;
         }
-        queued.add(length);
+        queuedBytes += length;
+        count();
         boolean dropped = givenUp();
         if (dropped) bytes.release(); // the promise fails when the connection closes
         queue.add(new Held(dropped ? Unpooled.EMPTY_BUFFER : bytes, promise));
-        if (!full && queued.bytes() >= RpcConfig.SOCKET_BYTES_HIGH) writable(ctx, false);
+        if (!full && queuedBytes >= RpcConfig.SOCKET_BYTES_HIGH) writable(ctx, false);
     }
 
     @Override
@@ -101,7 +113,7 @@ final class WriteGate extends ChannelDuplexHandler {
             if (pending > 0) {
                 slow = true;
                 given = pending;
-                budget.inSockets(given);
+                direct.inSockets(given);
                 watchSocket(ctx);
                 // An empty write completes once all earlier writes have. It bypasses TLS, which would turn it into a
                 // record.
@@ -119,19 +131,30 @@ final class WriteGate extends ChannelDuplexHandler {
     }
 
     /**
-     * A socket takes more only when a third of its buffer is free, which can take a slow client many seconds. So the
-     * kernel is asked whether it is still sending.
+     * A socket asks for more only when a third of its buffer is free, which can take a slow client many seconds. So the
+     * kernel is asked whether it is still sending or, without epoll, is offered more.
      */
     private void watchSocket(ChannelHandlerContext ctx) {
-        if (watching || !(ctx.channel() instanceof EpollSocketChannel socket)) return;
+        if (watching) return;
         watching = true;
         Runnable look = () -> {
             watching = false;
-            if (!slow || !socket.isOpen()) return;
-            if (socket.tcpInfo().lastDataSent() < LOOK_MILLIS) account.progressed();
+            if (!slow || !ctx.channel().isOpen()) return;
+            if (isSending(ctx)) account.progressed();
             watchSocket(ctx);
         };
         ctx.executor().schedule(look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static boolean isSending(ChannelHandlerContext ctx) {
+        if (ctx.channel() instanceof EpollSocketChannel socket)
+            return socket.tcpInfo().lastDataSent() < LOOK_MILLIS;
+        if (!(ctx.channel().unsafe() instanceof AbstractNioChannel.NioUnsafe socket)) return false;
+        ChannelOutboundBuffer buffer = socket.outboundBuffer();
+        if (buffer == null || buffer.isEmpty()) return false;
+        long before = buffer.totalPendingWriteBytes() - buffer.currentProgress();
+        socket.forceFlush();
+        return buffer.isEmpty() || buffer.totalPendingWriteBytes() - buffer.currentProgress() != before;
     }
 
     private static long pending(ChannelHandlerContext ctx) {
@@ -141,7 +164,7 @@ final class WriteGate extends ChannelDuplexHandler {
 
     /** Called when the socket has drained. */
     private void taken(ChannelHandlerContext ctx, boolean open) {
-        budget.inSockets(-given);
+        direct.inSockets(-given);
         given = 0;
         slow = false;
         if (!open || givenUp() || queue.isEmpty()) return;
@@ -151,9 +174,7 @@ final class WriteGate extends ChannelDuplexHandler {
 
     /** Hands the socket the next chunk of queued data. */
     private void give(ChannelHandlerContext ctx) {
-        int room = budget.pieceBytes();
-        long before = queued.bytes();
-        long left = queued.bytes();
+        int room = direct.pieceBytes();
         for (Held first = queue.peek(); first != null && room > 0; first = queue.peek()) {
             int length = first.bytes().readableBytes();
             if (length <= room) {
@@ -164,11 +185,12 @@ final class WriteGate extends ChannelDuplexHandler {
                 ctx.write(first.bytes().readRetainedSlice(length)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
             }
             room -= length;
-            left -= length;
+            queuedBytes -= length;
             given += length;
         }
-        queued.add(left - before);
-        if (full && queued.bytes() <= RpcConfig.SOCKET_BYTES_LOW) writable(ctx, true);
+        count();
+        account.progressed();
+        if (full && queuedBytes <= RpcConfig.SOCKET_BYTES_LOW) writable(ctx, true);
     }
 
     private void writable(ChannelHandlerContext ctx, boolean now) {
@@ -186,13 +208,13 @@ final class WriteGate extends ChannelDuplexHandler {
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
         drop();
-        account.release(); // the handlers behind this one were removed first
+        account.close(); // the handlers behind this one were removed first
     }
 
     private void drop() {
         if (queue.isEmpty()) return;
         ClosedChannelException gone = new ClosedChannelException();
-        queued.add(-queued.bytes());
+        queuedBytes = 0;
         for (Held held = queue.poll(); held != null; held = queue.poll()) {
             held.bytes().release();
             held.promise().tryFailure(gone);

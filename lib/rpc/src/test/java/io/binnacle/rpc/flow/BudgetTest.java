@@ -103,7 +103,8 @@ class BudgetTest {
             loops.add(() -> compete(random, steps));
         }
         try (ExecutorService threads = Executors.newFixedThreadPool(loops.size())) {
-            for (Future<Boolean> loop : threads.invokeAll(loops)) assertThat(loop.get()).isTrue();
+            for (Future<Boolean> loop : threads.invokeAll(loops))
+                assertThat(loop.get()).isTrue();
         }
         assertThat(budget.usedBytes()).isZero();
     }

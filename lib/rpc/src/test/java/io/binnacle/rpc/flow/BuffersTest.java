@@ -67,6 +67,17 @@ class BuffersTest {
     }
 
     @Test
+    void aClientHasNotStoppedWhileItsResponseIsStillBeingPrepared() {
+        ResponseBuffer preparing = new ResponseBuffer(open());
+        preparing.admits(2_000_000, loop, () -> {});
+        preparing.produce(5_000_000, 1_500_000);
+        unread(2_000_000);
+        outwait();
+        assertThat(buffers.responses.wantedBytes()).isPositive();
+        assertThat(preparing.account.isClosing()).isFalse();
+    }
+
+    @Test
     void theTicksOfAnotherLoopAreNoSilenceOfAClient() {
         Buffers.Account onAPausedLoop = buffers.new Ticker().open(() -> {});
         respond(onAPausedLoop, 2_000_000);

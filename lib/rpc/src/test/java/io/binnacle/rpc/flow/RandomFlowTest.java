@@ -68,7 +68,9 @@ class RandomFlowTest {
                 assertThat(buffers.requests.usedBytes() + buffers.responses.usedBytes())
                         .as("seed %d: permitted bytes", seed)
                         .isLessThanOrEqualTo(heldMax);
-                assertThat(light.waited).as("seed %d: the light client waited", seed).isFalse();
+                assertThat(light.waited)
+                        .as("seed %d: the light client waited", seed)
+                        .isFalse();
             }
             // Only those that have stopped are closed, so that the others show what their calls have left behind.
             for (Client each : crowd) if (each.stopStep < Integer.MAX_VALUE) each.close();
@@ -145,7 +147,9 @@ class RandomFlowTest {
         }
 
         private void evicted() {
-            assertThat(world.step).as("seed %d: a moving client was closed", world.seed).isGreaterThan(stopStep);
+            assertThat(world.step)
+                    .as("seed %d: a moving client was closed", world.seed)
+                    .isGreaterThan(stopStep);
             evictions++;
             host.loop.execute(this::close);
         }
@@ -165,7 +169,8 @@ class RandomFlowTest {
             if (impatient && world.random.nextInt(20) == 0) {
                 calls.get(world.random.nextInt(calls.size())).end();
             }
-            List<Exchange> moving = calls.stream().filter(Exchange::awaitsClient).toList();
+            List<Exchange> moving =
+                    calls.stream().filter(Exchange::awaitsClient).toList();
             for (Exchange each : moving) each.move(Math.ceilDiv(bytesPerStep, moving.size()));
         }
     }

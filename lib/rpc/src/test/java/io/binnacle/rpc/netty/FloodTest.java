@@ -29,7 +29,7 @@ class FloodTest {
     private final AtomicLong loopNanos = new AtomicLong();
 
     @AutoClose
-    private final TestServer server = new TestServer(loopNanos::get);
+    private final TestServer server = new TestServer(ServerMemory.ofProcess(), loopNanos::get);
 
     @Test
     void aClientThatCancelsAtOnceTimeAndAgainIsToldToGoAndItsOpenCallsEndWell() throws IOException {

@@ -178,7 +178,7 @@ class ServerLimitsTest {
     void aPauseOfTheServerUsesUpNoTimeOfAHandshake() throws IOException {
         AtomicLong loopNanos = new AtomicLong();
         AtomicLong readings = new AtomicLong();
-        TestServer paused = server.own(new TestServer(() -> {
+        TestServer paused = server.own(new TestServer(ServerMemory.ofProcess(), () -> {
             readings.incrementAndGet();
             return loopNanos.get();
         }));

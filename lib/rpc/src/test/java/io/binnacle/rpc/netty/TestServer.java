@@ -46,12 +46,12 @@ public final class TestServer implements AutoCloseable {
     private @Nullable RpcServer newest;
 
     public TestServer() {
-        this(System::nanoTime);
+        this(ServerMemory.ofProcess(), System::nanoTime);
     }
 
     /** {@code nanoTime} drives the {@link LoopClock}. */
-    TestServer(LongSupplier nanoTime) {
-        loops = RpcLoops.start(Epoll.isAvailable(), 1, "test-loop", nanoTime, failures::add);
+    TestServer(ServerMemory memory, LongSupplier nanoTime) {
+        loops = RpcLoops.start(Epoll.isAvailable(), 1, "test-loop", memory, nanoTime, failures::add);
     }
 
     public TestServer serve(RpcMethod... methods) {
@@ -105,7 +105,7 @@ public final class TestServer implements AutoCloseable {
 
     /** The heap that the connections hold, as their loop sees it. */
     long heldBytes() {
-        return CompletableFuture.supplyAsync(loops.buffers().heap()::used, loops.at(0)::execute)
+        return CompletableFuture.supplyAsync(loops.memory().heap()::used, loops.at(0)::execute)
                 .join();
     }
 

@@ -415,8 +415,8 @@ class TlsTest {
     void aClientThatDoesNotEndItsHandshakeIsClosedAfterTenSeconds() throws Exception {
         TlsEncryption tls = new TlsEncryption(
                 settings(false, null, List.of()), TestServer.NO_NAMES, (at, name, chain, why) -> refused.add(why));
-        EmbeddedChannel channel =
-                new EmbeddedChannel(new WriteGate(BufferBudget.ofProcess(), 0, false, System::nanoTime));
+        ServerMemory memory = ServerMemory.ofProcess();
+        EmbeddedChannel channel = new EmbeddedChannel(new WriteGate(memory, memory.clients.new Ticker()));
         channel.freezeTime();
         tls.encrypt(channel.pipeline());
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {22, 3, 1})); // the beginning of a hello

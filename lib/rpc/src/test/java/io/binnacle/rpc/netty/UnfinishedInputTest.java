@@ -12,6 +12,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,18 +24,18 @@ class UnfinishedInputTest {
     private static final int CONTINUATION = 9;
     private static final byte[] FIELD = RawClient.block("name", "v".repeat(1000));
 
-    private final BufferBudget budget = new BufferBudget(2 * 3L * FIELD.length, Long.MAX_VALUE / 2, () -> 0);
-    private final WriteGate gate = new WriteGate(budget, 0, false, () -> 0);
+    private final ServerMemory memory = new ServerMemory(new DirectMemory(2 * 3L * FIELD.length), 1 << 30);
+    private final WriteGate gate = new WriteGate(memory, memory.clients.new Ticker());
     private final EmbeddedChannel channel = new EmbeddedChannel(gate);
 
     @ParameterizedTest
-    @ValueSource(ints = {10, 40_000})
+    @ValueSource(ints = {3000, 40_000})
     void theReadBufferIsReleasedWhileARequestIsIncomplete(int bytes) {
         List<ProtocolSniffer.Protocol> chosen = new ArrayList<>();
         channel.pipeline()
                 .addLast(new ProtocolSniffer(
                         new HeadTimer(channel, Long.MAX_VALUE / 2),
-                        new PartialInput(gate),
+                        new PartialInput(gate.account()),
                         () -> false,
                         (unused, which) -> chosen.add(which)));
         ByteBuf read = Unpooled.directBuffer(256 * 1024);
@@ -42,34 +43,36 @@ class UnfinishedInputTest {
 
         channel.writeInbound(read);
         assertThat(read.refCnt()).isZero();
-        assertThat(budget.heap().used()).isEqualTo(bytes);
+        assertThat(memory.heap().used()).isEqualTo(bytes);
 
         channel.writeInbound(Unpooled.copiedBuffer(" HTTP/1.1\r\n", StandardCharsets.US_ASCII));
         assertThat(chosen).containsExactly(ProtocolSniffer.Protocol.HTTP1);
         assertThat(channel.<ByteBuf>readInbound().readableBytes()).isEqualTo(bytes + 11);
-        assertThat(budget.heap().used()).isZero();
+        assertThat(memory.heap().used()).isZero();
     }
 
     @Test
     void theReadBufferIsReleasedWhileATlsRecordIsIncomplete() {
         channel.pipeline().addFirst(new WholeRecords(() -> true));
-        ByteBuf read = Unpooled.directBuffer(256 * 1024).writeBytes(new byte[] {23, 3, 3, 0, 1, 7, 23, 3, 3, 0, 2, 8});
+        byte[] second = Arrays.copyOf(new byte[] {23, 3, 3, 0x10, 0}, 5 + 0x1000);
+        ByteBuf read = Unpooled.directBuffer(256 * 1024).writeBytes(new byte[] {23, 3, 3, 0, 1, 7});
+        read.writeBytes(second, 0, second.length - 1);
 
         channel.writeInbound(read);
         ByteBuf whole = channel.readInbound();
         assertThat(whole.readableBytes()).isEqualTo(6);
         whole.release();
         assertThat(read.refCnt()).isZero();
-        assertThat(budget.heap().used()).isEqualTo(6);
+        assertThat(memory.heap().used()).isEqualTo(second.length - 1);
 
-        channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {9}));
-        assertThat(channel.<ByteBuf>readInbound()).isEqualTo(Unpooled.wrappedBuffer(new byte[] {23, 3, 3, 0, 2, 8, 9}));
-        assertThat(budget.heap().used()).isZero();
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[1]));
+        assertThat(channel.<ByteBuf>readInbound()).isEqualTo(Unpooled.wrappedBuffer(second));
+        assertThat(memory.heap().used()).isZero();
     }
 
     /** One connection's input, read a few bytes at a time. */
     private final class Client {
-        final ClientFrames frames = new ClientFrames(new DefaultHttp2HeadersDecoder(false, 1 << 20), budget);
+        final ClientFrames frames = new ClientFrames(new DefaultHttp2HeadersDecoder(false, 1 << 20), memory);
         private final ChannelHandlerContext ctx = channel.pipeline().firstContext();
         private final ByteBuf input = Unpooled.buffer();
 
@@ -94,8 +97,8 @@ class UnfinishedInputTest {
 
     @Test
     void unfinishedHeaderBlocksShareALimitUntilTheyEndOrTheirConnectionCloses() throws Http2Exception {
-        List<BufferBudget.Eviction> evictions = new ArrayList<>();
-        budget.onEviction(evictions::add);
+        List<ServerMemory.Eviction> evictions = new ArrayList<>();
+        memory.onEviction(evictions::add);
         Client ending = new Client();
         for (int round = 0; round < 3; round++) ending.begin(3).send(CONTINUATION, RawClient.END_HEADERS, 0);
 

@@ -4,6 +4,7 @@ import static io.binnacle.rpc.netty.InteropService.request;
 import static io.binnacle.rpc.netty.TestServer.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.TcpRelay;
 import io.binnacle.rpc.CallKind;
@@ -34,7 +35,7 @@ class UploadTest {
     private static double roundTrips(Action action) throws Exception {
         long best = Long.MAX_VALUE;
         for (int attempt = 0;
-                attempt < ATTEMPTS && best > TimeUnit.MILLISECONDS.toNanos(3 * ROUND_TRIP_MILLIS);
+                attempt < ATTEMPTS && best > TimeUnit.MILLISECONDS.toNanos(2 * ROUND_TRIP_MILLIS);
                 attempt++) {
             long start = System.nanoTime();
             action.run();
@@ -49,12 +50,12 @@ class UploadTest {
 
     @LongTest
     @Test
-    void aLongRequestTakesAFewRoundTrips() throws Exception {
+    void aLongRequestTakesOneRoundTripOnceAnotherHasWidenedTheWindows() throws Exception {
         server.serve(InteropService.methods().toArray(RpcMethod[]::new));
         TcpRelay far = server.own(new TcpRelay(server.port()).withRoundTrip(Duration.ofMillis(ROUND_TRIP_MILLIS)));
         TestServiceBlockingStub stub = TestServiceGrpc.newBlockingStub(server.channel(far.port()));
-        stub.unaryCall(request(1)); // connects
-        assertThat(roundTrips(() -> stub.unaryCall(request(1 << 20)))).isLessThan(8);
+        stub.unaryCall(request(100_000));
+        assertThat(roundTrips(() -> stub.unaryCall(request(1 << 20)))).isLessThan(2);
     }
 
     @Test
@@ -63,7 +64,14 @@ class UploadTest {
         client.call(1, "/test.Test/Never", 1);
         RawClient.Frame more = client.next(RawClient.WINDOW_UPDATE);
         assertThat(more.stream()).isZero();
-        assertThat(ByteBuffer.wrap(more.payload()).getInt()).isGreaterThan(10 << 20);
+        assertThat(ByteBuffer.wrap(more.payload()).getInt()).isGreaterThan(900_000);
+
+        for (int stream = 3; stream < 20; stream += 2) client.call(stream, "/test.Test/Never", 10_000);
+        more = client.next(RawClient.WINDOW_UPDATE);
+        assertThat(more.stream()).isZero();
+        assertThat(ByteBuffer.wrap(more.payload()).getInt())
+                .as("once it has shown the need")
+                .isGreaterThan(10 << 20);
     }
 
     @Test
@@ -77,11 +85,11 @@ class UploadTest {
         client.ping();
         assertThat(server.heldBytes()).isEqualTo(40 * 6 * 10_005L);
 
-        byte[] begun = {0, 0, 0x10, 0, 0, 1, 2, 3}; // start of a one-megabyte message
+        byte[] begun = {0, 0, 0x01, 0, 0, 1, 2, 3}; // start of a message of 64 KiB
         client.begin(81, "/test.Test/Never");
         client.send(RawClient.DATA, 0, 81, begun);
         client.ping();
-        assertThat(server.heldBytes()).isEqualTo(40 * 6 * 10_005L + 64 * 1024);
+        assertThat(server.heldBytes()).isEqualTo(40 * 6 * 10_005L + HeapShares.arrayBytes(64 * 1024));
 
         for (int stream = 1; stream <= 81; stream += 2) {
             client.cancel(stream);

@@ -2,6 +2,8 @@ package io.binnacle.rpc.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.rpc.flow.Buffers;
+import io.binnacle.rpc.flow.ResponseBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -12,7 +14,6 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,13 +26,12 @@ class WriteGateTest {
     private static final int ENTRY_BYTES = 100; // Netty's accounting overhead per buffer
     private static final long PLENTY = 1L << 40;
 
-    private final List<BufferBudget.Eviction> evictions = new ArrayList<>();
-    private long nowNanos;
-    private long pausedNanos;
-    private final BufferBudget budget = new BufferBudget(PLENTY, 10_000_000, () -> nowNanos);
+    private final ServerMemory memory = new ServerMemory(new DirectMemory(PLENTY), 10_000_000);
+    private final Buffers.Ticker ticker = memory.clients.new Ticker();
+    private final List<ServerMemory.Eviction> evictions = new ArrayList<>();
 
     WriteGateTest() {
-        budget.onEviction(evictions::add);
+        memory.onEviction(evictions::add);
     }
 
     /** A channel whose socket accepts only as many bytes as the test allows. */
@@ -39,8 +39,8 @@ class WriteGateTest {
         private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
         private int room;
 
-        SlowChannel(BufferBudget budget) {
-            super(new WriteGate(budget, 0, false, () -> nowNanos - pausedNanos));
+        SlowChannel(ServerMemory memory) {
+            super(new WriteGate(memory, ticker));
         }
 
         @Override
@@ -71,43 +71,6 @@ class WriteGateTest {
         }
     }
 
-    @Test
-    void aMessageThatIsProducedAsItIsReadKeepsItsRoomWhileItsQueueIsEmpty() {
-        BufferBudget.Account account = budget.new Account(0, false, () -> nowNanos, () -> {});
-        QueuedOutput output = new QueuedOutput(account);
-        output.add(5 * PIECE);
-        output.coming(1_000_000);
-        output.add(-5 * PIECE);
-        assertThat(account.bytes()).isEqualTo(5 * PIECE);
-
-        output.coming(1000);
-        assertThat(account.bytes()).isEqualTo(1000);
-    }
-
-    @Test
-    void expectedResponsesDelayOnlyOtherExpectedOnes() {
-        BufferBudget.Account writer = budget.new Account(0, false, () -> nowNanos, () -> {});
-        BufferBudget.Account other = budget.new Account(0, false, () -> nowNanos, () -> {});
-        writer.expects(8_000_000);
-        nowNanos += 60_000_000_000L;
-        assertThat(other.hasRoomToExpect(1_000_000, 0)).isFalse();
-        assertThat(other.hasRoomFor(1_000_000, 0)).isTrue();
-        assertThat(writer.hasRoomFor(1_000_000, 0)).isTrue();
-
-        writer.expects(-8_000_000);
-        assertThat(other.hasRoomToExpect(1_000_000, 0)).isTrue();
-    }
-
-    @Test
-    void expectedResponsesCloseNobody() {
-        BufferBudget.Account writer = budget.new Account(0, false, () -> nowNanos, () -> {});
-        for (int write = 0; write < 100; write++) writer.expects(1_000_000);
-        writer.add(100_000);
-
-        assertThat(writer.closing()).isFalse();
-        assertThat(budget.heap().used()).isEqualTo(100_000);
-    }
-
     private static byte[] random(int length) {
         byte[] bytes = new byte[length];
         new SplittableRandom(length).nextBytes(bytes);
@@ -116,7 +79,7 @@ class WriteGateTest {
 
     @Test
     void aSocketHasAPieceOfALongAnswerAndSendsAllInOrder() {
-        SlowChannel channel = new SlowChannel(budget);
+        SlowChannel channel = new SlowChannel(memory);
         byte[] answer = random(2_000_000);
         channel.write(Unpooled.wrappedBuffer(answer, 0, 30));
         channel.write(Unpooled.wrappedBuffer(answer, 30, 1_000_000));
@@ -138,141 +101,57 @@ class WriteGateTest {
 
     @Test
     void whereManyAreSlowEachSocketHasLess() {
-        BufferBudget fewPieces = new BufferBudget(2 * PIECE, PLENTY, () -> 0);
+        ServerMemory fewPieces = new ServerMemory(new DirectMemory(2 * PIECE), PLENTY);
         long all = 0;
         for (int at = 0; at < 100; at++) {
             SlowChannel channel = new SlowChannel(fewPieces);
-            channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1_000_000]));
+            channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[100_000]));
             all += channel.withSocket();
         }
         assertThat(all).isLessThan(3 * PIECE + 100 * 5000);
     }
 
     @Test
-    void theLargestConnectionIsClosedWhenTheBudgetIsExceeded() {
-        SlowChannel largest = holding(5, 1_000_000);
-        List<SlowChannel> others = new ArrayList<>();
-        while (others.size() < 8) others.add(holding(1, 1_000_000));
-
-        assertThat(largest.staysOpen()).isFalse();
-        assertThat(others).allMatch(SlowChannel::staysOpen);
-        assertThat(evictions).singleElement().matches(eviction -> eviction.bytes() > 4_900_000);
-    }
-
-    @Test
-    void aMessageThatIsLargerThanTheBudgetClosesNoConnection() {
-        SlowChannel almostAll = holding(9, 1_000_000);
-        SlowChannel one = holding(1, 30_000_000);
-        SlowChannel small = holding(1, 100_000);
-
-        assertThat(List.of(almostAll, one, small)).allMatch(SlowChannel::staysOpen);
-        assertThat(evictions).isEmpty();
-    }
-
-    @Test
-    void aRequestThatArrivesInPiecesCountsAsOneMessage() {
-        SlowChannel almostAll = holding(10, 1_000_000);
-        WriteGate gate = new WriteGate(budget, 20_000_000, false, () -> nowNanos);
-        EmbeddedChannel uploading = new EmbeddedChannel(gate);
-        for (int piece = 0; piece < 200; piece++) gate.account().add(100_000);
-        uploading.runPendingTasks();
-        assertThat(uploading.isOpen()).isTrue();
-        assertThat(almostAll.staysOpen()).isTrue();
-    }
-
-    @Test
-    void stalledConnectionsAreClosedBeforeALargerOneThatIsNew() {
-        List<SlowChannel> stalled = new ArrayList<>();
-        while (stalled.size() < 20) stalled.add(holding(1, 500_000));
-        nowNanos += TimeUnit.SECONDS.toNanos(3);
-        SlowChannel fresh = holding(3, 1_000_000);
-
-        assertThat(fresh.staysOpen()).isTrue();
-        assertThat(stalled.stream().filter(channel -> !channel.staysOpen())).hasSizeBetween(2, 5);
-    }
-
-    private static boolean hasRoom(SlowChannel channel, long bytes, int waitedSeconds) {
-        return channel.pipeline()
-                .get(WriteGate.class)
-                .account()
-                .hasRoomFor(bytes, TimeUnit.SECONDS.toNanos(waitedSeconds));
-    }
-
-    @Test
-    void sendersWaitForClientsThatReadButNotForStalledOnes() {
-        SlowChannel other = new SlowChannel(budget);
-        SlowChannel slow = holding(7, 1_000_000);
-        assertThat(hasRoom(other, 30_000_000, 1)).isFalse();
-
-        nowNanos += TimeUnit.SECONDS.toNanos(3);
-        assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
-        assertThat(hasRoom(slow, 30_000_000, 1)).as("the stalled one itself").isFalse();
-
-        nowNanos += TimeUnit.SECONDS.toNanos(3);
-        slow.takes(1_000_000);
-        assertThat(hasRoom(other, 30_000_000, 0)).isFalse();
-        slow.takes(5_000_000);
-        assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
-    }
-
-    @Test
-    void aPauseOfTheLoopIsNoStallOfItsClient() {
-        SlowChannel other = new SlowChannel(budget);
-        holding(7, 1_000_000);
-        pausedNanos = TimeUnit.SECONDS.toNanos(60);
-        nowNanos += pausedNanos + TimeUnit.MILLISECONDS.toNanos(1900);
-        assertThat(hasRoom(other, 30_000_000, 0)).isFalse();
-
-        nowNanos += TimeUnit.MILLISECONDS.toNanos(100);
-        assertThat(hasRoom(other, 30_000_000, 0)).isTrue();
-    }
-
-    @Test
-    void aBacklogHoldsUpItsOwnClientFirstAndSmallMessagesLast() {
-        SlowChannel other = new SlowChannel(budget);
-        SlowChannel greedy = holding(3, 1_000_000);
-        assertThat(hasRoom(greedy, 200_000, 0)).isFalse();
-        assertThat(hasRoom(greedy, 5_000, 0)).isTrue();
-        assertThat(hasRoom(other, 200_000, 0)).isTrue();
-        assertThat(hasRoom(other, 1_000_000, 0)).isFalse();
-        assertThat(hasRoom(other, 1_000_000, 1)).isTrue();
-
-        holding(4, 1_000_000);
-        assertThat(hasRoom(other, 200_000, 1)).isFalse();
-        assertThat(hasRoom(other, 5_000, 0)).isTrue();
-        assertThat(hasRoom(other, 200_000, 11)).isTrue();
-    }
-
-    @Test
-    void aClientThatHasPausedOneStreamIsServedOnAnotherBesideStalledClients() {
-        holding(7, 1_000_000);
-        SlowChannel paused = holding(1, 300_000);
-        nowNanos += TimeUnit.SECONDS.toNanos(3);
-
-        assertThat(hasRoom(paused, 100_000, 0)).isFalse();
-        assertThat(hasRoom(paused, 100_000, 1)).isTrue();
-    }
-
-    @Test
-    void aBurstWithinOneTurnOfTheLoopStaysNearTheLimit() {
-        List<Runnable> closings = new ArrayList<>();
+    void aBurstOfWritesThatDidNotAskStaysWithinTheOverdraftAndOneMessage() {
         int buffered = 0;
         for (int at = 0; at < 100; at++) {
-            SlowChannel channel = new SlowChannel(budget);
-            ByteBuf answer = Unpooled.wrappedBuffer(new byte[1_000_000 - at]); // the oldest is the largest
-            channel.pipeline().write(answer);
+            ByteBuf answer = Unpooled.wrappedBuffer(new byte[1_000_000]);
+            new SlowChannel(memory).pipeline().write(answer);
             buffered += answer.refCnt();
-            closings.add(channel::runPendingTasks);
         }
-        assertThat(buffered).isEqualTo(12 + 2); // the limit with its margin, the largest message and the newest
+        assertThat(buffered).isEqualTo(10 + 1);
+    }
 
-        closings.forEach(Runnable::run);
-        assertThat(holding(1, 900_000).staysOpen()).isTrue();
+    @Test
+    void aNearlyFullOverdraftClosesTheClientsThatHaveStoppedAndNoneThatReads() {
+        SlowChannel stopped = holding(4, 1_000_000);
+        SlowChannel reading = holding(5, 1_000_000);
+        for (int tick = 0; tick < 10; tick++) {
+            reading.takes(PIECE);
+            ticker.tick();
+        }
+        assertThat(reading.staysOpen()).isTrue();
+        assertThat(stopped.staysOpen()).isFalse();
+        assertThat(evictions).singleElement().matches(eviction -> eviction.bytes() > 3_900_000);
+    }
+
+    @Test
+    void dataThatAStreamCountsIsNotCountedAgainUntilTheStreamLetsGoOfIt() {
+        SlowChannel channel = new SlowChannel(memory);
+        WriteGate gate = channel.pipeline().get(WriteGate.class);
+        ResponseBuffer stream = new ResponseBuffer(gate.account());
+        stream.queue(200_000);
+        channel.write(Unpooled.wrappedBuffer(new byte[200_000]));
+        assertThat(memory.heap().used()).isEqualTo(200_000);
+
+        stream.queue(-200_000);
+        gate.count();
+        assertThat(memory.heap().used()).isEqualTo(200_000);
     }
 
     /** A connection whose client reads none of these responses. */
     private SlowChannel holding(int responses, int bytes) {
-        SlowChannel channel = new SlowChannel(budget);
+        SlowChannel channel = new SlowChannel(memory);
         for (int at = 0; at < responses; at++) channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[bytes]));
         return channel;
     }

@@ -4,7 +4,7 @@ import io.binnacle.base.Allowance;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.io.Clock;
-import io.binnacle.rpc.netty.BufferBudget;
+import io.binnacle.rpc.netty.ServerMemory;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +57,7 @@ public final class LimitSeries implements Series.Family {
     }
 
     /** Follows the limits that a member and a proxy have in common. */
-    public LimitSeries(HostShares shares, BufferBudget buffers, Clock clock) {
+    public LimitSeries(HostShares shares, ServerMemory memory, Clock clock) {
         this.clock = clock;
         add(
                 "client_connections",
@@ -70,9 +70,9 @@ public final class LimitSeries implements Series.Family {
                 "too many metrics connections; closing idle ones",
                 MORE_OF_BOTH);
         add("call_bytes", shares.clients().callBytes(), "too many open calls; refusing further ones", MORE_HEAP);
-        Limit buffered = new Limit("buffer_bytes", buffers.heap());
+        Limit buffered = new Limit("buffer_bytes", memory.heap());
         limits.add(buffered);
-        buffers.onEviction(eviction -> buffered.warning(buffered.reached.incrementAndGet(), MORE_HEAP)
+        memory.onEviction(eviction -> buffered.warning(buffered.reached.incrementAndGet(), MORE_HEAP)
                 .addKeyValue("remote-addr", eviction.remoteAddress())
                 .addKeyValue("buffered-bytes", eviction.bytes())
                 .log("too many unfinished requests and unread responses; closing a connection"));

@@ -136,7 +136,7 @@ final class ProxyProcess implements AutoCloseable {
         endings.add(self::close);
         RpcSeries rpc = new RpcSeries(false);
         Series series = ProxyHttp.series(
-                proxy, rpc, unexpected, certificates, new LimitSeries(shares, loops.buffers(), new SystemClock()));
+                proxy, rpc, unexpected, certificates, new LimitSeries(shares, loops.memory(), new SystemClock()));
         MemberMetrics metrics = new MemberMetrics(
                 new NettyHttpClient(
                         loops, new TlsDialling(files.dialSettings(certificates)), null, shares.forwardsPerLoop()),

@@ -8,7 +8,7 @@ import io.binnacle.etcd.net.HostShares;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.state.slowrequests.CapturedLog;
-import io.binnacle.rpc.netty.BufferBudget;
+import io.binnacle.rpc.netty.ServerMemory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class LimitSeriesTest {
     void aLimitThatIsReachedIsCountedEachTimeAndLoggedOnceAMinute() {
         Allowance peers = new Allowance(1);
         Allowance watchers = new Allowance(10);
-        LimitSeries series = new LimitSeries(HostShares.ofProcess(1), BufferBudget.ofProcess(), new SimClock(time, 0))
+        LimitSeries series = new LimitSeries(HostShares.ofProcess(1), ServerMemory.ofProcess(), new SimClock(time, 0))
                 .ofMember(peers, watchers, new Allowance(1), new Allowance(5));
         CapturedLog lines = new CapturedLog(LimitSeries.class.getName(), Level.INFO);
         try (lines) {

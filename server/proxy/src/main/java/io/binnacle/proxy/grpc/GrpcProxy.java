@@ -8,7 +8,6 @@ import io.binnacle.base.Code;
 import io.binnacle.base.HeapShares;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Intake;
 import io.binnacle.rpc.RpcMethod;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +39,6 @@ public final class GrpcProxy implements AutoCloseable {
     /** A third, since a long response is copied as it grows, and takes whole regions of the collector. */
     private final ArrivingResponses arriving = new ArrivingResponses(HeapShares.PROCESS.responseBytes() / 3, lender);
 
-    private final Intake intake = new Intake(HeapShares.PROCESS.intakeBytes());
     private final Semaphore slots = new Semaphore(STREAMS_MAX);
 
     /** Forwards calls to {@code upstream}, which is closed with the proxy. */
@@ -67,8 +65,7 @@ public final class GrpcProxy implements AutoCloseable {
             String service = method.getService().getFullName();
             String path = "/" + service + "/" + method.getName();
             CallHandler handler = special.computeIfAbsent(path, unused -> plain(method, path));
-            Intake pacing = handler instanceof Relay relay ? relay.intake() : null;
-            methods.add(new RpcMethod(service, method.getName(), kindOf(method), handler, pacing));
+            methods.add(new RpcMethod(service, method.getName(), kindOf(method), handler));
         }
         return methods;
     }
@@ -93,15 +90,15 @@ public final class GrpcProxy implements AutoCloseable {
     }
 
     private Relay relay(Relay.Answering answering) {
-        return new Relay(budget, arriving, null, request -> false, answering);
+        return new Relay(budget, arriving, request -> false, answering);
     }
 
     private Relay read(Relay.Answering answering) {
-        return new Relay(budget, arriving, null, request -> true, answering);
+        return new Relay(budget, arriving, request -> true, answering);
     }
 
     private Relay write(Relay.Answering answering) {
-        return new Relay(budget, arriving, intake, request -> false, answering);
+        return new Relay(budget, arriving, request -> false, answering);
     }
 
     private Map<String, CallHandler> special() {
@@ -110,7 +107,7 @@ public final class GrpcProxy implements AutoCloseable {
         special.put("/etcdserverpb.KV/Range", read(kv::range));
         special.put("/etcdserverpb.KV/Put", write(kv::put));
         special.put("/etcdserverpb.KV/DeleteRange", write(kv::deleteRange));
-        special.put("/etcdserverpb.KV/Txn", new Relay(budget, arriving, intake, KvRelay::isRepeatable, kv::txn));
+        special.put("/etcdserverpb.KV/Txn", new Relay(budget, arriving, KvRelay::isRepeatable, kv::txn));
         special.put("/etcdserverpb.KV/Compact", relay(kv::compact));
         special.put("/etcdserverpb.Lease/LeaseTimeToLive", read(kv::timeToLive));
         special.put("/etcdserverpb.Watch/Watch", watches);

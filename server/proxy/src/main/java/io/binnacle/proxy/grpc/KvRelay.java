@@ -15,7 +15,6 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
-import io.binnacle.rpc.Intake;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -94,8 +93,7 @@ final class KvRelay {
 
     /** Whether a well-formed transaction writes nothing, and is short enough to be kept uncounted until its repeat. */
     static boolean isRepeatable(Bytes txn) {
-        return txn.length() <= Intake.MODEST_BYTES
-                && WrittenSpan.of(Txn.decode(txn)).isEmpty();
+        return txn.length() <= 16_000 && WrittenSpan.of(Txn.decode(txn)).isEmpty();
     }
 
     private <R extends MessageLite> Bytes write(

@@ -2,7 +2,6 @@ package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.Status;
 import java.util.ArrayDeque;
 import java.util.function.UnaryOperator;
@@ -20,7 +19,6 @@ final class Outbox {
 
     private final Call call;
     // Owned by the call's loop.
-    private final RoomWait room;
     private final ArrayDeque<Message> waiting = new ArrayDeque<>(0);
     private @Nullable Status last;
 
@@ -31,7 +29,6 @@ final class Outbox {
 
     Outbox(Call call) {
         this.call = call;
-        this.room = new RoomWait(call);
     }
 
     /** Sends a message. Does nothing once the call has ended. */
@@ -52,7 +49,7 @@ final class Outbox {
     }
 
     private void sendWaiting() {
-        while (!waiting.isEmpty() && room.admits(waiting.element().shared().length(), this::sendWaiting)) {
+        while (!waiting.isEmpty() && call.admits(waiting.element().shared().length(), this::sendWaiting)) {
             Message next = waiting.remove();
             call.send(next.copy().apply(next.shared()));
             sent(next.shared().length(), call.writable());

@@ -8,10 +8,9 @@ import io.binnacle.proxy.grpc.ArrivingResponses.Claim;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Intake;
-import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.SlicedBody;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.flow.Buffers;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,15 +23,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param budget limits the calls in flight, and the responses that wait or are being read
  * @param arriving limits the responses until their loop has taken them
- * @param intake paces the requests, if they are writes
  * @param repeatable whether a request may be made twice
  */
-record Relay(
-        Allowance budget,
-        ArrivingResponses arriving,
-        @Nullable Intake intake,
-        Predicate<Bytes> repeatable,
-        Answering answering)
+record Relay(Allowance budget, ArrivingResponses arriving, Predicate<Bytes> repeatable, Answering answering)
         implements CallHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
@@ -63,13 +56,11 @@ record Relay(
     private static final class Relayed implements CallReceiver {
         private final Relay relay;
         private final Call call;
-        private final RoomWait room;
         private @Nullable CallContext latest;
 
         Relayed(Relay relay, Call call) {
             this.relay = relay;
             this.call = call;
-            this.room = new RoomWait(call);
         }
 
         @Override
@@ -79,7 +70,6 @@ record Relay(
                 call.finish(Refused.TOO_MANY);
                 return;
             }
-            if (relay.intake != null) relay.intake.hold(request.length());
             Claim arrival = relay.arriving.new Claim();
             CallContext caller = CallContext.of(call, arrival);
             latest = caller;
@@ -102,7 +92,6 @@ record Relay(
                 Thread.currentThread().interrupt();
             } finally {
                 relay.budget.give(CALL_BYTES + request.length());
-                if (relay.intake != null) relay.intake.release(request.length());
                 handOver(arrival, outcome);
             }
         }
@@ -117,15 +106,15 @@ record Relay(
 
         private void respond(Bytes request, Bytes response) {
             int bytes = response.length();
-            if (bytes < Call.LARGE_BYTES) {
+            if (bytes < Buffers.SMALL_BYTES) {
                 call.reply(response);
             } else if (tryKeep(bytes, relay.budget.max() / 4 * 3)) { // clients that do not read leave room for others
                 sendWhenThereIsRoom(response);
             } else if (relay.repeatable.test(request)) {
-                if (room.admits(bytes, () -> message(request))) call.reply(response);
+                if (call.admits(bytes, () -> message(request))) call.reply(response);
             } else if (tryKeep(bytes, writeBytesMax(relay.budget))) {
                 sendWhenThereIsRoom(response);
-            } else if (call.loop().holdsMuch() && !call.loop().hasRoomFor(bytes, Long.MAX_VALUE)) {
+            } else if (call.loop().hasBacklog()) {
                 call.finish(Refused.NO_ROOM); // or the connection would be closed, with all of its responses
             } else {
                 call.reply(response);
@@ -143,7 +132,7 @@ record Relay(
         /** The response counts against the budget until the transport has taken all of it. */
         private void sendWhenThereIsRoom(Bytes response) {
             int bytes = response.length();
-            if (!room.admits(Math.min(bytes, QUEUED_BYTES_MAX), () -> sendWhenThereIsRoom(response))) return;
+            if (!call.admits(Math.min(bytes, QUEUED_BYTES_MAX), () -> sendWhenThereIsRoom(response))) return;
             call.send(bytes, new SlicedBody(response, 0, () -> relay.budget.give(HeapShares.arrayBytes(bytes))));
             call.finish(Status.OK);
         }

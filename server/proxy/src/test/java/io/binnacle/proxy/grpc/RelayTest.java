@@ -32,7 +32,7 @@ class RelayTest {
         CompletableFuture<Loop> loop = new CompletableFuture<>();
         CompletableFuture<Thread> answering = new CompletableFuture<>();
         CompletableFuture<Boolean> loopGoesOn = new CompletableFuture<>();
-        Relay relay = new Relay(budget, arriving, null, request -> true, (request, caller) -> {
+        Relay relay = new Relay(budget, arriving, request -> true, (request, caller) -> {
             requireNonNull(caller.room()).tryTake(RESPONSE_BYTES);
             loop.join().execute(loopGoesOn::join);
             answering.complete(Thread.currentThread());
@@ -64,7 +64,7 @@ class RelayTest {
         RecordingCall call = writeWhileTheBuffersAreFull(true);
         assertThat(call.ended()).isFalse();
 
-        call.loop().hasRoom = true;
+        call.hasMemory(true);
         call.loop().pass(1000);
         assertThat(call.status).isEqualTo(Status.OK);
     }
@@ -79,13 +79,13 @@ class RelayTest {
 
     private RecordingCall writeWhileTheBuffersAreFull(boolean connectionHoldsMuch) throws Exception {
         CompletableFuture<Thread> answering = new CompletableFuture<>();
-        Relay relay = new Relay(budget, arriving, null, request -> false, (request, caller) -> {
+        Relay relay = new Relay(budget, arriving, request -> false, (request, caller) -> {
             answering.complete(Thread.currentThread());
             return Bytes.of(new byte[100_000]);
         });
         RecordingCall call = new RecordingCall();
-        call.loop().hasRoom = false;
-        call.loop().holdsMuch = connectionHoldsMuch;
+        call.hasMemory(false);
+        call.loop().hasBacklog = connectionHoldsMuch;
         relay.start(call).message(Bytes.utf8("a write"));
         answering.get(20, TimeUnit.SECONDS).join();
         return call;

@@ -6,7 +6,7 @@ import io.binnacle.rpc.Call;
 
 /**
  * Bounds the large requests that wait for a read barrier or for their token's entry, which takes seconds on a member
- * without a leader. The transport has stopped counting them by then, and they are no proposals yet. Thread-safe.
+ * without a leader. The transport stops counting one whose client gives up, but the wait still holds it. Thread-safe.
  */
 public final class WaitingRequests {
 

@@ -156,12 +156,6 @@ final class CallAudit {
         }
 
         @Override
-        public void sendHeaders() {
-            judge(Status.OK);
-            call.sendHeaders();
-        }
-
-        @Override
         public void send(Bytes message) {
             judge(Status.OK);
             call.send(message);

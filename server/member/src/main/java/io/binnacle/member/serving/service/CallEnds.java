@@ -66,7 +66,6 @@ final class CallEnds {
     }
 
     private static Content contentOf(UnaryCall call, boolean answered) {
-        if (call.hasDroppedRequest()) return NOT_LOOKED_AT;
         Bytes request = call.requestMessage();
         Bytes response = call.responseMessage();
         try {

@@ -16,7 +16,7 @@ import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.serving.admission.WriteTurns;
+import io.binnacle.member.serving.admission.WriteAdmission;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.KvRefusals;
 import io.binnacle.member.state.commands.Permissions;
@@ -58,14 +58,14 @@ public final class KvService {
 
     private final Services services;
     private final LongReads longReads;
-    private final WriteTurns turns;
+    private final WriteAdmission admission;
     private final Writes writes;
 
     /** Creates the service for a member. Reads of more than {@code loopKeysMax} keys run off the event loops. */
     public KvService(Services services, Offload offload, int loopKeysMax) {
         this.services = services;
         this.longReads = new LongReads(offload, loopKeysMax);
-        this.turns = new WriteTurns(services.member(), services.space());
+        this.admission = new WriteAdmission(services.member(), services.space());
         this.writes = new Writes(services, longReads);
     }
 
@@ -78,15 +78,15 @@ public final class KvService {
                         call -> services.unary(
                                 call, RANGE, message -> Range.decode(message).serializable(), this::range)),
                 new RpcMethod(NAME, "RangeStream", CallKind.SERVER_STREAM, this::rangeStream),
-                paced("Put", PUT, this::put),
-                paced("DeleteRange", DELETE_RANGE, this::deleteRange),
-                paced("Txn", TXN, this::txn),
+                write("Put", PUT, this::put),
+                write("DeleteRange", DELETE_RANGE, this::deleteRange),
+                write("Txn", TXN, this::txn),
                 new RpcMethod(
                         NAME, "Compact", CallKind.UNARY, call -> services.unary(call, COMPACTION, this::compact)));
     }
 
-    private RpcMethod paced(String name, StrictWalk walk, Services.Unary handler) {
-        return new RpcMethod(NAME, name, CallKind.UNARY, call -> services.unary(call, walk, handler), turns.intake());
+    private RpcMethod write(String name, StrictWalk walk, Services.Unary handler) {
+        return new RpcMethod(NAME, name, CallKind.UNARY, call -> services.unary(call, walk, handler));
     }
 
     private void range(UnaryCall call, Bytes message) {
@@ -168,7 +168,7 @@ public final class KvService {
     private void put(UnaryCall call, Bytes message) {
         Put request = Put.decode(message);
         long cost = Quota.costOf(request);
-        turns.inTurn(call, request, cost, () -> {
+        admission.admit(call, request, cost, () -> {
             if (!writes.fits(call, request, cost) || refused(call, RequestCheck.put(request))) return;
             log(call, Kind.PUT, request);
         });
@@ -177,14 +177,14 @@ public final class KvService {
     private void deleteRange(UnaryCall call, Bytes message) {
         DeleteRange request = DeleteRange.decode(message);
         if (refused(call, RequestCheck.deleteRange(request))) return;
-        turns.inTurn(call, request, 0, () -> log(call, Kind.DELETE_RANGE, request));
+        admission.admit(call, request, 0, () -> log(call, Kind.DELETE_RANGE, request));
     }
 
     private void txn(UnaryCall call, Bytes message) {
         Txn request = Txn.decode(message);
         if (!RequestCheck.readOnly(request)) {
             long cost = Quota.costOf(request);
-            turns.inTurn(call, request, cost, () -> writeTxn(call, request, cost));
+            admission.admit(call, request, cost, () -> writeTxn(call, request, cost));
             return;
         }
         if (refused(call, RequestCheck.txn(request, services.maxTxnOps()))) return;

@@ -17,7 +17,6 @@ import io.binnacle.mvcc.RangeStream;
 import io.binnacle.mvcc.RequestCheck;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,6 @@ final class RangeStreamCall implements CallReceiver {
     private final Services services;
     private final Call call;
     private final LongReads longReads;
-    private final RoomWait room;
     private @Nullable Range request;
     private @Nullable RangeStream stream;
     private long sentBytes;
@@ -47,7 +45,6 @@ final class RangeStreamCall implements CallReceiver {
         this.services = services;
         this.call = call;
         this.longReads = longReads;
-        this.room = new RoomWait(call);
     }
 
     @Override
@@ -122,7 +119,7 @@ final class RangeStreamCall implements CallReceiver {
     /** A chunk that finds no room is dropped, and read again later. */
     private void send(RangeStream after, RangeStream.Step step, long began) {
         if (step instanceof RangeStream.Message chunk
-                && !room.admits(chunk.body().length(), this::again)) {
+                && !call.admits(chunk.body().length(), this::again)) {
             aside = true;
             return;
         }

@@ -67,7 +67,7 @@ record ReadReply(Services services, UnaryCall call, Runnable again, Runnable sen
     }
 
     private boolean admits(ResponseBody body, Runnable later) {
-        return call.room().admits(Math.min(body.lengthBytes(), HELD_BYTES_MAX), later);
+        return call.admits(Math.min(body.lengthBytes(), HELD_BYTES_MAX), later);
     }
 
     private void attend(RangeBody ranges) {

@@ -11,7 +11,6 @@ import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.ForwardingCall;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.Status;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -30,7 +29,6 @@ final class UnaryCall implements ForwardingCall, HeldCall {
     private final Services.Unary then;
     private final long beganNanos;
     private Bytes request = Bytes.EMPTY;
-    private int requestBytes;
     /** Whether some member would decode the request's bytes differently. */
     private boolean ambiguous;
     /** The response, if it was sent in one piece. */
@@ -40,7 +38,6 @@ final class UnaryCall implements ForwardingCall, HeldCall {
     private Reading reading = Reading.NOTHING;
     private boolean over;
     private @Nullable Ending ending;
-    private @Nullable RoomWait room;
     private volatile boolean left;
 
     /** The kind of read a call performs without going through the Raft log. */
@@ -87,17 +84,6 @@ final class UnaryCall implements ForwardingCall, HeldCall {
         return request;
     }
 
-    /** Lets go of a large request that has been applied, since no budget counts it while its response waits. */
-    void dropRequest() {
-        if (requestBytes < LARGE_BYTES) return;
-        request = Bytes.EMPTY;
-        if (!ended()) sendHeaders(); // so that the audit log lets go of it too
-    }
-
-    boolean hasDroppedRequest() {
-        return request.length() < requestBytes;
-    }
-
     /** The bytes to put in the log: the client's own, or a re-encoding if those are ambiguous. */
     Bytes loggable(Supplier<Bytes> reencoded) {
         return ambiguous ? reencoded.get() : request;
@@ -110,12 +96,6 @@ final class UnaryCall implements ForwardingCall, HeldCall {
 
     long responseBytes() {
         return responseBytes;
-    }
-
-    /** Where its response waits for room. */
-    RoomWait room() {
-        if (room == null) room = new RoomWait(this);
-        return room;
     }
 
     /** Whether the client is still waiting. Thread-safe. */
@@ -149,7 +129,6 @@ final class UnaryCall implements ForwardingCall, HeldCall {
 
     private void begin(Bytes message) {
         request = message;
-        requestBytes = message.length();
         StrictWalk.Verdict verdict = walk.judge(message);
         if (verdict instanceof StrictWalk.Malformed(String reason)) {
             finish(RefusalStatus.unreadable(reason));
@@ -208,7 +187,7 @@ final class UnaryCall implements ForwardingCall, HeldCall {
             case TXN -> services.member().applying().slow().readTxn(request, error, nanos, response, responseBytes);
         }
         services.ends().ended(this, status, nanos);
-        services.traffic().ended(call, error != null, requestBytes, responseBytes, now);
+        services.traffic().ended(call, error != null, request.length(), responseBytes, now);
         response = Bytes.EMPTY; // the stream may outlive what the transport has accounted for
     }
 }

@@ -13,7 +13,6 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.MessageBody;
-import io.binnacle.rpc.RoomWait;
 import io.binnacle.rpc.Status;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +38,7 @@ final class WatchCall implements CallReceiver {
     WatchCall(Services services, Call call, WatchShard shard, long progressNanos, RandomGenerator random) {
         this.services = services;
         this.call = call;
-        this.stream =
-                shard.open(new CallSink(call, new RoomWait(call), this::writable), new WatchRights(services, call));
+        this.stream = shard.open(new CallSink(call, this::writable), new WatchRights(services, call));
         long interval = Math.max(progressNanos, PROGRESS_NANOS_MIN);
         // jitter, so that streams do not report in lockstep
         this.progressNanos = interval + random.nextLong(interval / 10);
@@ -139,7 +137,7 @@ final class WatchCall implements CallReceiver {
     }
 
     /** {@code resumed} runs when there is room again, or the client has taken a large response. */
-    private record CallSink(Call call, RoomWait room, Runnable resumed) implements WatchSink {
+    private record CallSink(Call call, Runnable resumed) implements WatchSink {
 
         @Override
         public boolean writable() {
@@ -148,12 +146,12 @@ final class WatchCall implements CallReceiver {
 
         @Override
         public boolean hasMemoryFor(long bytes) {
-            return room.admits(bytes, resumed);
+            return call.admits(bytes, resumed);
         }
 
         @Override
         public boolean holdsMuch() {
-            return call.loop().holdsMuch();
+            return call.loop().hasBacklog();
         }
 
         @Override

@@ -21,7 +21,6 @@ record WriteReply(Services services, LongReads longReads, UnaryCall call, WriteA
         }
         call.onEnd(succeeded -> answer.close());
         inTurn();
-        call.dropRequest();
     }
 
     private void inTurn() {

@@ -64,14 +64,14 @@ class WriteReplyTest {
     private SlowClient withoutRoom(String name, Message request) throws Exception {
         long before = member.published().kv().revision();
         SlowClient client = begin(name, request);
-        client.loop().hasRoom = false;
+        client.hasMemory(false);
         sim.run(() -> member.published().kv().revision() > before);
         assertThat(client.answered()).isFalse();
         return client;
     }
 
     private static byte[] readWithRoom(SlowClient client) {
-        client.loop().hasRoom = true;
+        client.hasMemory(true);
         client.loop().pass(200);
         client.take(Long.MAX_VALUE);
         assertThat(client.status).isEqualTo(Status.OK);
@@ -149,7 +149,6 @@ class WriteReplyTest {
             clients.add(
                     withoutRoom("Put", put(0).setValue(large).setPrevKv(true).build()));
         }
-        assertThat(methods.get(2).intake().isOpen()).isTrue();
 
         for (int write = 0; write < clients.size(); write++) {
             assertThat(PutResponse.parseFrom(readWithRoom(clients.get(write)))

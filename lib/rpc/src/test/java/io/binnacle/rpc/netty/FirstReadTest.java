@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
-import io.binnacle.rpc.Intake;
-import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** How much of a large request the transport takes before it is the request's turn. */
-class PacedReadsTest {
+/** How much of a large request the transport takes before its handler can pause it. */
+class FirstReadTest {
 
     @AutoClose
     private final TestServer server = new TestServer();
@@ -23,7 +20,7 @@ class PacedReadsTest {
     void aBodyOnAReusedConnectionBeginsWithASmallRead() throws IOException {
         String request = "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 1000000\r\n\r\n" + "v".repeat(1_000_000);
         HttpConversation client =
-                server.serve(PacedReadsTest::answerWithTheFirstChunksLength).talk();
+                server.serve(FirstReadTest::answerWithTheFirstChunksLength).talk();
         client.send(request).answer();
         String answer = client.send(request).answer();
         assertThat(Integer.parseInt(answer.substring(answer.lastIndexOf('\n') + 1)))
@@ -44,25 +41,5 @@ class PacedReadsTest {
                 exchange.respond(200, Metadata.EMPTY, Bytes.utf8(Integer.toString(firstBytes)));
             }
         });
-    }
-
-    @Test
-    void aRequestThatResumesAfterItsTurnHasLapsedMakesLaterSlowOnesWait() {
-        ManualLoop loop = new ManualLoop();
-        loop.hasRoom = false;
-        Intake intake = new Intake(1_000_000);
-        AtomicInteger lapses = new AtomicInteger();
-        Intake.Turn first = intake.new Turn(loop, 1_000_000, false, () -> {}, lapses::incrementAndGet);
-        first.begin();
-        loop.pass(1000);
-        assertThat(lapses).hasValue(1);
-
-        first.resume();
-        AtomicInteger given = new AtomicInteger();
-        Intake.Turn later = intake.new Turn(loop, 1_000_000, false, given::incrementAndGet, () -> {});
-        later.changeLane();
-        assertThat(later.begin()).isFalse();
-        first.end();
-        assertThat(given).hasValue(1);
     }
 }

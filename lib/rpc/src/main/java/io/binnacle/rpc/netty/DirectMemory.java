@@ -1,0 +1,43 @@
+package io.binnacle.rpc.netty;
+
+import io.binnacle.base.HeapShares;
+import io.netty.util.internal.PlatformDependent;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits what Netty keeps outside the heap for all connections: the data handed to sockets, and unfinished header
+ * blocks. Thread-safe.
+ */
+final class DirectMemory {
+
+    /** Bytes handed to a socket at a time: enough to keep it busy until the next piece. */
+    static final int PIECE_BYTES = 64 * 1024;
+
+    private final long socketBytesMax;
+    private final AtomicLong socketBytes = new AtomicLong();
+    private final AtomicLong headerBlockBytes = new AtomicLong();
+
+    DirectMemory(long socketBytesMax) {
+        this.socketBytesMax = socketBytesMax;
+    }
+
+    static DirectMemory ofProcess() {
+        return new DirectMemory(Math.min(PlatformDependent.maxDirectMemory() / 4, HeapShares.PROCESS.socketBytes()));
+    }
+
+    /** The bytes that may be handed to a socket now. Once slow clients have used up the share, that is a page. */
+    int pieceBytes() {
+        return socketBytes.get() < socketBytesMax ? PIECE_BYTES : PIECE_BYTES / 16;
+    }
+
+    /** Accounts for additional bytes pending in sockets because their clients have not read them yet. */
+    void inSockets(long more) {
+        socketBytes.addAndGet(more);
+    }
+
+    /** Accounts for additional bytes in unfinished HTTP/2 header blocks. Returns false if they are too many. */
+    boolean inHeaderBlocks(long more) {
+        // A buffer may be twice as long as its block.
+        return headerBlockBytes.addAndGet(more) <= socketBytesMax / 2 || more < 0;
+    }
+}
