@@ -68,7 +68,10 @@ public record HeapShares(long heapBytes) {
         return heapBytes / 8;
     }
 
-    /** For requests until they are answered, and responses until they are read. Their overdraft may take as much again. */
+    /**
+     * For requests until they are answered, and responses until they are read. Their overdraft may take as much again,
+     * which overlaps the other shares.
+     */
     public long bufferBytes() {
         return clientBytes() / 5 * 2;
     }

@@ -72,8 +72,8 @@ public interface Call {
 
     /**
      * Whether the server has memory for a message of this size, which must then be sent at once. If not, {@code again}
-     * runs on the loop once it has, or once the call has ended. It should ask again, and need hold no values until then.
-     * Of several that are given during one wait, only the last runs.
+     * runs on the loop once it has, or once the call has ended. It should ask again, and need hold no values until
+     * then. Of several that are given during one wait, only the last runs.
      */
     default boolean admits(long bytes, Runnable again) {
         return true;

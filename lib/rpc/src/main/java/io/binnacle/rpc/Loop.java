@@ -28,8 +28,8 @@ public interface Loop {
     }
 
     /**
-     * Whether over a MiB of responses waits for this request's connection. Another long one then gains nothing by haste,
-     * and should {@link #giveWay}. Call only on the loop.
+     * Whether over a MiB of responses waits for this request's connection. Another long one then gains nothing by
+     * haste, and should {@link #giveWay}. Call only on the loop.
      */
     default boolean hasBacklog() {
         return false;

@@ -71,10 +71,8 @@ public final class JsonValues {
     private static final byte OBJECT_VALUE = 2;
     private static final byte ARRAY = 3;
 
-    private static final int FIRST_BYTES = 512;
-
     private final int bytesMax;
-    private byte[] buffer = new byte[FIRST_BYTES];
+    private byte[] buffer = new byte[0];
     private int start; // start of the current value
     private int at; // next byte to scan
     private int end;
@@ -115,7 +113,7 @@ public final class JsonValues {
 
     /** Lets go of a buffer that has grown for values that were taken. */
     public void shrink() {
-        if (buffer.length > FIRST_BYTES && end - start <= FIRST_BYTES) moveTo(new byte[FIRST_BYTES]);
+        if (end - start < buffer.length / 2) moveTo(new byte[end - start]);
     }
 
     /** The size of the input buffer. */

@@ -67,7 +67,7 @@ public final class Budget {
         return least;
     }
 
-    /** Offers the reserve again to those who found it full. This takes a step for each, so call it only now and then. */
+    /** Offers the reserve again to those who found it full. This visits each of them, so call it seldom. */
     public void retry() {
         List<Runnable> granted = new ArrayList<>(0);
         synchronized (this) {

@@ -55,7 +55,7 @@ abstract sealed class Buffer permits RequestBuffer, ResponseBuffer {
         return waiter != null;
     }
 
-    /** Asks for credit. If it returns false, {@code then} runs on the loop after the grant, or after {@link #cancel}. */
+    /** Asks for credit. If it returns false, {@code then} runs on the loop after the grant or {@link #cancel}. */
     final boolean acquire(long bytes, Loop loop, Runnable then) {
         Check.that(waiter == null, "a buffer waits for one permit at a time");
         if (permit == null) permit = share.permit();

@@ -16,8 +16,8 @@ import java.util.function.Function;
  * <p>Bytes that could not ask first, such as request heads and HTTP/2's first windows, are an <em>overdraft</em>. It
  * delays nobody, and has a limit of the same size.
  *
- * <p>A client has <em>stopped</em> if bytes have waited for it for {@link #STOP_TICKS}, and none of them has moved. It is
- * closed if a connection that holds less is waiting, or if its overdraft gets others refused. Thread-safe.
+ * <p>A client has <em>stopped</em> if bytes have waited for it for {@link #STOP_TICKS}, and none of them has moved. It
+ * is closed if a connection that holds less is waiting, or if its overdraft gets others refused. Thread-safe.
  */
 public final class Buffers {
 
@@ -189,8 +189,8 @@ public final class Buffers {
         }
 
         /**
-         * Call when bytes have come that no permit covers. Beyond the limit, the only way to refuse them is to close the
-         * connection. The message that they belong to does not count, so that any one fits.
+         * Call when bytes have come that no permit covers. Beyond the limit, the only way to refuse them is to close
+         * the connection. The message that they belong to does not count, so that any one fits.
          */
         void overdrew(long messageBytes) {
             if (overdraftBytes() - messageBytes > bytesMax) evict();

@@ -51,7 +51,11 @@ public final class TestServer implements AutoCloseable {
 
     /** {@code nanoTime} drives the {@link LoopClock}. */
     TestServer(ServerMemory memory, LongSupplier nanoTime) {
-        loops = RpcLoops.start(Epoll.isAvailable(), 1, "test-loop", memory, nanoTime, failures::add);
+        this(Epoll.isAvailable(), memory, nanoTime);
+    }
+
+    TestServer(boolean epoll, ServerMemory memory, LongSupplier nanoTime) {
+        loops = RpcLoops.start(epoll, 1, "test-loop", memory, nanoTime, failures::add);
     }
 
     public TestServer serve(RpcMethod... methods) {
