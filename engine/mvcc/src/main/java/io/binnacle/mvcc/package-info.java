@@ -2,7 +2,8 @@
  * The multi-version store that serves a member's key-value requests.
  *
  * <p>Entry points: {@link io.binnacle.mvcc.MvccStore} (restore, write transactions, views, compaction, hashes),
- * {@link io.binnacle.mvcc.KvExecutor} (turns decoded requests into encoded response bodies) and
+ * {@link io.binnacle.mvcc.KvExecutor} (turns decoded requests into encoded response bodies),
+ * {@link io.binnacle.mvcc.WriteAnswer} (reads the pairs that a write returns, after its entry) and
  * {@link io.binnacle.mvcc.RequestCheck} (validates requests before they enter the log).
  *
  * <p>Threading: the store and its transactions are owned by the apply thread. {@link io.binnacle.mvcc.MvccView}s are

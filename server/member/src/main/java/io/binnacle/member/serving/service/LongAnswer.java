@@ -41,8 +41,8 @@ final class LongAnswer {
         if (body.closed()) return;
         long now = call.loop().nanoTime();
         if (goesOnFromNewest()) keepsSinceNanos = now;
-        if (now - keepsSinceNanos > MvccView.KEPT_NANOS_MAX)
-            body.close(); // a client that resumes reading gets an error
+        // a client that resumes reading gets an error
+        if (now - keepsSinceNanos > MvccView.KEPT_NANOS_MAX) body.close();
         later();
     }
 

@@ -130,7 +130,7 @@ public enum Refusal {
     NOT_ENOUGH_STARTED("etcdserver: re-configuration failed due to not enough started members"),
     /** Too few members have been connected long enough for the cluster to keep a quorum after the change. */
     UNHEALTHY("etcdserver: unhealthy cluster"),
-    /** The request was applied, but its response is too large to return. */
+    /** The response exceeds the largest gRPC message. A write has been applied all the same. */
     ANSWER_TOO_LONG("grpc: trying to send message larger than max"),
     /** There is not enough memory to sort the result. */
     NO_SORT_MEMORY("etcdserver: too many keys or values to sort; ask for a smaller range or set a limit"),
