@@ -6,7 +6,7 @@ import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** One change, whose previous pair is read on first use and then shared by all watchers. Use from one thread at a time. */
+/** One change, built on first use and then shared by all watchers. Use from one thread at a time. */
 final class WatchEvent {
 
     final long revision;
