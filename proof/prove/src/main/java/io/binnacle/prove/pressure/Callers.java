@@ -16,16 +16,30 @@ import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Makes a role's calls. One is served if it is answered with exactly the pairs that were written.
- *
- * @param compacted the latest compaction that any role has asked for
  */
-record Callers(Role.Calls role, String prefix, AtomicLong compacted) implements Clients {
+final class Callers implements Clients {
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(100);
+    private static final Duration BETWEEN_SLOW_STARTS = Duration.ofMillis(30);
     private static final int TXN_PUTS_MAX = 128;
+
+    private final Role.Calls role;
+    private final String prefix;
+    private final AtomicLong compacted;
+    /** The first key of each write that was acknowledged. */
+    private final Queue<Integer> acknowledged = new ConcurrentLinkedQueue<>();
+
+    /** {@code compacted} is the latest compaction that any role has asked for. */
+    Callers(Role.Calls role, String prefix, AtomicLong compacted) {
+        this.role = role;
+        this.prefix = prefix;
+        this.compacted = compacted;
+    }
 
     @Override
     public void prepare(Connection writer) throws IOException, InterruptedException {
@@ -40,12 +54,23 @@ record Callers(Role.Calls role, String prefix, AtomicLong compacted) implements 
     @Override
     public void run(Group group, GrpcConnection writer, Tally tally) {
         Group.together(role.callers(), caller -> {
+            // Slow senders then also meet those that are under way.
+            if (role.access().pace() == Role.Pace.ALWAYS_SLOW) Waiting.pause(BETWEEN_SLOW_STARTS.multipliedBy(caller));
             for (int round = 0; round < role.rounds() && !Thread.currentThread().isInterrupted(); round++) {
                 if (round > 0) Waiting.pause(BETWEEN_ROUNDS);
                 int first = (caller * role.rounds() + round) * role.keys();
-                tally.count(() -> call(group, group.connection(caller), first));
+                tally.time(() -> call(group, group.connection(caller), first));
             }
         });
+    }
+
+    @Override
+    public void verify(Connection reader) throws IOException, InterruptedException {
+        for (int first : acknowledged) {
+            for (int number = first; number < first + role.keys(); number++) {
+                reader.requireStored(key(number), Group.value(number, role.valueBytes()));
+            }
+        }
     }
 
     /** A write takes the keys from {@code first} on. */
@@ -60,22 +85,39 @@ record Callers(Role.Calls role, String prefix, AtomicLong compacted) implements 
                 checkCount(check(responses.next().getKvsList(), 0), role.keys());
             }
             case STREAMED_LIST -> stream(group, connection, list);
-            case PUT ->
+            case PUT -> {
                 connection
                         .call("KV/Put", put(first).build(), PutResponse.getDefaultInstance())
                         .next();
+                acknowledged.add(first);
+            }
             case TXN -> {
-                TxnRequest txn = puts(first, role.keys())
-                        .addSuccess(Kv.op(Kv.get(key(first))))
-                        .build();
-                TxnResponse response = connection
-                        .call("KV/Txn", txn, TxnResponse.getDefaultInstance())
-                        .next();
-                checkCount(response.getResponsesCount(), txn.getSuccessCount());
-                RangeResponse read = response.getResponses(role.keys()).getResponseRange();
-                checkCount(check(read.getKvsList(), first), 1);
+                var txn = puts(first, role.keys()).addSuccess(Kv.op(Kv.get(key(first))));
+                checkLastRead(transact(group, connection, txn), txn.getSuccessCount(), first);
+                acknowledged.add(first);
+            }
+            case STALE_UPDATE, STALE_DELETION -> {
+                var change = role.request() == Request.STALE_UPDATE
+                        ? Kv.op(put(1).setKey(Kv.bytes(key(0))))
+                        : Kv.op(Kv.delete(key(0)));
+                var txn = Kv.txn(change).addCompare(Kv.unchanged(key(0), 1)).addFailure(Kv.op(Kv.get(key(0))));
+                checkLastRead(transact(group, connection, txn), 1, 0);
             }
         }
+    }
+
+    private static TxnResponse transact(Group group, Connection connection, TxnRequest.Builder txn)
+            throws IOException, InterruptedException {
+        var responses = connection.call("KV/Txn", txn.build(), TxnResponse.getDefaultInstance());
+        group.awaitReading();
+        return responses.next();
+    }
+
+    /** The last of so many operations must have read the key with this number. */
+    private void checkLastRead(TxnResponse response, int operations, int number) throws WrongResponse {
+        checkCount(response.getResponsesCount(), operations);
+        checkCount(
+                check(response.getResponses(operations - 1).getResponseRange().getKvsList(), number), 1);
     }
 
     /** etcd reads each part anew, so a compaction may end a stream on either server. */

@@ -1,6 +1,9 @@
 package io.binnacle.prove.pressure;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.prove.client.Kv;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,15 @@ sealed interface Connection extends AutoCloseable permits GrpcConnection, JsonCo
 
     /** Starts a method such as {@code KV/Range}, whose responses are like {@code prototype}. */
     <T extends Message> Responses<T> call(String method, Message request, T prototype);
+
+    /** Fails unless the key has this value, which the server has acknowledged. */
+    default void requireStored(String key, ByteString value) throws IOException, InterruptedException {
+        RangeResponse read = call("KV/Range", Kv.get(key).build(), RangeResponse.getDefaultInstance())
+                .next();
+        if (read.getKvsCount() != 1 || !read.getKvs(0).getValue().equals(value)) {
+            throw new Tally.WrongResponse("the acknowledged value of " + key + " is gone");
+        }
+    }
 
     /** Ends all calls. */
     @Override

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections and threads of one role's clients, from the moment at which the workload begins. */
 final class Group implements AutoCloseable {
+    /** Of a distant client. */
+    static final Duration ROUND_TRIP = Duration.ofMillis(400);
+
     private static final Duration PAUSE = Duration.ofSeconds(3);
     /** HTTP/2's initial window, which a client keeps on a slow link. */
     private static final int SLOW_WINDOW_BYTES = 65_535;
@@ -37,8 +40,14 @@ final class Group implements AutoCloseable {
     Group(InetSocketAddress server, Access access, Tally tally) throws IOException {
         paused = access.pace() == Pace.PAUSED;
         readsFromNanos = System.nanoTime() + (paused ? PAUSE.toNanos() : 0);
-        boolean slow = access.pace() == Pace.SLOW || access.pace() == Pace.LASTINGLY_SLOW;
-        link = slow ? slowLink(server, Duration.ofSeconds(access.pace() == Pace.SLOW ? 4 : 14)) : null;
+        link = switch (access.pace()) {
+            case FAST, PAUSED -> null;
+            case SLOW -> slowLink(server, Duration.ofSeconds(4));
+            case LASTINGLY_SLOW -> slowLink(server, Duration.ofSeconds(14));
+            case ALWAYS_SLOW -> new TcpRelay(server.getPort()).atSpeed(() -> Speed.SLOW);
+            case DISTANT -> new TcpRelay(server.getPort()).withRoundTrip(ROUND_TRIP);
+        };
+        boolean slow = link != null && access.pace() != Pace.DISTANT;
         InetSocketAddress address = link == null ? server : new InetSocketAddress(server.getAddress(), link.port());
         if (access.json()) connections.add(new JsonConnection(address));
         while (!access.json() && connections.size() < access.connections()) {

@@ -18,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One channel of grpc-java. As by default, it takes responses of 4 MiB, and sends a refused stream once more. */
+/** One channel of grpc-java. As by default, it takes responses of 4 MiB. */
 final class GrpcConnection implements Connection {
     private final ManagedChannel channel;
 
@@ -26,6 +26,7 @@ final class GrpcConnection implements Connection {
     GrpcConnection(InetSocketAddress address, UnaryOperator<NettyChannelBuilder> settings, Runnable onLoss) {
         channel = settings.apply(NettyChannelBuilder.forAddress(address))
                 .usePlaintext()
+                .disableRetry() // or a refused stream would go unnoticed
                 .directExecutor() // listeners only fill a queue
                 .build();
         follow(onLoss);
@@ -85,7 +86,7 @@ final class GrpcConnection implements Connection {
             Object next = arrived.take();
             if (!(next instanceof Status status)) return Connection.parse(prototype, (byte[]) next);
             if (status.isOk()) return null;
-            throw new IOException(status.getCode() + ": " + status.getDescription());
+            throw Tally.failure(status.getCode(), status.getCode() + ": " + status.getDescription());
         }
 
         @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Message;
 import io.binnacle.prove.client.JsonMessages;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -68,7 +69,9 @@ final class JsonConnection implements Connection {
             if (!values.hasNextValue()) return null;
             JsonNode value = values.nextValue();
             if (head.statusCode() != 200 || value.has("error")) {
-                throw new IOException("HTTP " + head.statusCode() + ": " + value);
+                Status.Code code =
+                        Status.fromCodeValue(value.findPath("code").asInt()).getCode();
+                throw Tally.failure(code, "HTTP " + head.statusCode() + ": " + value);
             }
             JsonNode fields = value.has("result") ? value.get("result") : value;
             Message message = JsonMessages.message(prototype.getDescriptorForType(), fields);

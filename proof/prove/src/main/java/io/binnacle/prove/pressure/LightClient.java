@@ -73,7 +73,7 @@ final class LightClient implements AutoCloseable {
         time("a put");
         WatchResponse event = events.next();
         time("an event");
-        if (event.getCanceled()) throw new IOException("cancelled, compacted at " + event.getCompactRevision());
+        if (event.getCanceled()) throw new Tally.Refusal("cancelled, compacted at " + event.getCompactRevision());
         if (event.getEventsCount() != 1
                 || !event.getEvents(0).getKv().getValue().equals(value)) {
             throw new WrongResponse("the event is not that of put " + rounds);

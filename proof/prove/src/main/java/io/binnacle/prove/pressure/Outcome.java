@@ -24,16 +24,19 @@ record Outcome(
         String warnings) {
     static final String LIGHT = "the light client";
     private static final long LATER_MILLIS_MAX = 1000;
+    /** The chart's default. From this limit on, the server must do as well as etcd. */
+    private static final int PROMISED_FROM_MIB = 512;
 
-    /** Each way in which this is worse than etcd's outcome. */
-    List<String> shortfalls(Outcome etcd) {
+    /** Each way in which this is worse than it may be beside etcd's outcome, under this memory limit. */
+    List<String> shortfalls(Outcome etcd, int memoryMiB) {
+        boolean promised = memoryMiB >= PROMISED_FROM_MIB;
         List<String> found = new ArrayList<>();
         outage.ifPresent(why -> found.add("did not stay up: " + why));
         if (closedReader) found.add("closed a client that was reading or sending");
         tallies.forEach((role, tally) ->
-                tally.shortfall(etcd.tally(role)).ifPresent(shortfall -> found.add(role + ": " + shortfall)));
+                tally.shortfall(etcd.tally(role), promised).ifPresent(shortfall -> found.add(role + ": " + shortfall)));
         // A light client that etcd failed has no time to compare with.
-        boolean timed = etcd.outage.isEmpty() && etcd.tally(LIGHT).isFlawless();
+        boolean timed = promised && etcd.outage.isEmpty() && etcd.tally(LIGHT).isFlawless();
         if (timed && longest.millis() > etcd.longest.millis() + LATER_MILLIS_MAX) {
             found.add(LIGHT + " was late: it waited " + longest + "; on etcd at most " + etcd.longest);
         }
@@ -50,7 +53,8 @@ record Outcome(
                 + " waited at most "
                 + longest
                 + tallies.entrySet().stream()
-                        .filter(entry -> !entry.getValue().isFlawless())
+                        .filter(entry -> !entry.getValue().isFlawless()
+                                || entry.getValue().isTimed())
                         .map(entry -> "\n    " + entry.getKey().replaceFirst(",.*", "") + ": " + entry.getValue())
                         .collect(Collectors.joining());
     }

@@ -17,13 +17,16 @@ import java.util.concurrent.Phaser;
  * <ol>
  *   <li>The seed draws the workload and its machine.
  *   <li>Both sites start and take the workload's data. Then both workloads begin.
- *   <li>The server fails if it does not stay up, gives a wrong response, serves fewer of a role than etcd, closes more
- *       connections, or keeps the light client waiting over a second longer.
+ *   <li>The server fails if it does not stay up, gives a wrong response, loses an acknowledged write, or closes a
+ *       client that has not paused.
+ *   <li>From 512 MiB on, it also fails if it serves fewer of a role than etcd, closes more connections, keeps the light
+ *       client waiting over a second longer, or adds to the time that a slow or distant writer's link takes.
+ *   <li>Below that, it may be slower and refuse clearly, but must not fail more clients in other ways than etcd does.
  * </ol>
  */
 public record PressureProof(ServerCommand server, ServerCommand etcd, Path directory, long seed) {
 
-    /** Prints the workload and how both fared. Returns where the server did worse than etcd, or empty. */
+    /** Prints the workload and how both fared. Returns how the server failed, or empty. */
     public Optional<String> run() {
         Workload workload = Workload.drawn(seed);
         System.out.println("seed " + seed + ": " + workload);
@@ -40,7 +43,7 @@ public record PressureProof(ServerCommand server, ServerCommand etcd, Path direc
         Outcome ours = own.resultNow();
         Outcome theirs = twin.resultNow();
         System.out.println("  " + etcd.name() + ": " + theirs + "\n  " + server.name() + ": " + ours);
-        List<String> shortfalls = ours.shortfalls(theirs);
+        List<String> shortfalls = ours.shortfalls(theirs, workload.hardware().memoryMiB());
         return shortfalls.isEmpty() ? Optional.empty() : Optional.of(String.join("\n  ", shortfalls) + ours.warnings());
     }
 

@@ -5,15 +5,19 @@ import java.util.Locale;
 /** A group of like clients in a workload. Its text says in words what they do. */
 sealed interface Role {
 
-    /** How clients take their responses. All read at full speed in the end, so that a seed stays short. */
+    /** How clients send and read. Most are fast in the end, so that a seed stays short. */
     enum Pace {
         FAST,
         /** Through a {@code TcpRelay}. */
         SLOW,
         /** The same, but for longer than any patience of a member's. */
         LASTINGLY_SLOW,
+        /** The same to the end, so that the link alone should decide how long a call takes. */
+        ALWAYS_SLOW,
         /** They first ask for no message, as in a long garbage collection. */
-        PAUSED
+        PAUSED,
+        /** Through a relay that only delays. */
+        DISTANT
     }
 
     /** How the clients are connected. As JSON, each call under way has a connection of its own. */
@@ -29,7 +33,11 @@ sealed interface Role {
         LIST,
         STREAMED_LIST,
         PUT,
-        TXN
+        TXN,
+        /** Kubernetes' update of a key that has changed meanwhile, so that it reads the value instead. */
+        STALE_UPDATE,
+        /** The same for a deletion. */
+        STALE_DELETION
     }
 
     Access access();
@@ -64,6 +72,15 @@ sealed interface Role {
         public String toString() {
             return "%d watchers of %d compacted deletions of %d x %d bytes%s, %s"
                     .formatted(watchers, rounds, keys, valueBytes, with(previous), access);
+        }
+    }
+
+    /** A follower behind the proxy hangs. One client then puts large values, and another smaller ones after it. */
+    record HungMember(Access access, int largePuts, int largeBytes, int smallPuts, int smallBytes) implements Role {
+        @Override
+        public String toString() {
+            return "%d puts of %d bytes and then %d of %d beside a hung member, each sent thrice, %s"
+                    .formatted(largePuts, largeBytes, smallPuts, smallBytes, access);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -28,12 +29,13 @@ final class Run implements AutoCloseable {
     private final InetSocketAddress address;
     private final List<Part> parts = new ArrayList<>();
     private final Map<String, Tally> tallies = new LinkedHashMap<>();
-    private final Tally lightTally = new Tally();
+    private final Tally lightTally = new Tally(Role.Pace.FAST);
     private final LightClient light;
 
     Run(Workload workload, Site site, InetSocketAddress address) {
         this.site = site;
         this.address = address;
+        InetSocketAddress reliable = site.reliableAddress();
         AtomicLong compacted = new AtomicLong();
         for (Role role : workload.roles()) {
             String name = "role " + (parts.size() + 1);
@@ -43,19 +45,21 @@ final class Run implements AutoCloseable {
                 case Role.Watches watches -> Watchers.of(watches, prefix, compacted);
                 case Role.Deletions deletions -> Watchers.of(deletions, prefix, compacted);
                 case Role.Leases leases -> new LeaseHolders(leases);
+                case Role.HungMember hung -> new HungMemberWriters(hung, prefix, site::hangFollower);
             };
-            Tally tally = new Tally();
+            Tally tally = new Tally(role.access().pace());
             tallies.put(name + ", " + role, tally);
-            parts.add(new Part(role, clients, new GrpcConnection(address, grpc -> grpc, tally::loseConnection), tally));
+            parts.add(
+                    new Part(role, clients, new GrpcConnection(reliable, grpc -> grpc, tally::loseConnection), tally));
         }
         tallies.put(Outcome.LIGHT, lightTally);
         // etcd's proxy answers a renewal only with the next of its own, a third of the time to live later.
-        light = new LightClient(address, workload.route() != Workload.Route.PROXY, lightTally);
+        light = new LightClient(reliable, workload.route() != Workload.Route.PROXY, lightTally);
     }
 
     /** Writes the roles' data, one request at a time. */
     void prepare() throws IOException {
-        Tally tally = new Tally();
+        Tally tally = new Tally(Role.Pace.FAST);
         Runnable all = () -> tally.count(() -> {
             for (Part part : parts) part.clients.prepare(part.writer);
             light.prepare();
@@ -73,9 +77,10 @@ final class Run implements AutoCloseable {
         long beganNanos = System.nanoTime();
         runAll(List.of(workload, () -> lightTally.count(() -> accompany(() -> running.get() > 0))));
         Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
+        Optional<String> outage = site.outage();
+        if (outage.isEmpty()) runAll(List.of(() -> parts.forEach(this::verify)));
         boolean allRead = parts.stream().noneMatch(part -> part.role.access().pace() == Role.Pace.PAUSED);
-        return new Outcome(
-                tallies, took, light.longest(), site.outage(), allRead && site.hasEvicted(), site.warnings());
+        return new Outcome(tallies, took, light.longest(), outage, allRead && site.hasEvicted(), site.warnings());
     }
 
     private void run(Part part) {
@@ -83,6 +88,13 @@ final class Run implements AutoCloseable {
             part.clients.run(group, part.writer, part.tally);
         } catch (IOException noRelay) {
             throw new UncheckedIOException(noRelay);
+        }
+    }
+
+    /** On a connection of its own, since the role's may have been closed. */
+    private void verify(Part part) {
+        try (Connection reader = new GrpcConnection(site.reliableAddress(), grpc -> grpc, () -> {})) {
+            part.tally.require(() -> part.clients.verify(reader));
         }
     }
 

@@ -35,28 +35,45 @@ final class Site implements AutoCloseable {
     private @Nullable Cluster cluster;
     private @Nullable ProxyProcess proxy;
     private String entrance = "";
+    private int leader;
 
     Site(ServerCommand server, Hardware hardware) {
         this.server = server;
         this.hardware = hardware;
     }
 
-    /** Starts the processes with default settings, and returns where clients connect. */
+    /** Starts the processes with default settings, and returns where the roles' clients connect. */
     InetSocketAddress start(Route route, Path directory) throws IOException, StartFailure {
         List<ServerCommand> members = new ArrayList<>();
-        while (members.size() < (route == Route.FOLLOWER ? 3 : 1)) members.add(confined());
+        while (members.size() < (route == Route.FOLLOWER || route == Route.PROXIED_CLUSTER ? 3 : 1))
+            members.add(confined());
         cluster = Cluster.found(directory, members, List.of());
         for (int member = 0; member < members.size(); member++) {
             running.add(new Running("m" + member, cluster.process(member), groups.get(member)));
         }
-        entrance = cluster.address((cluster.awaitLeader() + 1) % members.size());
-        if (route == Route.PROXY) {
-            proxy = ProxyProcess.start(confined(), entrance);
+        leader = cluster.awaitLeader();
+        entrance = cluster.address((leader + 1) % members.size());
+        if (route == Route.PROXY || route == Route.PROXIED_CLUSTER) {
+            proxy = ProxyProcess.start(confined(), String.join(",", cluster.addresses()));
             running.add(new Running("the proxy", proxy.process(), groups.getLast()));
-            entrance = proxy.address();
+            if (route == Route.PROXY) entrance = proxy.address();
         }
+        return socket(proxy == null ? entrance : proxy.address());
+    }
+
+    /** Where every call can be served. That is not the proxy if a member behind it hangs. */
+    InetSocketAddress reliableAddress() {
+        return socket(entrance);
+    }
+
+    /** Freezes the follower that {@link #reliableAddress} does not name. Any thread may call this. */
+    void hangFollower() {
+        running.get((leader + 2) % 3).process.pause();
+    }
+
+    private static InetSocketAddress socket(String address) {
         return new InetSocketAddress(
-                InetAddress.ofLiteral(ServerSetup.LOOPBACK), Integer.parseInt(entrance.replaceFirst(".*:", "")));
+                InetAddress.ofLiteral(ServerSetup.LOOPBACK), Integer.parseInt(address.replaceFirst(".*:", "")));
     }
 
     private ServerCommand confined() throws IOException {

@@ -9,6 +9,7 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.pressure.Role.Pace;
+import io.binnacle.prove.pressure.Tally.Refusal;
 import io.binnacle.prove.pressure.Tally.WrongResponse;
 import java.io.IOException;
 import java.util.List;
@@ -39,6 +40,8 @@ final class Watchers implements Clients {
     private final List<CompletableFuture<Long>> revisions;
     /** For each watcher, a permit for its creation and for each event, and plenty once it has ended. */
     private final List<Semaphore> progress;
+
+    private volatile boolean writerFailed;
 
     private Watchers(Script script, int watchers, boolean previous, boolean past, Pace pace, AtomicLong compacted) {
         this.script = script;
@@ -95,9 +98,10 @@ final class Watchers implements Clients {
     public void run(Group group, GrpcConnection writer, Tally tally) {
         Group.together(progress.size() + (past ? 0 : 1), client -> {
             if (client < progress.size()) {
-                tally.count(() -> watch(group, client));
+                tally.count(() -> watchUnlessWriterFails(group, client));
                 progress.get(client).release(Integer.MAX_VALUE / 2);
             } else if (!tally.passes(() -> writeAll(writer))) {
+                writerFailed = true;
                 revisions.forEach(each -> each.completeExceptionally(new IOException("the writer failed")));
                 group.abandon();
             }
@@ -130,16 +134,26 @@ final class Watchers implements Clients {
                 .next();
     }
 
+    /** The writer's own failure tells whether it was refused clearly. */
+    private void watchUnlessWriterFails(Group group, int watcher) throws IOException, InterruptedException {
+        try {
+            watch(group, watcher);
+        } catch (IOException failed) {
+            throw writerFailed && !(failed instanceof WrongResponse) ? new Refusal("the writer failed") : failed;
+        }
+    }
+
     private void watch(Group group, int watcher) throws IOException, InterruptedException {
         WatchRequest request = request(script.prefix, past ? revision(0) : 0, previous);
         var responses = group.connection(watcher).call("Watch/Watch", request, WatchResponse.getDefaultInstance());
         for (int position = 0; position < script.changes.size(); ) {
             WatchResponse response = responses.next();
             if (response.getCompactRevision() > 0) {
-                if (!keepUp && response.getCompactRevision() <= compacted.get()) return;
-                throw new IOException("cancelled by a compaction");
+                if (response.getCompactRevision() > compacted.get()) throw new WrongResponse("nobody has compacted");
+                if (!keepUp) return;
+                throw new Refusal("cancelled by a compaction");
             }
-            if (response.getCanceled()) throw new IOException("cancelled: " + response.getCancelReason());
+            if (response.getCanceled()) throw new Refusal("cancelled: " + response.getCancelReason());
             for (Event event : response.getEventsList()) {
                 script.check(position, event, previous, compacted.get());
                 long acknowledged = revision(script.changes.get(position++).write());

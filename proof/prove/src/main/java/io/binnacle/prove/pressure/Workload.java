@@ -27,7 +27,8 @@ record Workload(Hardware hardware, Route route, List<Role> roles) {
         DIRECT("one member"),
         JSON("one member and its JSON gateway"),
         PROXY("one member behind grpc-proxy"),
-        FOLLOWER("a follower among three members");
+        FOLLOWER("a follower among three members"),
+        PROXIED_CLUSTER("three members behind grpc-proxy");
 
         private final String words;
 
@@ -45,23 +46,29 @@ record Workload(Hardware hardware, Route route, List<Role> roles) {
         LISTS,
         STREAMED_LISTS,
         TXNS,
-        FAST_WATCHERS
+        FAST_WATCHERS,
+        FAILED_COMPARISONS,
+        // The rest are never a lighter role.
+        REMOTE_PUTS,
+        HUNG_MEMBER
     }
 
     /** 512 is the chart's. A large heap has faults of its own, since it allows larger responses. */
     private static final List<Integer> LIMITS_MIB = List.of(256, 512, 4096, 512, 1024);
 
-    /** Seven routes, five limits and nine kinds, so that 63 consecutive seeds pair each with each. */
+    /** Seven routes, five limits and twelve kinds, so that 84 consecutive seeds pair each with each. */
     private static final List<Route> ROUTES =
             List.of(Route.FOLLOWER, Route.DIRECT, Route.DIRECT, Route.DIRECT, Route.DIRECT, Route.JSON, Route.PROXY);
 
     /**
-     * The first role is heavy: it moves more bytes than a member has buffers for. One or two lighter ones of any size
-     * join it, and often leases.
+     * The first role is heavy: it moves more bytes than a member has buffers for, or holds many for long. One or two
+     * lighter ones of any size join it, and often leases.
      */
     static Workload drawn(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        Route route = ROUTES.get(Math.floorMod(seed, ROUTES.size()));
+        Kind[] kinds = Kind.values();
+        Kind kind = kinds[Math.floorMod(seed, kinds.length)];
+        Route route = kind == Kind.HUNG_MEMBER ? Route.PROXIED_CLUSTER : ROUTES.get(Math.floorMod(seed, ROUTES.size()));
         Dice dice = new Dice(random, route);
         int memoryMiB = LIMITS_MIB.get(Math.floorMod(seed, LIMITS_MIB.size()));
         Hardware hardware = new Hardware(dice.oneOf(1, 2, 4, 8, 32, 64), memoryMiB);
@@ -69,13 +76,17 @@ record Workload(Hardware hardware, Route route, List<Role> roles) {
         // Half of the smallest machine is often too much for etcd.
         if (memoryMiB == 256 && route != Route.FOLLOWER) share = dice.oneOf(2, 2, share);
         int heavyBytes = (int) Math.min(((long) memoryMiB << 20) / share, HEAVY_BYTES_MAX);
-        Kind[] kinds = Kind.values();
+        // Such writers hold their memory for long, and their times count only while it is ample.
+        if (kind == Kind.REMOTE_PUTS || kind == Kind.HUNG_MEMBER) heavyBytes = Math.min(memoryMiB / 32, 48) << 20;
         List<Role> roles = new ArrayList<>();
-        roles.add(dice.role(kinds[Math.floorMod(seed, kinds.length)], true, heavyBytes));
+        roles.add(dice.role(kind, true, heavyBytes));
+        // Any other client of the proxy would wait for the hung member, on etcd too.
+        if (kind == Kind.HUNG_MEMBER) return new Workload(hardware, route, List.copyOf(roles));
+        if (kind == Kind.REMOTE_PUTS) roles.add(dice.distantPuts());
         for (int more = dice.oneOf(1, 2); more > 0; more--) {
             // two that compact would refuse each other's revisions
             boolean compacts = roles.stream().anyMatch(Role.Deletions.class::isInstance);
-            roles.add(dice.role(kinds[random.nextInt(compacts ? 1 : 0, kinds.length)], false, 8 << 20));
+            roles.add(dice.role(kinds[random.nextInt(compacts ? 1 : 0, Kind.REMOTE_PUTS.ordinal())], false, 8 << 20));
         }
         if (route == Route.FOLLOWER || random.nextBoolean()) {
             int leases = route == Route.FOLLOWER ? dice.oneOf(500, 1000) : dice.between(10, 1000);
@@ -107,6 +118,19 @@ record Workload(Hardware hardware, Route route, List<Role> roles) {
                             : calls(Request.STREAMED_LIST, heavy, bytes, oneOf(20, 500), 2 * listed);
                 case PUTS -> calls(Request.PUT, heavy, bytes * 2 / 3, 1, size);
                 case TXNS -> calls(Request.TXN, heavy, bytes * 2 / 3, 4, size);
+                case FAILED_COMPARISONS ->
+                    random.nextInt(3) == 0
+                            ? calls(Request.STALE_UPDATE, heavy, bytes * 2 / 3, 1, size)
+                            : calls(Request.STALE_DELETION, heavy, bytes, 1, size);
+                case REMOTE_PUTS -> {
+                    int valueBytes = oneOf(600_000, 1_000_000); // 5 or 8 s on a slow link
+                    int callers = bytes / valueBytes;
+                    yield new Role.Calls(access(callers, Pace.ALWAYS_SLOW), Request.PUT, callers, 1, 1, valueBytes);
+                }
+                case HUNG_MEMBER -> {
+                    int valueBytes = oneOf(500_000, 1_000_000, VALUE_BYTES_MAX);
+                    yield new Role.HungMember(access(2, Pace.FAST), bytes / valueBytes, valueBytes, 10, 30_000);
+                }
                 case FAST_WATCHERS -> watches(Pace.FAST, bytes, oneOf(2, 10), size);
                 case PAUSED_WATCHERS -> {
                     int backlogBytes = Math.min(bytes / 2, 12_000_000);
@@ -127,12 +151,17 @@ record Workload(Hardware hardware, Route route, List<Role> roles) {
             };
         }
 
+        /** Enough rounds for etcd to widen its windows. */
+        Role distantPuts() {
+            int callers = oneOf(1, 4);
+            return new Role.Calls(access(callers, Pace.DISTANT), Request.PUT, callers, 8, 1, between(70_000, 300_000));
+        }
+
         private Role calls(Request request, boolean heavy, int bytes, int keys, int callBytes) {
             int calls = Math.clamp(bytes / callBytes, 1, heavy && route != Route.JSON ? 1500 : 300);
             int rounds = heavy ? 1 : Math.min(calls, oneOf(1, 20));
-            boolean reads = request != Request.PUT && request != Request.TXN;
             Pace pace = PACES.get(random.nextInt(PACES.size()));
-            if (!reads && pace == Pace.PAUSED) pace = Pace.SLOW; // a writer has nothing to leave unread
+            if (request == Request.PUT && pace == Pace.PAUSED) pace = Pace.SLOW; // it has nothing to leave unread
             int connections = Math.min(calls / rounds, oneOf(1, 1, 8, heavy ? 300 : 30));
             // the gateway has no route for a streamed list
             Access access = new Access(connections, route == Route.JSON && request != Request.STREAMED_LIST, pace);

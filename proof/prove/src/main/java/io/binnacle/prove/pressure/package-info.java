@@ -1,6 +1,6 @@
 /**
- * Runs one seeded workload of clients on real etcd and on a server with default settings, both under a real memory limit.
- * Whatever etcd serves, that server must serve too, and a light client beside the workload must hardly be later.
+ * Runs one seeded workload on real etcd and on a server with default settings, both under a real memory limit. From
+ * 512 MiB on, whatever etcd serves, that server must serve too, and a light client beside it must hardly be later.
  *
  * <p>Entry point: {@code PressureProof}. Each client has its own thread, and an interrupt ends it. Uses only processes
  * and their ports.

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.pressure.Role.Pace;
 import io.binnacle.prove.pressure.Tally.WrongResponse;
+import io.grpc.Status.Code;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,7 +21,17 @@ final class VerdictTest {
     private static final Optional<String> KILLED = Optional.of("killed");
 
     private static Tally tally(int served, IOException... failures) {
-        Tally tally = new Tally();
+        return tally(Pace.FAST, served, failures);
+    }
+
+    private static Tally timed(Pace pace, long... millis) {
+        Tally tally = new Tally(pace);
+        for (long each : millis) tally.serve(Duration.ofMillis(each));
+        return tally;
+    }
+
+    private static Tally tally(Pace pace, int served, IOException... failures) {
+        Tally tally = new Tally(pace);
         for (int call = 0; call < served; call++) tally.count(() -> {});
         for (IOException failure : failures) {
             tally.count(() -> {
@@ -36,9 +49,9 @@ final class VerdictTest {
     @Test
     void aRefusalFailsOnlyWhereEtcdServedMoreButAWrongResponseAlways() {
         IOException refused = new IOException("refused");
-        assertThat(tally(1, refused).shortfall(tally(2))).isPresent();
-        assertThat(tally(1, refused).shortfall(tally(1, refused))).isEmpty();
-        assertThat(tally(1, new WrongResponse("other value")).shortfall(tally(0)))
+        assertThat(tally(1, refused).shortfall(tally(2), true)).isPresent();
+        assertThat(tally(1, refused).shortfall(tally(1, refused), true)).isEmpty();
+        assertThat(tally(1, new WrongResponse("other value")).shortfall(tally(0), true))
                 .isPresent();
     }
 
@@ -46,28 +59,78 @@ final class VerdictTest {
     void aClosedConnectionFailsAlthoughEveryCallWasServed() {
         Tally closed = tally(2);
         closed.loseConnection();
-        assertThat(closed.shortfall(tally(2))).isPresent();
+        assertThat(closed.shortfall(tally(2), true)).isPresent();
     }
 
     @Test
     void theLightClientMayBeASecondLaterThanOnAnEtcdThatStaysUp() {
         Outcome etcd = outcome(tally(1), 200, UP);
-        assertThat(outcome(tally(1), 1200, UP).shortfalls(etcd)).isEmpty();
-        assertThat(outcome(tally(1), 1201, UP).shortfalls(etcd)).hasSize(1);
+        assertThat(outcome(tally(1), 1200, UP).shortfalls(etcd, 512)).isEmpty();
+        assertThat(outcome(tally(1), 1201, UP).shortfalls(etcd, 512)).hasSize(1);
     }
 
     @Test
     void whereEtcdIsKilledTheServerMayBeLateButMustStayUp() {
         Outcome etcd = outcome(tally(0), 200, KILLED);
-        assertThat(outcome(tally(0), 5000, UP).shortfalls(etcd)).isEmpty();
-        assertThat(outcome(tally(0), 200, KILLED).shortfalls(etcd)).containsExactly("did not stay up: killed");
+        assertThat(outcome(tally(0), 5000, UP).shortfalls(etcd, 512)).isEmpty();
+        assertThat(outcome(tally(0), 200, KILLED).shortfalls(etcd, 512)).containsExactly("did not stay up: killed");
     }
 
     @Test
     void aClosedReaderFailsEvenWhereEtcdIsKilled() {
         Outcome etcd = outcome(tally(0), 200, KILLED);
         Outcome closed = new Outcome(etcd.tallies(), Duration.ZERO, etcd.longest(), UP, true, "");
-        assertThat(closed.shortfalls(etcd)).containsExactly("closed a client that was reading or sending");
+        assertThat(closed.shortfalls(etcd, 512)).containsExactly("closed a client that was reading or sending");
+    }
+
+    @Test
+    void belowTheChartsLimitTheServerMayBeLateAndRefuseClearlyButNotFailOtherwise() {
+        Outcome etcd = outcome(tally(2), 200, UP);
+        Outcome refusing = outcome(tally(1, Tally.failure(Code.UNKNOWN, "etcdserver: too many requests")), 5000, UP);
+        assertThat(refusing.shortfalls(etcd, 511)).isEmpty();
+        assertThat(refusing.shortfalls(etcd, 512)).hasSize(2);
+        for (IOException unclear : List.of(
+                Tally.failure(Code.UNAVAILABLE, "io exception"),
+                Tally.failure(Code.RESOURCE_EXHAUSTED, "gRPC message exceeds maximum size 4194304"),
+                new IOException("the lease ended"),
+                new WrongResponse("other value"))) {
+            assertThat(outcome(tally(1, unclear), 200, UP).shortfalls(etcd, 256))
+                    .hasSize(1);
+        }
+        assertThat(outcome(tally(2), 200, KILLED).shortfalls(etcd, 256)).hasSize(1);
+    }
+
+    @Test
+    void onlyAClientThatHasPausedMayBeClosedAndFromTheChartsLimitOnOnlyWhereEtcdDidTheSame() {
+        IOException closed = new IOException("closed");
+        Tally paused = tally(Pace.PAUSED, 0, closed);
+        Tally slow = tally(Pace.SLOW, 0, closed);
+        List.of(paused, slow).forEach(Tally::loseConnection);
+        assertThat(paused.shortfall(tally(1), false)).isEmpty();
+        assertThat(paused.shortfall(tally(1), true)).isPresent();
+        assertThat(paused.shortfall(paused, true)).isEmpty();
+        assertThat(slow.shortfall(slow, false)).isPresent();
+    }
+
+    @Test
+    void aDistantWriterMayNeedNoMoreRoundTripsThanOnEtcdAndSlowOnesMustNotQueue() {
+        Tally distant = timed(Pace.DISTANT, 820, 410);
+        assertThat(timed(Pace.DISTANT, 2000, 450).shortfall(distant, true)).isEmpty();
+        assertThat(timed(Pace.DISTANT, 820, 810).shortfall(distant, true)).isPresent();
+        Tally slow = timed(Pace.ALWAYS_SLOW, 5000, 5100);
+        assertThat(timed(Pace.ALWAYS_SLOW, 6000, 7000).shortfall(slow, true)).isEmpty();
+        Tally queued = timed(Pace.ALWAYS_SLOW, 5000, 10_000);
+        assertThat(queued.shortfall(slow, true)).isPresent();
+        assertThat(queued.shortfall(slow, false)).isEmpty();
+    }
+
+    @Test
+    void aWriteThatCannotBeReadBackFailsAtAnyLimit() {
+        Tally lost = tally(1);
+        lost.require(() -> {
+            throw new Tally.Refusal("etcdserver: request timed out");
+        });
+        assertThat(lost.shortfall(tally(0), false)).isPresent();
     }
 
     @Test
