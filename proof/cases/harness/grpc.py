@@ -3,18 +3,21 @@
 import socket
 import struct
 import threading
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from harness.case import beside
 from harness.processes import Result, run
 from harness.servers import Server
 
 PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
-DATA, HEADERS, SETTINGS, PING, GOAWAY, WINDOW_UPDATE = 0, 1, 4, 6, 7, 8
+DATA, HEADERS, RST_STREAM, SETTINGS, PING, GOAWAY, WINDOW_UPDATE = 0, 1, 3, 4, 6, 7, 8
 END_STREAM, ACK, END_HEADERS = 1, 1, 4
 INITIAL_WINDOW_SIZE = 4
 USUAL_WINDOW, WIDE_WINDOW = 65535, 1 << 30
+FRAME_BYTES_MAX = 16384
 
 
 def varint(value: int) -> bytes:
@@ -63,13 +66,17 @@ class Channel:
         self._send(frame(WINDOW_UPDATE, struct.pack(">I", more), stream=stream))
 
     def call(self, method: str, message: bytes, last: bool = True) -> None:
+        stream = self._open(method)
+        self._send(frame(DATA, framed(message), END_STREAM if last else 0, stream))
+
+    def _open(self, method: str) -> int:
         stream = self._next_stream
         self._next_stream += 2
         headers = {":method": "POST", ":scheme": "http", ":path": f"/etcdserverpb.{method}", ":authority": "x"}
         headers |= {"content-type": "application/grpc", "te": "trailers"}
         literals = "".join(f"\0{len(name):c}{name}{len(value):c}{value}" for name, value in headers.items())
         self._send(frame(HEADERS, literals.encode(), END_HEADERS, stream))
-        self._send(frame(DATA, framed(message), END_STREAM if last else 0, stream))
+        return stream
 
     def watch(self, key: bytes, range_end: bytes = b"", start_revision: int = 0) -> Iterator[tuple[int, bytes]]:
         self.call("Watch/Watch", field(1, field(1, key) + field(2, range_end) + field(3, start_revision)), last=False)
@@ -88,3 +95,58 @@ class Channel:
                 if kind in (SETTINGS, PING) and not flags & ACK:
                     self._send(frame(kind, body if kind == PING else b"", ACK))
                 yield kind, flags, stream, body
+
+
+class Writer(Channel):
+    """A connection for puts of any size and without a deadline. It sends only what the server's windows allow."""
+
+    def __init__(self, server: Server) -> None:
+        super().__init__(server, WIDE_WINDOW)
+        self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        self._changed = threading.Condition()
+        self._first_window = USUAL_WINDOW
+        self._credit = Counter({0: USUAL_WINDOW})  # of the connection, and of each stream beyond its first window
+        self._answered = set[int]()
+        self._ended = set[int]()
+        beside(self._read)
+
+    def put(self, key: bytes, size: int) -> int:
+        """Begins a put, and returns its stream."""
+        stream = self._open("KV/Put")
+        beside(self._upload, stream, memoryview(framed(field(1, key) + field(2, bytes(size)))))
+        return stream
+
+    def served(self, streams: list[int], wanted: int, seconds: float) -> int:
+        """Counts those of the puts that were served, once they are as many as wanted or the time is over."""
+        with self._changed:
+            self._changed.wait_for(lambda: len(self._answered.intersection(streams)) >= wanted, seconds)
+            return len(self._answered.intersection(streams))
+
+    def _upload(self, stream: int, rest: memoryview) -> None:
+        def allowed() -> int:
+            return min(self._first_window + self._credit[stream], self._credit[0], FRAME_BYTES_MAX, len(rest))
+
+        with suppress(OSError):  # the missing answer tells
+            while rest:
+                with self._changed:
+                    self._changed.wait_for(lambda: allowed() > 0 or stream in self._ended)
+                    if stream in self._ended:
+                        return
+                    size = allowed()
+                    self._credit.subtract({0: size, stream: size})
+                self._send(frame(DATA, bytes(rest[:size]), END_STREAM if size == len(rest) else 0, stream))
+                rest = rest[size:]
+
+    def _read(self) -> None:
+        for kind, flags, stream, body in self.frames():
+            with self._changed:
+                if kind == SETTINGS:
+                    settings = dict(struct.iter_unpack(">HI", body))
+                    self._first_window = settings.get(INITIAL_WINDOW_SIZE, self._first_window)
+                elif kind == WINDOW_UPDATE:
+                    self._credit[stream] += int.from_bytes(body)
+                elif kind == DATA and body:
+                    self._answered.add(stream)
+                elif kind == RST_STREAM or (kind == HEADERS and flags & END_STREAM):
+                    self._ended.add(stream)
+                self._changed.notify_all()
