@@ -5,6 +5,7 @@ import io.binnacle.prove.pressure.Role.Pace;
 import io.binnacle.prove.pressure.Role.Request;
 import io.binnacle.prove.process.Hardware;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -48,10 +49,12 @@ record Workload(Hardware hardware, Route route, List<Role> roles) {
         TXNS,
         FAST_WATCHERS,
         FAILED_COMPARISONS,
-        // The rest are never a lighter role.
         REMOTE_PUTS,
         HUNG_MEMBER
     }
+
+    /** The kinds that may join a heavy role. The others need ample memory, or a route of their own. */
+    private static final List<Kind> LIGHTER = List.copyOf(EnumSet.range(Kind.DELETIONS, Kind.FAILED_COMPARISONS));
 
     /** 512 is the chart's. A large heap has faults of its own, since it allows larger responses. */
     private static final List<Integer> LIMITS_MIB = List.of(256, 512, 4096, 512, 1024);
@@ -86,7 +89,7 @@ record Workload(Hardware hardware, Route route, List<Role> roles) {
         for (int more = dice.oneOf(1, 2); more > 0; more--) {
             // two that compact would refuse each other's revisions
             boolean compacts = roles.stream().anyMatch(Role.Deletions.class::isInstance);
-            roles.add(dice.role(kinds[random.nextInt(compacts ? 1 : 0, Kind.REMOTE_PUTS.ordinal())], false, 8 << 20));
+            roles.add(dice.role(LIGHTER.get(random.nextInt(compacts ? 1 : 0, LIGHTER.size())), false, 8 << 20));
         }
         if (route == Route.FOLLOWER || random.nextBoolean()) {
             int leases = route == Route.FOLLOWER ? dice.oneOf(500, 1000) : dice.between(10, 1000);
