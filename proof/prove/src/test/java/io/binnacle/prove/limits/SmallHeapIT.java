@@ -196,8 +196,8 @@ final class SmallHeapIT {
     @Test
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aMemberSurvivesClientsThatReachEveryLimitAtOnce(@TempDir Path temp) throws Exception {
-        try (Node member = Node.serving(smallHeap(), temp, metricsFlag)) {
-            EtcdClient client = member.client();
+        try (Node member = Node.serving(smallHeap(), temp, metricsFlag);
+                EtcdClient client = EtcdClient.impatient(member.address(), Duration.ofMinutes(1))) {
             OpenCall watchers = client.open(WATCH.path());
             for (int count = 0; !reached("watcher_bytes"); count++) {
                 watchers.send(Kv.creation(Kv.watch(count + "k".repeat(400_000))));
@@ -205,7 +205,7 @@ final class SmallHeapIT {
             }
             for (int count = 0; count < 6; count++) send(member.clientPort(), http2(WATCH, 4_000));
             byte[] body = http1(Read.json("unfinished", "{\"key\":\"" + "A".repeat(VALUE_BYTES)));
-            for (int count = 0; count < 30; count++) {
+            for (int count = 0; count < 10; count++) { // several times the budget, so most wait in turn
                 send(member.clientPort(), Arrays.copyOf(body, body.length - 1));
             }
             while (!reached("client_connections")) {
@@ -213,6 +213,7 @@ final class SmallHeapIT {
             }
             while (!reached("call_bytes")) assertServes(member, "calls");
 
+            // The first waits until each silent sender before it has had its turn, and is closed.
             for (int count = 0; count < 200; count++) put(client, "k" + count % KEYS, 300_000);
 
             assertServes(member, "every limit");
