@@ -86,6 +86,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the database of {{ $labels.instance }} is near its quota; run binnacle doctor to see what fills it"
+      - alert: EtcdDamagedPage
+        expr: binnacle_damaged_page{job="etcd"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has a damaged page and will not start again; read its log before you restart it"
       - alert: EtcdMemoryLow
         expr: binnacle_memory_used_ratio{job="etcd"} >= 0.8
         for: 1m

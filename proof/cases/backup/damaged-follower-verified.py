@@ -14,7 +14,7 @@ m1.write("k", "GOODVALUE")
 damaged.get("k")
 time.sleep(1)  # for its database to be committed
 stop(damaged)
-damaged.alter_database(b"GOODVALUE", b"EVILVALUE")
+damaged.forge_database(b"GOODVALUE", b"EVILVALUE")
 require(m1.is_healthy_within(90) and damaged.start().is_healthy_within(90), "the cluster does not serve")
 etcdbrctl("snapshot", "--once", f"--endpoints={damaged.url},{m1.url},{m3.url}")
 is_spoilt = any(b"EVILVALUE" in gzip.decompress(each.read_bytes()) for each in objects("Full-*"))

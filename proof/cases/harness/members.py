@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Self, TypedDict, Unpack
 
 from harness.case import BIN, CALLED_IN, PORT, ROOT, broken, require, skip, until
+from harness.pages import forged
 from harness.processes import Variables, Word, kill, run, tool
 from harness.servers import Json, Server
 
@@ -111,9 +112,14 @@ class Member(Server):
         Path(f"{self.data}.disk").rename(self.data)
 
     def alter_database(self, old: bytes, new: bytes) -> None:
-        """Replaces bytes in the file of a stopped member, in place."""
+        """Replaces bytes in the file of a stopped member, in place, as a bad disk would."""
         database = self.data / "member/snap/db"
         database.write_bytes(database.read_bytes().replace(old, new))
+
+    def forge_database(self, old: bytes, new: bytes) -> None:
+        """Like alter_database, but as bad memory would: the pages' checksums match."""
+        database = self.data / "member/snap/db"
+        database.write_bytes(forged(database.read_bytes(), old, new))
 
     def delay_syncs(self, seconds: float) -> None:
         written = Path(f"{self.name}.next")

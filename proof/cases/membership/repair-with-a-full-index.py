@@ -21,7 +21,7 @@ for part in range(142):  # so that nothing warns yet
 damaged.require(until(is_good, 60), "did not catch up")
 used, most = (damaged.metric(f'binnacle_limit_{which}{{limit="index_bytes"}}') for which in ("used", "max"))
 stop(damaged)
-damaged.alter_database(GOOD.encode(), b"T" + GOOD[1:].encode())
+damaged.forge_database(GOOD.encode(), b"T" + GOOD[1:].encode())
 
 damaged.start()
 until(lambda: damaged.exited() or is_good(), 200)

@@ -11,7 +11,7 @@ CHECKS = "etcd_mvcc_hash_rev_duration_seconds_count"
 etcd.write("a", "the right value")
 far.join(etcd)
 stop(far)
-far.alter_database(b"the right", b"the wrong")
+far.forge_database(b"the right", b"the wrong")
 far.start().follows()
 before = etcd.metric(CHECKS)
 require(until(lambda: etcd.metric(CHECKS) > before + 4, 30), "etcd checks no hashes")

@@ -2,9 +2,11 @@ package io.binnacle.backend;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltWriter;
+import io.binnacle.bolt.BoltException;
 import io.binnacle.io.Agent;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The buckets of one member. Writes are grouped by log entry and become durable in whole entries, in order, together
@@ -134,6 +136,16 @@ public interface Backend extends AutoCloseable {
      */
     default long fileStates() {
         return 0;
+    }
+
+    /** The bytes in pages of the file that have no checksum yet. Thread-safe. */
+    default long unsummedBytes() {
+        return 0;
+    }
+
+    /** The damaged page that a reader or the scrub has met last, until a whole pass finds none. Thread-safe. */
+    default @Nullable BoltException damage() {
+        return null;
     }
 
     /** Commit timings. */

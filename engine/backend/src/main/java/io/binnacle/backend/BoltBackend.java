@@ -293,6 +293,16 @@ public final class BoltBackend implements Backend {
     }
 
     @Override
+    public long unsummedBytes() {
+        return committer.generation().file().unsummedBytes();
+    }
+
+    @Override
+    public @Nullable BoltException damage() {
+        return committer.generation().file().damage();
+    }
+
+    @Override
     public void load(BiConsumer<Bytes, Bytes> visitor) {
         if (uncommittedBytes() > 0) {
             Backend.super.load(visitor);

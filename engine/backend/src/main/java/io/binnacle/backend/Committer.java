@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Commits sealed buffers to the file, one or more per transaction. Each transaction records the index and term of the
- * last entry it covers. Runs defragmentation steps between commits. This is the file's only writer.
+ * last entry it covers. Between commits it runs the steps of a defragmentation, or else of a scrub. This is the file's only writer.
  */
 final class Committer implements Agent {
 
@@ -22,6 +22,7 @@ final class Committer implements Agent {
     private final BufferQueue queue;
     private final AtomicReference<@Nullable DefragmentJob> defragmentation = new AtomicReference<>();
     private volatile Generation generation;
+    private volatile ScrubJob scrub;
     private final BackendCounts counts = BackendCounts.none();
     private boolean failed;
 
@@ -33,6 +34,7 @@ final class Committer implements Agent {
         this.clock = clock;
         this.queue = queue;
         this.generation = generation;
+        this.scrub = new ScrubJob(generation.file(), clock);
     }
 
     @Override
@@ -43,14 +45,16 @@ final class Committer implements Agent {
     @Override
     public int doWork() {
         int buffers = commit(false);
-        return buffers > 0 ? buffers : stepDefragmentation();
+        return buffers > 0 ? buffers : stepJob();
     }
 
     @Override
     public long nextDeadlineNanos() {
-        DefragmentJob job = defragmentation.get();
-        long forJob = job == null ? Long.MAX_VALUE : job.nextStepNanos();
-        return Math.min(forJob, queue.nextDeadlineNanos());
+        return Math.min(nextStepNanos(defragmentation.get()), queue.nextDeadlineNanos());
+    }
+
+    private long nextStepNanos(@Nullable DefragmentJob job) {
+        return job == null ? scrub.nextStepNanos() : job.nextStepNanos();
     }
 
     /** Commits all remaining complete entries. */
@@ -72,6 +76,7 @@ final class Committer implements Agent {
     /** Switches to another file. The caller must have claimed the file from the queue. */
     void generation(Generation next) {
         generation = next;
+        scrub = new ScrubJob(next.file(), clock);
         endDefragmentation(DefragmentJob.State.FAILED);
     }
 
@@ -121,8 +126,7 @@ final class Committer implements Agent {
         long began = clock.nanoTime();
         BoltWriter writer = generation.file().beginBesideReaders();
         try {
-            writer.fillPercent(Bucket.KEY.bucketName(), KEY_FILL_PERCENT);
-            writer.shortenLastLeaf(Bucket.KEY.bucketName());
+            prepare(writer);
             for (WriteBuffer buffer : batch) write(writer, buffer);
             WriteBuffer last = batch.getLast();
             saveCounter(writer, MetaKeys.CONSISTENT_INDEX, last.lastIndex());
@@ -137,6 +141,12 @@ final class Committer implements Agent {
         } finally {
             writer.rollback();
         }
+    }
+
+    /** Tells a transaction how the key bucket is split. */
+    static void prepare(BoltWriter writer) {
+        writer.fillPercent(Bucket.KEY.bucketName(), KEY_FILL_PERCENT);
+        writer.shortenLastLeaf(Bucket.KEY.bucketName());
     }
 
     private static void write(BoltWriter writer, WriteBuffer buffer) {
@@ -174,21 +184,21 @@ final class Committer implements Agent {
         if (value != 0) writer.put(Bucket.META.bucketName(), key, MetaKeys.number(value));
     }
 
-    private int stepDefragmentation() {
+    private int stepJob() {
         DefragmentJob job = defragmentation.get();
-        if (job == null || clock.nanoTime() < job.nextStepNanos() || !queue.claim()) return 0;
+        if (clock.nanoTime() < nextStepNanos(job) || !queue.claim()) return 0;
         try {
             long began = clock.nanoTime();
-            if (job.step(generation.file())) queue.committed(List.of(), generation.pin());
+            if (job == null ? scrub.step() : job.step(generation.file())) queue.committed(List.of(), generation.pin());
             // Requests that need the disk get at least half of its time.
-            if (began < busyUntilNanos && generation.file().isCold()) job.rest(clock.nanoTime() - began);
+            if (job != null && began < busyUntilNanos && generation.file().isCold()) job.rest(clock.nanoTime() - began);
         } catch (RuntimeException | Error e) {
             fail(e);
             throw e;
         } finally {
             queue.idle();
         }
-        if (job.state() != DefragmentJob.State.RUNNING) defragmentation.compareAndSet(job, null);
+        if (job != null && job.state() != DefragmentJob.State.RUNNING) defragmentation.compareAndSet(job, null);
         config.committed().wake();
         return 1;
     }

@@ -38,7 +38,7 @@ public final class DefragmentJob {
      * The idle steps outlast a view that is this many commits behind. Some view nearly always is, since the member
      * renews its own only after each step.
      */
-    private static final int HARMLESS_LAG = 3;
+    static final int HARMLESS_LAG = 3;
 
     private static final long RETRY_NANOS = 50_000_000L;
     /** Each new try to move pages commits the idle steps, which grow the file under an older view. So they back off. */

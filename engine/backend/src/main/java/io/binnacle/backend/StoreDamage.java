@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Distinguishes errors caused by a request, which fail only that request, from a corrupted or unreadable database. In
  * the latter case every later request would fail on the same page, so the member stops and lets the other members serve
- * its clients.
+ * its clients, if there are any.
  */
 public final class StoreDamage {
 
@@ -40,8 +40,11 @@ public final class StoreDamage {
         };
     }
 
-    /** Whether the store itself threw this exception, in which case any other reader would fail too. */
+    /**
+     * Whether the store itself threw this exception, and any other reader would fail too. That is not so for a damaged
+     * page, which the member learns of from {@link Backend#damage}.
+     */
     public static boolean isFromStore(RuntimeException thrown) {
-        return thrown instanceof BoltException;
+        return thrown instanceof BoltException failed && failed.kind() != BoltException.Kind.CORRUPT_PAGE;
     }
 }

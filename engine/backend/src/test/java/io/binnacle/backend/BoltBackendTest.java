@@ -130,13 +130,14 @@ class BoltBackendTest {
 
     @Test
     void anEntryUnderWayIsNeverCutInHalf() throws Exception {
+        long scrub = backend.committer().nextDeadlineNanos();
         put(1, "a");
         backend.put(Bucket.KEY, RevisionKey.put(3, 0), Bytes.utf8("half"));
         time.advance(MILLISECONDS.toNanos(1000));
         assertThat(backend.committer().doWork()).isZero();
         assertThat(backend.committer().nextDeadlineNanos())
                 .as("it can only wait")
-                .isEqualTo(Long.MAX_VALUE);
+                .isEqualTo(scrub);
 
         backend.put(Bucket.KEY, RevisionKey.put(3, 1), Bytes.utf8("whole"));
         backend.entryApplied(2, 3);
@@ -146,6 +147,7 @@ class BoltBackendTest {
 
     @Test
     void theEndOfAnEntryWakesACommitterThatCouldNotBeToldItsDeadline() throws Exception {
+        long scrub = backend.committer().nextDeadlineNanos();
         put(1, "a");
         assertThat(wakes).isEqualTo(1);
         long deadline = backend.committer().nextDeadlineNanos();
@@ -153,7 +155,7 @@ class BoltBackendTest {
         assertThat(wakes).as("it knows when to come").isEqualTo(1);
 
         backend.put(Bucket.KEY, RevisionKey.put(4, 0), Bytes.utf8("c"));
-        assertThat(backend.committer().nextDeadlineNanos()).isEqualTo(Long.MAX_VALUE);
+        assertThat(backend.committer().nextDeadlineNanos()).isEqualTo(scrub);
         backend.entryApplied(3, 3);
         assertThat(wakes).isEqualTo(2);
         assertThat(backend.committer().nextDeadlineNanos()).isEqualTo(deadline);

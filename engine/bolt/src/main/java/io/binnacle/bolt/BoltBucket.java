@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.PageSource;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /** One bucket in one snapshot; valid only while the snapshot is pinned. Immutable and thread-safe. */
@@ -111,7 +112,9 @@ public final class BoltBucket {
         int valueAt = page.valueAt(index);
         long below = page.memory.getLong(valueAt);
         if (below != 0) return new BoltBucket(pages, hwm, below, null);
-        return new BoltBucket(pages, hwm, 0, Page.inline(page.memory, valueAt, page.valueLength(index), page.id));
+        // A copy, since the bucket may be kept for longer than the check of its page holds.
+        ByteBuffer value = ByteBuffer.wrap(page.value(index).array()).order(ByteOrder.LITTLE_ENDIAN);
+        return new BoltBucket(pages, hwm, 0, Page.inline(value, 0, value.capacity(), page.id));
     }
 
     private Page leafFor(Bytes key) {

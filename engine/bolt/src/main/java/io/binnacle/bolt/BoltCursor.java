@@ -74,15 +74,19 @@ public final class BoltCursor {
     }
 
     public boolean next() {
-        if (leaf == null) return false;
-        index++;
-        return settle(true);
+        return step(true);
     }
 
     public boolean prev() {
-        if (leaf == null) return false;
-        index--;
-        return settle(false);
+        return step(false);
+    }
+
+    private boolean step(boolean forward) {
+        Page page = leaf;
+        if (page == null) return false;
+        index += forward ? 1 : -1;
+        if (image == null) page.recheck(); // the cursor may have rested for long
+        return settle(forward);
     }
 
     /** A copy of the key. */
@@ -171,6 +175,7 @@ public final class BoltCursor {
             int at = indexes[depth - 1] + (forward ? 1 : -1);
             depth--;
             if (at < 0 || at >= branch.count) continue;
+            branch.recheck();
             push(branch, at);
             if (prefetch != null && forward && depth == leafDepth) prefetch.before(branch, at, of.span);
             long id = branch.child(at);

@@ -1,7 +1,7 @@
 package io.binnacle.bolt;
 
 import static io.binnacle.bolt.BoltException.Kind.CLOSED;
-import static io.binnacle.bolt.BoltException.Kind.DISK_FAILED;
+import static io.binnacle.bolt.BoltException.Kind.CORRUPT_PAGE;
 import static io.binnacle.bolt.BoltException.Kind.LOCKED;
 
 import io.binnacle.base.Bytes;
@@ -52,6 +52,7 @@ public final class BoltFile implements AutoCloseable {
     /** Free pages, plus pages reachable only from older snapshots. */
     private volatile long deadPages;
 
+    private volatile long unsummedPages;
     private volatile @Nullable BoltException failure;
     private volatile boolean closed;
     /** Whether the newest meta page is known to be durable. Owned by the writer. */
@@ -210,6 +211,21 @@ public final class BoltFile implements AutoCloseable {
         pages.scattered();
     }
 
+    /** The part of {@link #liveBytes()} that has no checksum; 0 until the free pages are found. */
+    public long unsummedBytes() {
+        return unsummedPages * pages.pageSize;
+    }
+
+    /** The damaged page that a reader has met last, unless a whole {@link Scrub} has found none since. Thread-safe. */
+    public @Nullable BoltException damage() {
+        return pages.damage();
+    }
+
+    /** Begins a pass for {@link BoltWriter#scrub}. */
+    public Scrub scrub() {
+        return new Scrub(pages);
+    }
+
     /** Whether some page was lately found not to be in memory. Thread-safe. */
     public boolean isCold() {
         return source.isCold();
@@ -308,7 +324,7 @@ public final class BoltFile implements AutoCloseable {
         BoltException failed = failure;
         if (failed != null) {
             throw new BoltException(
-                    DISK_FAILED, "rejected because of an earlier failure: " + failed.getMessage(), failed);
+                    failed.kind(), "rejected because of an earlier failure: " + failed.getMessage(), failed);
         }
         if (closed) throw new BoltException(CLOSED, file.path() + " is closed", null);
     }
@@ -336,6 +352,7 @@ public final class BoltFile implements AutoCloseable {
         try {
             confirm();
             publish(write(writer));
+            unsummedPages = unsummedPages + writer.unsummedChange();
         } catch (IOException | RuntimeException e) { // continuing after any partial commit could lose data
             throw fail(e);
         }
@@ -360,21 +377,17 @@ public final class BoltFile implements AutoCloseable {
 
     private void start(boolean walks) {
         Meta meta = newest.meta();
-        if (walks || meta.freelist() != Meta.NO_FREELIST) findFreePages(new TreeWalk(pages, meta.hwm()));
+        if (walks) findFreePages(new TreeWalk(pages, meta.hwm()));
         if (options.freelistSync() && !options.readOnly() && meta.freelist() == Meta.NO_FREELIST) begin().commit();
     }
 
-    /** Reads the stored freelist, or else completes the walk. Does nothing the second time. */
+    /** Completes the walk, once. A stored freelist is not believed, since a wrong bit in bbolt's would lose a page. */
     private synchronized void findFreePages(TreeWalk walk) {
         if (freePagesFound) return;
         Meta meta = newest.meta();
-        BitSet free;
-        if (meta.freelist() != Meta.NO_FREELIST) {
-            free = FreelistPage.read(pages, meta.freelist(), meta.hwm());
-        } else {
-            walk.visit(meta.root(), page -> {});
-            free = FileOpening.unreached(walk.reached(), meta, pages);
-        }
+        walk.visit(meta.root(), page -> {});
+        BitSet free = FileOpening.unreached(walk.reached(), meta, pages);
+        unsummedPages = walk.unsummed();
         for (int id = free.nextSetBit(0); id >= 0; id = free.nextSetBit(id + 1)) freelist.add(id);
         count();
         freePagesFound = true;
@@ -395,7 +408,7 @@ public final class BoltFile implements AutoCloseable {
         long listId = Meta.NO_FREELIST;
         int listSpan = 0;
         if (options.freelistSync()) {
-            listSpan = FreelistPage.span((long) freelist.freeCount() + freelist.pendingCount(), pages.pageSize);
+            listSpan = FreelistPage.span((long) freelist.freeCount() + freelist.pendingCount(), pages.pageSize, options.gapBytes());
             listId = writer.allocate(listSpan);
         }
         Meta meta = new Meta(base.pageSize(), spilled.root(), base.sequence(), listId, writer.hwm(), writer.txid());
@@ -413,7 +426,7 @@ public final class BoltFile implements AutoCloseable {
     private void writePages(List<NodePage> placed, long listId, int listSpan) {
         PageSink out = sink;
         if (out == null) {
-            out = new PageSink(file, pages.pageSize);
+            out = new PageSink(file, pages.pageSize, options.gapBytes());
             sink = out;
         }
         out.reset();
@@ -426,7 +439,7 @@ public final class BoltFile implements AutoCloseable {
             }
             pages.written(page.id(), page.span());
             page.node().write(out, page.from(), page.to(), page.id(), page.span());
-            out.pad(page.id() + page.span() - 1);
+            out.end(page.id() + page.span() - 1);
         }
         if (listPending) FreelistPage.write(out, listId, listSpan, freelist.all());
         out.flush();
@@ -454,7 +467,9 @@ public final class BoltFile implements AutoCloseable {
     private BoltException fail(Exception cause) {
         Throwable root =
                 cause instanceof UncheckedIOException && cause.getCause() instanceof IOException inner ? inner : cause;
-        BoltException failed = BoltException.disk("commit to " + file.path(), root);
+        BoltException failed = cause instanceof BoltException damage && damage.kind() == CORRUPT_PAGE
+                ? damage
+                : BoltException.disk("commit to " + file.path(), root);
         failure = failed;
         return failed;
     }

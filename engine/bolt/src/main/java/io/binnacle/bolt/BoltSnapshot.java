@@ -21,6 +21,9 @@ public final class BoltSnapshot implements AutoCloseable {
     /** The reference count, including the file's own reference while this is the newest state. Once 0, it stays 0. */
     private final AtomicInteger holders = new AtomicInteger(1);
 
+    /** Made by the first copy. Two threads may each make one. */
+    private volatile @Nullable CheckedCopy copy;
+
     BoltSnapshot(BoltFile file, Pages pages, Meta meta) {
         this.file = file;
         this.pages = pages;
@@ -88,6 +91,7 @@ public final class BoltSnapshot implements AutoCloseable {
      *
      * @param offset the offset in the image
      * @param target filled until it is full or the image ends
+     * @throws BoltException if a page in use is damaged, and any byte of it would be copied
      */
     public void copyTo(long offset, ByteBuffer target) {
         file.checkUsable();
@@ -103,7 +107,10 @@ public final class BoltSnapshot implements AutoCloseable {
         }
         long piece = Math.min(lengthBytes() - at, target.remaining());
         if (piece <= 0) return;
-        pages.copy(at, target.slice(target.position(), (int) piece));
+        CheckedCopy checked = copy;
+        if (checked == null) checked = new CheckedCopy(this);
+        copy = checked;
+        checked.copy(at, target.slice(target.position(), (int) piece));
         target.position(target.position() + (int) piece);
     }
 

@@ -39,6 +39,9 @@ public final class BoltWriter {
     /** Old high-water mark if {@link #relocate} lowered it. */
     private long trimmedFrom;
 
+    /** By how much this transaction changes {@link BoltFile#unsummedBytes}, in pages. */
+    private long unsummedChange;
+
     private boolean open = true;
     private boolean changed;
 
@@ -73,7 +76,7 @@ public final class BoltWriter {
         Bytes value = Objects.requireNonNull(root.get(name, true));
         TxBucket committed = TxBucket.of(this, value, 1.0);
         if (committed.root() != 0) {
-            new TreeWalk(pages, base.hwm()).visit(committed.root(), page -> freelist.free(txid, page.id, page.span));
+            new TreeWalk(pages, base.hwm()).visit(committed.root(), page -> free(page.id, page.span, page.hasChecksum()));
         }
         root.delete(name, true);
         buckets.remove(name);
@@ -165,14 +168,33 @@ public final class BoltWriter {
             trimmedFrom = hwm;
             hwm = end;
         }
+        int moved = rewrite(new Relocation(pages, freelist, base, hwm).choose(maxPages));
+        return new RelocateResult(moved, base.hwm(), end);
+    }
+
+    /**
+     * Runs the next step of a pass; call it before any other change in this transaction.
+     *
+     * @param pagesMax after how many pages the step ends
+     * @return whether it met pages without a checksum, which get one if this transaction commits
+     */
+    public boolean scrub(Scrub pass, int pagesMax) {
+        checkOpen();
+        Check.that(!changed, "scrub must precede any change in a transaction");
+        changed = rewrite(pass.step(base, pagesMax)) > 0;
+        return changed;
+    }
+
+    /** Has these pages written anew at commit, and returns their number with their overflow. */
+    private int rewrite(List<Relocation.Move> moves) {
         int moved = 0;
-        for (Relocation.Move move : new Relocation(pages, freelist, base, hwm).choose(maxPages)) {
+        for (Relocation.Move move : moves) {
             moved += move.span();
             Bytes name = move.bucket();
             TxBucket owner = name == null ? root : existing(name);
             owner.loadPath(move.firstKey(), move.pageId());
         }
-        return new RelocateResult(moved, base.hwm(), end);
+        return moved;
     }
 
     /**
@@ -237,7 +259,8 @@ public final class BoltWriter {
 
     /** Allocates pages for a spilled part of a node. */
     NodePage place(Elements node, int from, int to, long size) {
-        int span = (int) ((size + pageSize() - 1) / pageSize());
+        int span = (int) Math.ceilDiv(size + file.options().gapBytes(), pageSize());
+        if (!file.options().checksums()) unsummedChange += span;
         NodePage page = new NodePage(node, from, to, allocate(span), span);
         placed.add(page);
         return page;
@@ -256,8 +279,22 @@ public final class BoltWriter {
 
     void free(Node node) {
         if (node.pageId == 0) return;
-        freelist.free(txid, node.pageId, node.pageSpan);
+        free(node.pageId, node.pageSpan, node.pageSummed);
         node.pageId = 0;
+    }
+
+    private void free(long id, int span, boolean summed) {
+        freelist.free(txid, id, span);
+        if (!summed) unsummedChange -= span;
+    }
+
+    long unsummedChange() {
+        return unsummedChange;
+    }
+
+    /** Damage that is copied would get a checksum of its own, so this relies on no earlier check. */
+    Page loadToRewrite(long id) {
+        return pages.loadAnew(id, base.hwm());
     }
 
     Page load(long id) {
@@ -270,6 +307,11 @@ public final class BoltWriter {
 
     int pageSize() {
         return base.pageSize();
+    }
+
+    /** What one page holds beside its checksum. */
+    int roomBytes() {
+        return pageSize() - file.options().gapBytes();
     }
 
     Meta base() {

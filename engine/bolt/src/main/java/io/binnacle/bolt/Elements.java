@@ -12,10 +12,10 @@ sealed interface Elements permits Node, Appendix {
     /** Size of one element with its key and value. */
     long elementBytes(int index);
 
-    /** Writes page header, elements and data of [from, to); the caller pads. */
+    /** Writes page header, elements and data of [from, to); the caller ends the page. */
     void write(PageSink sink, int from, int to, long id, int span);
 
-    /** The serialized size of a page holding the elements [from, to). */
+    /** The serialized size of a page holding the elements [from, to), without its checksum. */
     default long sizeOf(int from, int to) {
         long size = Page.HEADER_BYTES;
         for (int index = from; index < to; index++) size += elementBytes(index);

@@ -82,7 +82,9 @@ final class FileOpening {
         free.flip(2, (int) meta.hwm());
         if (meta.freelist() != Meta.NO_FREELIST) {
             int list = (int) meta.freelist();
-            free.clear(list, list + FreelistPage.spanOf(pages, list, meta.hwm()));
+            int end = list + FreelistPage.spanOf(pages, meta.freelist(), meta.hwm());
+            if (free.nextClearBit(list) < end) throw BoltException.corrupt(list, "freelist overlaps a page in use");
+            free.clear(list, end);
         }
         return free;
     }
@@ -95,6 +97,9 @@ final class FileOpening {
         meta.withTxid(1).encode(all, pageSize, 1);
         all.putLong(2 * pageSize, 2).putShort(2 * pageSize + 8, (short) Page.FREELIST);
         all.putLong(3 * pageSize, 3).putShort(3 * pageSize + 8, (short) Page.LEAF);
+        for (int id = 2; id < 4 && options.checksums(); id++) {
+            Checksum.append(all.slice(id * pageSize, pageSize).order(ByteOrder.LITTLE_ENDIAN), Page.HEADER_BYTES);
+        }
         file.write(0, all);
         if (!options.noSync()) file.datasync();
     }

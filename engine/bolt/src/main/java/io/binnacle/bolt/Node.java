@@ -25,6 +25,8 @@ final class Node implements Elements {
     long pageId;
 
     int pageSpan;
+    /** Whether that page has a checksum. */
+    boolean pageSummed;
 
     @Nullable
     Node parent;
@@ -65,6 +67,7 @@ final class Node implements Elements {
         Node node = new Node(page.leaf, page.count + page.count / 4);
         node.pageId = page.id;
         node.pageSpan = page.id == 0 ? 0 : page.span;
+        node.pageSummed = page.hasChecksum();
         if (page.leaf && page.usedBytes() > page.count * COPIED_ELEMENT_BYTES_MAX) {
             node.referTo(page);
         } else {
@@ -141,9 +144,11 @@ final class Node implements Elements {
 
     Bytes value(int index) {
         int at = (int) (valueRefs[index] >>> 32);
-        return valueSources[index] instanceof Page page
-                ? page.copy(at, valueLength(index))
-                : Bytes.of((byte[]) valueSources[index], at, valueLength(index));
+        if (!(valueSources[index] instanceof Page page)) {
+            return Bytes.of((byte[]) valueSources[index], at, valueLength(index));
+        }
+        page.recheck();
+        return page.copy(at, valueLength(index));
     }
 
     @Override
@@ -289,7 +294,7 @@ final class Node implements Elements {
     @Override
     public void write(PageSink sink, int from, int to, long id, int span) {
         sink.header(id, leaf ? Page.LEAF : Page.BRANCH, to - from, span - 1);
-        long data = (long) Page.ELEMENT_BYTES * (to - from); // offset from the current element to its key
+        long data = (long) Page.ELEMENT_BYTES * (to - from) + sink.gapBytes; // from the current element to its key
         for (int index = from; index < to; index++) {
             if (leaf) {
                 sink.leafElement(flags[index], (int) data, keyLength(index), valueLength(index));
@@ -298,11 +303,13 @@ final class Node implements Elements {
             }
             data += elementBytes(index) - 2L * Page.ELEMENT_BYTES;
         }
+        sink.gap();
         for (int index = from; index < to; index++) {
             sink.bytes(keyArrays[index], (int) (keyRefs[index] >>> 32), keyLength(index));
             if (!leaf) continue;
             int at = (int) (valueRefs[index] >>> 32);
             if (valueSources[index] instanceof Page page) {
+                page.recheck();
                 sink.bytes(page.memory, at, valueLength(index));
             } else {
                 sink.bytes((byte[]) valueSources[index], at, valueLength(index));

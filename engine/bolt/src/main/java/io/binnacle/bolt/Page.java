@@ -5,10 +5,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory view of a branch or leaf page, or of the leaf inside an inline bucket's value. Immutable; valid while
- * the snapshot it was read from is pinned.
+ * An in-memory view of a branch or leaf page, or of the leaf inside an inline bucket's value. Valid while the snapshot
+ * it was read from is pinned. Whoever keeps it for long calls {@link #recheck} before each use.
  */
 final class Page {
 
@@ -41,6 +42,11 @@ final class Page {
     /** Whether the page is known to hold no nested buckets. For use by the caller that loaded it. */
     boolean plain;
 
+    /** Null if the memory is a copy, which cannot change. */
+    private @Nullable Pages mapping;
+    /** The mapping's period in which the page was last checked. A lost update only costs another check. */
+    private int period;
+
     Page(ByteBuffer memory, int base, long id, boolean leaf, int count, int span) {
         this.memory = memory;
         this.base = base;
@@ -63,6 +69,32 @@ final class Page {
         Page page = new Page(memory, base, 0, true, memory.getShort(base + 10) & 0xffff, 1);
         new PageCheck().check(page, length, holder, Long.MAX_VALUE);
         return page;
+    }
+
+    /** Notes that the page is mapped, and was found sound in this period. */
+    void checked(Pages mapping, int period) {
+        this.mapping = mapping;
+        this.period = period;
+    }
+
+    /** Checks a mapped page again if it may have been read from the disk since. */
+    void recheck() {
+        if (mapping != null) mapping.recheck(this, period);
+    }
+
+    /** An inline page has none, since that of the leaf around it covers it. */
+    boolean hasChecksum() {
+        return id != 0 && Checksum.isIn(memory, leaf);
+    }
+
+    /** Throws if the page has a checksum that does not match. */
+    void checkSum() {
+        if (!hasChecksum()) return;
+        int gapAt = HEADER_BYTES + count * ELEMENT_BYTES;
+        if (gapAt + Checksum.GAP_BYTES > memory.capacity()
+                || !Checksum.matches(memory, gapAt, Math.max(usedBytes(), gapAt + Checksum.GAP_BYTES))) {
+            throw BoltException.mismatch(this);
+        }
     }
 
     int flags(int index) {

@@ -16,7 +16,7 @@ final class PageCheck {
     private long copiedBytes;
 
     /**
-     * Checks that every element lies inside the page, keys are strictly ascending, and child IDs are in range.
+     * Checks that every element lies inside the page, keys are strictly ascending and adjoin, and child IDs are in range.
      *
      * @param length the page's size in bytes, including overflow pages
      * @param name the page ID to report in errors
@@ -30,6 +30,7 @@ final class PageCheck {
         copy(page, Math.max(table, length / page.span)); // overflow pages usually hold a single value
         long lastKeyAt = 0;
         long lastKeyLength = 0;
+        long lastEnd = 0;
         boolean buckets = false;
         for (int index = 0; index < page.count; index++) {
             long first = words[2 * index + 2];
@@ -53,6 +54,11 @@ final class PageCheck {
             if (index > 0 && compare(page, lastKeyAt, (int) lastKeyLength, keyAt, (int) keyLength) >= 0) {
                 throw BoltException.corrupt(name, "keys " + (index - 1) + " and " + index + " are out of order");
             }
+            // This also finds a first offset that damage has moved into the gap, as if the page had no checksum.
+            if (index > 0 && keyAt != lastEnd) {
+                throw BoltException.corrupt(name, "element " + index + " does not follow the one before it");
+            }
+            lastEnd = keyAt + keyLength + valueLength;
             lastKeyAt = keyAt;
             lastKeyLength = keyLength;
         }

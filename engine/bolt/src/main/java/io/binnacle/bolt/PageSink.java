@@ -1,10 +1,12 @@
 package io.binnacle.bolt;
 
+import io.binnacle.base.Check;
 import io.binnacle.io.DiskFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.zip.CRC32C;
 
 /**
  * Writes pages, given in ascending order, through one bounded buffer, coalescing adjacent pages. Owned by the writer's
@@ -20,15 +22,26 @@ final class PageSink {
     /** The file offset of the buffer's first byte. */
     private long start;
 
-    PageSink(DiskFile file, int pageSize) {
+    /** What {@link #gap} writes; 0 without checksums. */
+    final int gapBytes;
+
+    private final CRC32C sum = new CRC32C();
+    /** The place in the buffer up to which {@link #sum} covers the open page. */
+    private int summed;
+    /** The file offset of the open page's gap. */
+    private long gapAt;
+
+    PageSink(DiskFile file, int pageSize, int gapBytes) {
         this.file = file;
         this.pageSize = pageSize;
+        this.gapBytes = gapBytes;
     }
 
     /** Begins a commit, discarding anything left from an earlier one. */
     void reset() {
         buffer.clear();
         start = 0;
+        summed = 0;
     }
 
     /** Begins a page. */
@@ -39,6 +52,8 @@ final class PageSink {
             start = at;
         }
         room(Page.HEADER_BYTES);
+        sum.reset();
+        summed = buffer.position();
         buffer.putLong(id).putShort((short) flags).putShort((short) count).putInt(overflow);
     }
 
@@ -50,6 +65,16 @@ final class PageSink {
     void branchElement(int pos, int keyLength, long child) {
         room(Page.ELEMENT_BYTES);
         buffer.putInt(pos).putInt(keyLength).putLong(child);
+    }
+
+    /** Leaves room for the checksum, which {@link #end} fills in. */
+    void gap() {
+        if (gapBytes == 0) return;
+        room(gapBytes);
+        addToSum();
+        gapAt = start + buffer.position();
+        summed = buffer.putInt(0).position();
+        buffer.put(Checksum.TAG);
     }
 
     void number(long value) {
@@ -77,9 +102,11 @@ final class PageSink {
         }
     }
 
-    /** Pads with zeros to the end of page {@code lastId}. */
-    void pad(long lastId) {
+    /** Stores the open page's checksum, and pads with zeros to the end of page {@code lastId}. */
+    void end(long lastId) {
         long end = (lastId + 1) * pageSize;
+        Check.that(start + buffer.position() <= end, "a page has outgrown its span");
+        if (gapBytes > 0) storeSum();
         while (start + buffer.position() < end) {
             room(1);
             int piece = (int) Math.min(buffer.remaining(), end - start - buffer.position());
@@ -90,15 +117,36 @@ final class PageSink {
 
     void flush() {
         if (buffer.position() == 0) return;
+        addToSum();
         buffer.flip();
         int length = buffer.remaining();
+        write(start, buffer);
+        start += length;
+        buffer.clear();
+        summed = 0;
+    }
+
+    private void addToSum() {
+        sum.update(buffer.slice(summed, buffer.position() - summed));
+        summed = buffer.position();
+    }
+
+    private void storeSum() {
+        addToSum();
+        int value = (int) sum.getValue();
+        if (gapAt >= start) {
+            buffer.putInt((int) (gapAt - start), value);
+        } else {
+            write(gapAt, ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(0, value));
+        }
+    }
+
+    private void write(long offset, ByteBuffer bytes) {
         try {
-            file.write(start, buffer);
+            file.write(offset, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        start += length;
-        buffer.clear();
     }
 
     private void room(int needed) {

@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import io.binnacle.io.PageSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pages of one open file. A page's structure is validated on first load and again after the writer replaces it.
- * Thread-safe, but only the writer may call {@link #written} and {@link #reserve}.
+ * Its checksum is checked on every load, unless it is mapped and was checked a moment ago. Thread-safe, but only the writer may call {@link #written} and {@link #reserve}.
  */
 final class Pages {
 
@@ -20,6 +21,9 @@ final class Pages {
     final int pageSize;
     private final PageSource source;
     private final PageSource.Reader lasting;
+    private final PageSource.Reader again;
+    private final RecentChecks recent = new RecentChecks();
+    private final AtomicReference<@Nullable BoltException> damage = new AtomicReference<>();
     /**
      * One bit per page ID, set once the page is validated. Reallocated as the file grows; a lost bit only costs an
      * extra check.
@@ -34,6 +38,7 @@ final class Pages {
     Pages(PageSource source, int pageSize) {
         this.source = source;
         this.lasting = source::read;
+        this.again = source::readAgain;
         this.pageSize = pageSize;
     }
 
@@ -44,7 +49,9 @@ final class Pages {
      * @throws BoltException if it is not a valid branch or leaf page, or the disk failed
      */
     Page load(long id, long hwm) {
-        return load(lasting, id, hwm);
+        int period = source.period();
+        boolean due = id < 2 || id >= hwm || !recent.has(id, period);
+        return load(due ? lasting : again, id, hwm, period, due);
     }
 
     /** A reader for the leaves of one tree, in one pass. */
@@ -52,27 +59,90 @@ final class Pages {
         return source.passing();
     }
 
-    /** Like {@link #load}, but a leaf is valid only until the reader's next page. */
+    /** Like {@link #load}, but the checksum is always checked. */
+    Page loadAnew(long id, long hwm) {
+        return load(lasting, id, hwm, source.period(), true);
+    }
+
+    /** Like {@link #loadAnew}, but a leaf is valid only until the reader's next page. */
     Page loadPassing(PageSource.Reader reader, long id, long hwm) {
-        Page page = load(reader, id, hwm);
+        Page page = load(reader, id, hwm, source.period(), true);
         return page.leaf ? page : load(id, hwm);
     }
 
-    private Page load(PageSource.Reader reader, long id, long hwm) {
+    /** Like {@link #loadAnew}, but reads past the mapping, and always validates the structure. */
+    Page loadCopy(long id, long hwm) {
+        PageSource.Reader copying = (offset, length) -> {
+            ByteBuffer copy = ByteBuffer.allocate(Math.toIntExact(length)).order(ByteOrder.LITTLE_ENDIAN);
+            source.copy(offset, copy);
+            return copy.clear();
+        };
+        Page page = load(copying, id, hwm, PageSource.COPIES, true);
+        check(page, hwm);
+        return page;
+    }
+
+    /** Checks a page that has been copied out of the file, and that the reader finds in that copy. */
+    void checkCopy(long id, long hwm, PageSource.Reader copy) {
+        var unused = load(copy, id, hwm, PageSource.COPIES, true);
+    }
+
+    private Page load(PageSource.Reader reader, long id, long hwm, int period, boolean checksSum) {
+        try {
+            Page page = read(reader, id, hwm);
+            if (checksSum) {
+                page.checkSum();
+                recent.add(id, period);
+            }
+            if (!isChecked(id) || Page.HEADER_BYTES + page.count * Page.ELEMENT_BYTES > page.memory.capacity()) {
+                check(page, hwm);
+                markChecked(id);
+            }
+            if (period != PageSource.COPIES) page.checked(this, period);
+            return page;
+        } catch (BoltException e) {
+            throw damaged(e);
+        }
+    }
+
+    private Page read(PageSource.Reader reader, long id, long hwm) {
         if (id < 2 || id >= hwm) throw BoltException.corrupt(id, "is referenced but lies outside 2.." + hwm);
         ByteBuffer memory = bytes(reader, id * pageSize, pageSize);
         long header = memory.getLong(8); // flags, count and overflow
         int overflow = (int) (header >>> 32);
-        boolean sound = isChecked(id);
         checkHeader(memory.getLong(0), header, id, hwm);
         int span = 1 + overflow;
         if (overflow != 0) memory = bytes(reader, id * pageSize, (long) span * pageSize);
-        Page page = new Page(memory, 0, id, (header & 0xffff) == Page.LEAF, (int) header >>> 16, span);
-        if (!sound || Page.HEADER_BYTES + (long) page.count * Page.ELEMENT_BYTES > memory.capacity()) {
-            check(page, hwm);
-            markChecked(id);
+        return new Page(memory, 0, id, (header & 0xffff) == Page.LEAF, (int) header >>> 16, span);
+    }
+
+    /** See {@link Page#recheck}. */
+    void recheck(Page page, int checkedIn) {
+        int period = source.period();
+        if (period == checkedIn) return;
+        try {
+            page.checkSum();
+        } catch (BoltException e) {
+            throw damaged(e);
         }
-        return page;
+        page.checked(this, period);
+    }
+
+    /** Keeps a failure for {@link #damage} if it shows a damaged page, and returns it. */
+    BoltException damaged(BoltException failure) {
+        if (failure.kind() == BoltException.Kind.CORRUPT_PAGE) damage.set(failure);
+        return failure;
+    }
+
+    /** The damaged page that was met last. */
+    @Nullable
+    BoltException damage() {
+        return damage.get();
+    }
+
+    /** Forgets this damage, unless more has been met since. */
+    void forget(@Nullable BoltException old) {
+        var unused = damage.compareAndSet(old, null);
     }
 
     /**
@@ -128,6 +198,7 @@ final class Pages {
 
     void evict(long id, long count) {
         source.evict(id * pageSize, count * pageSize);
+        recent.remove(id, count);
     }
 
     /** Turns the kernel's read-ahead off, and {@link Prefetch} on. */
@@ -142,6 +213,7 @@ final class Pages {
 
     /** Marks these pages as unvalidated, since their contents are changing. */
     void written(long id, int span) {
+        recent.remove(id, span);
         AtomicLongArray bits = checked;
         for (long page = id; page < id + span && page >>> 6 < bits.length(); page++) {
             bits.getAndAccumulate((int) (page >>> 6), ~(1L << page), (now, mask) -> now & mask);
@@ -150,6 +222,7 @@ final class Pages {
 
     /** Grows the validation bitmap to cover pages below {@code hwm}. */
     void reserve(long hwm) {
+        recent.reserve(hwm);
         AtomicLongArray bits = checked;
         int words = Math.toIntExact((hwm >>> 6) + 1);
         if (words <= bits.length()) return;

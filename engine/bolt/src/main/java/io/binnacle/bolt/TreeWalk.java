@@ -27,6 +27,7 @@ final class TreeWalk {
     /** The root of a tree that {@link #visitPairs} has walked already, until its bucket is met; otherwise 0. */
     private long walked;
 
+    private long unsummed;
     private long firstLeaf;
     private @Nullable LeafImage image;
 
@@ -71,11 +72,13 @@ final class TreeWalk {
             if (reached.get(at)) throw BoltException.corrupt(at, "multiple references");
             reached.set(at);
         }
+        if (!page.hasChecksum()) unsummed += page.span;
         visitor.page(page);
         if (!page.leaf) {
             Page child = visit(page.child(0), reader, visitor, depth + 1);
             for (int index = 1; index < page.count; index++) {
                 if (child.leaf) prefetch.before(page, index, child.span);
+                page.recheck();
                 child = visit(page.child(index), reader, visitor, depth + 1);
             }
         } else if (!page.plain) {
@@ -98,6 +101,11 @@ final class TreeWalk {
                 visit(below, pages.passing(), visitor, depth + 1);
             }
         }
+    }
+
+    /** How many of the pages visited have no checksum, overflow pages included. */
+    long unsummed() {
+        return unsummed;
     }
 
     /** Ids of all pages visited, overflow pages included. */

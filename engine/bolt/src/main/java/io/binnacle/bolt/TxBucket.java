@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bucket within the open transaction: its committed pages, and the nodes loaded for modification. Owned by the
  * writer's thread. Everything that affects page numbers follows bbolt: which nodes are loaded, merged and split, and in
- * what order. The exceptions are {@link #shortenLastLeaf} and {@link #append}.
+ * what order. The exceptions are {@link #shortenLastLeaf}, {@link #append} and the room for the checksum.
  */
 final class TxBucket {
 
@@ -172,7 +172,7 @@ final class TxBucket {
         }
         while (start < last && pages.span(branch.child(start)) > 1) start++; // large values are left in place
         int end = start;
-        PageFill fill = new PageFill((int) (tx.pageSize() * fillPercent));
+        PageFill fill = new PageFill(splitBytes());
         while (end < last && pages.span(branch.child(end)) == 1) fill.add(tx.load(branch.child(end++)));
         int leaves = end - start;
         int saved = leaves - fill.pages();
@@ -343,7 +343,7 @@ final class TxBucket {
         Node node = rootNode;
         if (node == null) {
             Page page = inline;
-            node = Node.of(page == null ? tx.load(root) : page);
+            node = Node.of(page == null ? tx.loadToRewrite(root) : page);
             rootNode = node;
             inline = null;
         }
@@ -353,7 +353,7 @@ final class TxBucket {
     private Node child(Node parent, int index) {
         Node child = parent.child(index);
         if (child == null) {
-            child = Node.of(tx.load(parent.childId(index)));
+            child = Node.of(tx.loadToRewrite(parent.childId(index)));
             parent.child(index, child);
         }
         return child;
@@ -430,7 +430,7 @@ final class TxBucket {
     private void split(Elements node, long bytes, int lastKeysMin, List<NodePage> pages) {
         int from = 0;
         long rest = bytes;
-        while (node.count() - from >= SPLIT_KEYS_MIN + lastKeysMin && rest >= tx.pageSize()) {
+        while (node.count() - from >= SPLIT_KEYS_MIN + lastKeysMin && rest >= tx.roomBytes()) {
             int to = splitAt(node, from, node.count() - lastKeysMin);
             long size = node.sizeOf(from, to);
             pages.add(tx.place(node, from, to, size));
@@ -440,8 +440,13 @@ final class TxBucket {
         pages.add(tx.place(node, from, node.count(), rest));
     }
 
+    /** How full a split leaves a page. */
+    private int splitBytes() {
+        return Math.min((int) (tx.pageSize() * Math.clamp(fillPercent, 0.1, 1.0)), tx.roomBytes());
+    }
+
     private int splitAt(Elements node, int from, int atMax) {
-        int threshold = (int) (tx.pageSize() * Math.clamp(fillPercent, 0.1, 1.0));
+        int threshold = splitBytes();
         long size = Page.HEADER_BYTES;
         int at = from;
         for (int index = from; index <= atMax; index++) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -39,6 +40,8 @@ final class MemoryDisk extends ForwardingDisk {
     final List<Act> acts = new ArrayList<>();
     /** What was read through {@link PageSource#passing}. */
     final AtomicLong passedBytes = new AtomicLong();
+
+    private final AtomicInteger periods = new AtomicInteger();
 
     boolean recording;
     /** The number of writes, truncates and syncs before one fails; negative to never fail. */
@@ -193,6 +196,12 @@ final class MemoryDisk extends ForwardingDisk {
             return ByteBuffer.wrap(content.bytes)
                     .slice((int) offset, (int) length)
                     .order(ByteOrder.LITTLE_ENDIAN);
+        }
+
+        /** A test may change the bytes under a view at any time. */
+        @Override
+        public int period() {
+            return periods.incrementAndGet() | Integer.MIN_VALUE;
         }
 
         /** Spoils each buffer at the next read, as a window may. */

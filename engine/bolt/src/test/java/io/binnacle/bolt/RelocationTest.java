@@ -105,7 +105,7 @@ final class RelocationTest {
         writer.put(other, KEYS, Bytes.of(new byte[100 * 4096]));
         writer.commit();
         long leaf = file.sizeBytes() / 4096;
-        int valueAt = Page.HEADER_BYTES + Page.ELEMENT_BYTES + KEYS.length();
+        int valueAt = Page.HEADER_BYTES + Page.ELEMENT_BYTES + Checksum.GAP_BYTES + KEYS.length();
         ByteBuffer value = ByteBuffer.allocate(50 * 4096).order(ByteOrder.LITTLE_ENDIAN);
         for (int page = 1; page < 50; page++) {
             value.position(page * 4096 - valueAt)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the writer against traces from bbolt itself: the files must be byte-identical after every transaction. */
+/** Checks the writer against traces from bbolt: without checksums, the files are the same after every transaction. */
 final class TraceTest {
 
     private static final Path DB = Path.of("/trace/db");
@@ -46,6 +46,7 @@ final class TraceTest {
     private static int replay(String name) throws Exception {
         Path folder = SharedFolder.etcd("bolt");
         BoltOptions options = BoltOptions.defaults()
+                .withChecksums(false)
                 .withPageSize(name.equals("small-pages") ? 1024 : 4096)
                 .withFreelistSync(name.equals("small-pages") || name.equals("random"))
                 .withInitialMapBytes(name.equals("readers") ? 8 << 20 : 0);

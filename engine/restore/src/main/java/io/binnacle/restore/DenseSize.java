@@ -1,8 +1,10 @@
 package io.binnacle.restore;
 
+import io.binnacle.bolt.BoltOptions;
+
 /** Estimates the room that records take in a new database, where a leaf holds two or as many as fit in a page. */
 final class DenseSize {
-    private static final int LEAF_HEADER_BYTES = 16;
+    private static final int LEAF_HEADER_BYTES = 16 + BoltOptions.defaults().gapBytes();
     private static final int RECORD_HEADER_BYTES = 16;
 
     private final int pageSize;

@@ -16,6 +16,9 @@ final class MappedPages implements PageSource {
     /** A buffer holds less than 2 GiB. With one at every GiB, any range up to nearly that size lies within one. */
     private static final int WINDOW_STEP_BYTES = 1 << 30;
 
+    /** A period is 0.27 s: far shorter than a page stays cached after its use, and long enough to spare hot pages. */
+    private static final int PERIOD_SHIFT = 28;
+
     private final DiskFile file;
     private final NativeMappings mappings; // changed only under the monitor
     private final Residency residency;
@@ -60,6 +63,18 @@ final class MappedPages implements PageSource {
 
     @Override
     public ByteBuffer read(long offset, long length) throws IOException {
+        ByteBuffer range = readAgain(offset, length);
+        if (scattered && !residency.has(offset, length)) load(offset, length);
+        return range;
+    }
+
+    @Override
+    public int period() {
+        return (int) (System.nanoTime() >>> PERIOD_SHIFT) | Integer.MIN_VALUE;
+    }
+
+    @Override
+    public ByteBuffer readAgain(long offset, long length) throws IOException {
         // The length is read before the mapping, which covers any length already seen.
         if (!isInside(offset, length)) throw outside(offset, length, committed);
         ByteBuffer window = windows[(int) (offset / WINDOW_STEP_BYTES)];
@@ -67,7 +82,6 @@ final class MappedPages implements PageSource {
         if (length > window.capacity() - within) {
             throw new IOException("read " + file.path() + ": " + length + " bytes is too large for one read");
         }
-        if (scattered && !residency.has(offset, length)) load(offset, length);
         return window.slice(within, (int) length).order(ByteOrder.LITTLE_ENDIAN);
     }
 

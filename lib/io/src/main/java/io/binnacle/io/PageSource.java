@@ -12,6 +12,9 @@ import java.nio.ByteBuffer;
  */
 public interface PageSource extends AutoCloseable {
 
+    /** The {@link #period} of a source whose buffers never change, while any read may come from the disk. */
+    int COPIES = 0;
+
     /**
      * Returns the bytes [offset, offset + length) as a little-endian buffer. It may be shared, so the caller reads by
      * index and changes nothing. It must not outlive the pin it was obtained under, or be used after {@link #close()}.
@@ -19,6 +22,19 @@ public interface PageSource extends AutoCloseable {
      * @throws IOException if the range is outside the committed length, or on a disk error
      */
     ByteBuffer read(long offset, long length) throws IOException;
+
+    /**
+     * The kernel can drop a mapped page and read it again without notice, even under a buffer that is held. So a check
+     * of its bytes holds only until this number changes.
+     */
+    default int period() {
+        return COPIES;
+    }
+
+    /** Like {@link #read}, for a range that was read in this {@link #period}, and is taken to be in memory. */
+    default ByteBuffer readAgain(long offset, long length) throws IOException {
+        return read(offset, length);
+    }
 
     /** The limit for {@link #read}, in bytes. */
     long committedLength();

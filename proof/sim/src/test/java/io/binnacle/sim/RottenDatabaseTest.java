@@ -2,7 +2,6 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.base.Seed;
@@ -24,8 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * With the autopilot off, a bit flips in a member's database while it is down, or in one that it has just received.
- * Either the member stops and reports why, or the others detect it by hash and raise an alarm naming it, or the bit is
- * irrelevant. In every case the others retain the written data.
+ * Either the member stops and reports why, or the bit is irrelevant. In every case the others retain the written data.
  */
 class RottenDatabaseTest {
 
@@ -39,17 +37,15 @@ class RottenDatabaseTest {
 
     @ParameterizedTest(name = "received: {0}")
     @ValueSource(booleans = {false, true})
-    void aMemberWithAnotherBitInItsDatabaseEndsByNameOrIsNamedByTheOthers(boolean received) throws Exception {
+    void aMemberWithAnotherBitInItsDatabaseEndsByNameOrHasTheKeysOfTheOthers(boolean received) throws Exception {
         int ended = 0;
-        int named = 0;
         long first = Seed.value();
         int count = Seed.count(12);
-        // goes on until both outcomes have occurred, wherever the seeds begin
-        for (long seed = first; seed - first < (ended == 0 || named == 0 ? SEEDS_MAX : count); seed++) {
+        // goes on until a member has ended, wherever the seeds begin
+        for (long seed = first; seed - first < (ended == 0 ? SEEDS_MAX : count); seed++) {
             Script script =
                     new Script(seed, 3, received ? KEYS / 4 : 10_000, host -> host.autopilot = AutopilotCluster.OFF);
             Host victim = script.follower();
-            long id = script.id(victim);
             String context =
                     "seed " + seed + ", byte " + (received ? rotReceived(script, victim) : rotOwn(script, victim));
             Host other = script.leaderOtherThan(victim);
@@ -59,24 +55,15 @@ class RottenDatabaseTest {
                         .as("%s: %s", context, script.deaths.get(victim))
                         .isTrue();
                 ended++;
-            } else if (hash != null && !hash.equals(hash(script, other))) {
-                script.until(
-                        context + ": an alarm is raised",
-                        () -> !script.core.alarms(other).isEmpty());
-                assertThat(script.core.alarms(other)).as(context).allSatisfy(alarm -> {
-                    assertThat(alarm.getAlarm()).isEqualTo(AlarmType.CORRUPT);
-                    assertThat(alarm.getMemberID()).isEqualTo(id);
-                });
-                named++;
-                continue; // no member serves requests after this, as in etcd
+            } else {
+                assertThat(hash).as(context).isEqualTo(hash(script, other));
             }
             for (int key = 0; key < KEYS; key++) {
                 assertThat(script.api.value(other, "k" + key)).as(context).isEqualTo(VALUE);
             }
         }
-        System.out.println("rotten databases: " + ended + " ended by name, " + named + " named by the others");
+        System.out.println("rotten databases: " + ended + " ended by name");
         assertThat(ended).isPositive();
-        assertThat(named).isPositive();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.consensus.MemberClosed;
 import io.binnacle.member.replication.world.MemberThread;
+import io.binnacle.member.state.health.DamagedPage;
 import io.binnacle.member.wiring.WiredMember;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -42,6 +43,7 @@ final class MemberThreads {
     private boolean running;
 
     private volatile Predicate<Throwable> reopensAfter = unused -> false;
+    private volatile Predicate<Throwable> servesOnAfter = unused -> false;
     private volatile boolean coreFailed;
 
     MemberThreads(Machine machine, Consumer<String> fatal, Runnable reopen) {
@@ -62,6 +64,7 @@ final class MemberThreads {
     /** Starts all threads. */
     void start(WiredMember wired) {
         reopensAfter = wired.repair()::reopensAfter;
+        servesOnAfter = wired.repair()::servesOnAfter;
         wakers.forEach((kind, waker) -> {
             List<Agent> agents = wired.agents(kind);
             Agent agent = agents.size() == 1
@@ -82,6 +85,11 @@ final class MemberThreads {
         for (AgentThread thread : threads) thread.start();
     }
 
+    /** Reports that a request could not read the database. */
+    void readFailed(Throwable damage) {
+        if (!servesOnAfter.test(damage)) failed(damage, "the database");
+    }
+
     /** Reports only the first failure; later ones are its consequences. */
     void failed(Throwable why, String where) {
         if (why instanceof MemberClosed) return; // a read racing with shutdown
@@ -94,6 +102,7 @@ final class MemberThreads {
             reopen.run();
             return;
         }
+        DamagedPage.logEnd(why);
         LOG.atError()
                 .addMarker(Markers.FATAL)
                 .addKeyValue("agent", where)

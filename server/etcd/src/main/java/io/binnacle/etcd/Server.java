@@ -255,7 +255,7 @@ public final class Server implements AutoCloseable {
     private void onLoop(Throwable thrown) {
         unexpected.accept(thrown);
         BoltException damage = StoreDamage.in(thrown);
-        if (damage != null) threads.failed(damage, "the database");
+        if (damage != null) threads.readFailed(damage);
     }
 
     LocalMember member() {

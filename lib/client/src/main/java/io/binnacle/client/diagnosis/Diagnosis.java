@@ -45,6 +45,7 @@ final class Diagnosis {
         status.withoutStandbys().forEach(diagnosis::lagAndQuota);
         status.withoutStandbys().forEach(diagnosis::index);
         status.withoutStandbys().forEach(diagnosis::volume);
+        status.withoutStandbys().forEach(diagnosis::pages);
         diagnosis.joins();
         diagnosis.refusedPrefixes();
         diagnosis.findings.addAll(new StandbyRules(status).findings());
@@ -210,6 +211,27 @@ final class Diagnosis {
                         + HumanBytes.format(volume.sizeBytes())
                         + ", and exits when that is full. Enlarge the volume, or look for old data on it",
                 "binnacle leftovers --data-dir=DIRECTORY");
+    }
+
+    private void pages(MemberStatus member) {
+        MemberMetrics vitals = member.vitals();
+        MemberReport sample = member.sample();
+        if (vitals == null || sample == null || vitals.damaged()) return;
+        long left = vitals.pages().unsummedBytes();
+        if (vitals.pages().damaged()) {
+            add(
+                    ClusterHealth.CRITICAL,
+                    "damage",
+                    member.label() + " has a damaged page, and fails the requests that need it. Its log names the"
+                            + " keys. It will not start again: read out what your last backup lacks, then restore");
+        } else if (left > 0) {
+            add(
+                    ClusterHealth.HEALTHY,
+                    "checksums",
+                    member.label() + " is adding checksums to its database: "
+                            + (100 - Math.ceilDiv(100 * left, Math.max(left, sample.inUseBytes()))) + "% done, "
+                            + HumanBytes.format(left) + " to go");
+        }
     }
 
     /** A cluster of one has no peer that could admit a pod after a lost volume, so it lacks nothing. */

@@ -36,7 +36,16 @@ public record MemberMetrics(
         List<String> staleAuthorities,
         @Nullable Volume volume,
         boolean joinsNeedRoot,
-        long auditDrops) {
+        long auditDrops,
+        Pages pages) {
+
+    /**
+     * What it knows of its database's pages.
+     *
+     * @param damaged whether it has met one that is
+     * @param unsummedBytes the size of those that have no checksum yet; 0 for etcd, which does not say
+     */
+    public record Pages(boolean damaged, long unsummedBytes) {}
 
     /** The room on a file system. */
     public record Volume(long freeBytes, long sizeBytes) {}

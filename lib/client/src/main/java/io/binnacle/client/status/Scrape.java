@@ -112,7 +112,8 @@ public final class Scrape {
                 raised("binnacle_ca_file_stale", "file").toList(),
                 volume(),
                 gauge("binnacle_joins_need_root") == 1,
-                gauge("binnacle_audit_dropped_total"));
+                gauge("binnacle_audit_dropped_total"),
+                new MemberMetrics.Pages(gauge("binnacle_damaged_page") == 1, gauge("binnacle_db_without_checksums_bytes")));
     }
 
     /** The members that a label names in the series above 0. */

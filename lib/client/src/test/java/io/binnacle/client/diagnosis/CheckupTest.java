@@ -34,6 +34,7 @@ class CheckupTest {
         MemberMetrics.Timing syncs = new MemberMetrics.Timing(1000, 1);
         boolean stalled;
         long keptBytes;
+        MemberMetrics.Pages pages = new MemberMetrics.Pages(false, 0);
         long indexPercent;
         boolean memoryFull;
         boolean joinsNeedRoot;
@@ -77,7 +78,7 @@ class CheckupTest {
                     List.of(),
                     volume,
                     joinsNeedRoot,
-                    0);
+                    0, pages);
             return new MemberStatus(
                     id,
                     "m" + id,
@@ -247,6 +248,17 @@ class CheckupTest {
                         "DEGRADED backup [etcdctl snapshot save FILE]",
                         "HEALTHY version [binnacle check takeover]",
                         "HEALTHY fragmentation [etcdctl --endpoints=h1:1 defrag]");
+    }
+
+    @Test
+    void aDamagedPageIsCriticalAndMissingChecksumsAreANoteWithTheirProgress() {
+        m1.pages = new MemberMetrics.Pages(true, 0);
+        m2.inUseBytes = 100 * MB;
+        m2.fileBytes = 100 * MB;
+        m2.pages = new MemberMetrics.Pages(false, 25 * MB);
+
+        assertThat(findings()).containsExactly("CRITICAL damage []", "HEALTHY checksums []");
+        assertThat(status().findings().getLast().text()).endsWith("75% done, 25 MB to go");
     }
 
     @Test

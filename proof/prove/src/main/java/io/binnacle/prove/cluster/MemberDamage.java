@@ -1,5 +1,6 @@
 package io.binnacle.prove.cluster;
 
+import io.binnacle.bolt.Forgery;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -78,6 +79,17 @@ public final class MemberDamage {
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    /** Like {@link #replaceFirstByte} in a stopped member's database, but as if in memory: the checksums still match. */
+    public static void forgeFirstByte(Path database, String text, int replacement) throws IOException {
+        byte[] bytes = Files.readAllBytes(database);
+        String contents = contents(database);
+        for (int at = contents.indexOf(text); at >= 0; at = contents.indexOf(text, at + 1)) {
+            bytes[at] = (byte) replacement;
+            Forgery.coverUp(bytes, at);
+        }
+        write(database, 0, bytes);
     }
 
     /** Overwrites the first byte of every copy of a text in place, so that a running member sees the change. */

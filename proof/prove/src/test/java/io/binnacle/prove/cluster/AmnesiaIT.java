@@ -227,7 +227,7 @@ class AmnesiaIT {
         put(cluster.client(0), "k");
         cluster.stop(0);
         assertThat(contents(cluster.database(0)).contains(VALUE)).isTrue();
-        MemberDamage.replaceFirstByte(cluster.database(0), VALUE, 'A');
+        MemberDamage.forgeFirstByte(cluster.database(0), VALUE, 'A');
     }
 
     /** Starts member 0, which must exit with an error, and returns its log. */

@@ -69,7 +69,7 @@ class RepairIT {
                 if (megabytes == 20) cluster.client(0).awaitPut("k", VALUE);
             }
             cluster.stop(0);
-            MemberDamage.replaceFirstByte(cluster.database(0), VALUE, FLIPPED.charAt(0));
+            MemberDamage.forgeFirstByte(cluster.database(0), VALUE, FLIPPED.charAt(0));
             cluster.start(0, ours);
 
             awaitRepairs(cluster, 1);

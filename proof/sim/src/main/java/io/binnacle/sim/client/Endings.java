@@ -64,7 +64,7 @@ final class Endings {
                         || status.message().startsWith(WITHOUT_DISK)
                         || (path.equals(SNAPSHOT) && status.message().equals(CROWDED_OUT))
                         || path.startsWith("/v3"); // locks and elections use this code for every error
-            case INTERNAL -> status.message().equals(OVERTAKEN);
+            case INTERNAL -> status.message().equals(OVERTAKEN) || host.rotten;
             case DATA_LOSS -> world.isCorrupted();
             case UNIMPLEMENTED, ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED -> false;
         };

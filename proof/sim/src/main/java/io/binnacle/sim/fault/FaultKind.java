@@ -43,7 +43,7 @@ public enum FaultKind {
     UNREADABLE,
     /** A bit in a log segment flips while its machine is off. */
     BIT_FLIP,
-    /** A page of a database is damaged while its member is down. The member must repair itself. */
+    /** A bit flips in a database, under its member or while that is down. The member must repair itself. */
     ROT,
     /** A clock runs fast or slow. */
     DRIFT,

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A bit flips in a value of one member's database. A member serves such a value until it is found, so the key is one
- * that no client reads. The victim must repair itself, or be named by an alarm if the autopilot is off. No sound member
+ * A bit flips in a value in one member's memory, and reaches its database with a matching checksum. A member serves
+ * such a value until it is found, so the key is one that no client reads, unlike those that {@link FaultKind#ROT} hits. The victim must repair itself, or be named by an alarm if the autopilot is off. No sound member
  * may be fenced or named.
  *
  * <p>A member that gets a snapshot meanwhile may share the damage, so it has no say. Then there may be no majority, and

@@ -122,8 +122,14 @@ final class MembershipFaults {
     /** A repair needs a majority of the others, so the members stay the same until it is done. */
     boolean rot(Host host) {
         if (!host.repairs() || !DatabaseDamage.serves(host) || faults.operating() || !mayReplace()) return false;
-        if (!faults.kill(host, false) || !DatabaseDamage.page(host, random)) return false;
-        world.await(() -> DatabaseDamage.serves(host), begin(Procedure.CHANGE));
+        boolean running = random.nextBoolean();
+        if (!(running || faults.kill(host, false)) || !DatabaseDamage.page(host, random)) return false;
+        host.rotten |= running;
+        Runnable done = begin(Procedure.CHANGE);
+        world.after(running ? random.nextLong(3 * SECOND) : 0, () -> {
+            if (running) faults.kill(host, false); // its start finds the page, if no request has
+            world.await(() -> DatabaseDamage.serves(host), done);
+        });
         return true;
     }
 

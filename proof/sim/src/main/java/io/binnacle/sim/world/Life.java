@@ -378,6 +378,10 @@ public final class Life implements PeerPort {
         if (!inside && !ended) die(why);
     }
 
+    boolean servesOnAfter(Throwable requestFailure) {
+        return wired.repair().servesOnAfter(requestFailure);
+    }
+
     private void die(Throwable why) {
         if (!host.disk().isOff() && wired.repair().reopensAfter(why)) {
             world.note("host " + host.number() + " reopens: " + why.getMessage());

@@ -131,6 +131,10 @@ final class SimCall implements Call {
         } catch (Violation found) {
             throw found;
         } catch (RuntimeException thrown) {
+            if (life.servesOnAfter(thrown)) {
+                end(new Status(Code.INTERNAL, "internal error"));
+                return;
+            }
             if (StoreDamage.in(thrown) != null) life.failed(thrown);
             if (life.ending()) throw thrown;
             throw new Violation("answers", path() + " threw " + thrown, thrown);

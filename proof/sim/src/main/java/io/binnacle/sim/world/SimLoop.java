@@ -32,9 +32,17 @@ final class SimLoop implements Loop, Agent {
     public int doWork() {
         inside = true;
         int work = 0;
-        for (Runnable task; work < TASKS_PER_TURN && !life.ended() && (task = tasks.poll()) != null; work++) task.run();
+        for (Runnable task; work < TASKS_PER_TURN && !life.ended() && (task = tasks.poll()) != null; work++) run(task);
         inside = false;
         return work;
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException thrown) {
+            if (!life.servesOnAfter(thrown)) throw thrown;
+        }
     }
 
     @Override

@@ -34,6 +34,14 @@ public final class AutopilotSeries {
                 "Whether the member refuses clients because its database is damaged. 1 if it does, 0 otherwise.",
                 () -> wired.member().health().state().isDamaged() ? 1 : 0);
         series.gauge(
+                "binnacle_damaged_page",
+                "Whether the member has met a damaged page in the database that it serves. 1 if it has, 0 otherwise.",
+                () -> wired.member().database().backend().damage() == null ? 0 : 1);
+        series.gauge(
+                "binnacle_db_without_checksums_bytes",
+                "The part of the database that has no checksums yet, since etcd or an earlier release wrote it.",
+                () -> wired.member().database().backend().unsummedBytes());
+        series.gauge(
                 "binnacle_hash_mismatch",
                 "Whether the member's last comparison found a member with other keys. 1 if it did, 0 otherwise.",
                 () -> wired.repair().seesMismatch() ? 1 : 0);

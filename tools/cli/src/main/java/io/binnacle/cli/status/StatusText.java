@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class StatusText {
     private static final int ACTIONS_MAX = 10;
     /** The checks whose findings say nothing of the cluster's health. */
-    private static final Set<String> NOTES = Set.of("standby", "version");
+    private static final Set<String> NOTES = Set.of("standby", "version", "checksums");
 
     private StatusText() {}
 

@@ -12,6 +12,7 @@ import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.config.MemberSetup;
+import io.binnacle.member.state.health.DamagedPage;
 import io.binnacle.member.state.health.DatabaseMark;
 import io.binnacle.wal.WalException;
 import java.io.IOException;
@@ -75,8 +76,9 @@ public final class RepairingStart {
             return starts.get().start();
         } catch (StartError | RuntimeException failed) {
             members = blamesDatabase(failed) ? membersIfRepairable(false) : List.of();
-            if (members.isEmpty()) throw failed;
-            return withoutDatabase("it cannot be loaded: " + failed.getMessage(), members);
+            if (!members.isEmpty()) return withoutDatabase("it cannot be loaded: " + failed.getMessage(), members);
+            DamagedPage.logEnd(failed);
+            throw failed;
         }
     }
 
@@ -108,7 +110,7 @@ public final class RepairingStart {
         }
     }
 
-    /** Records have no checksums, so a damaged one can break any assumption of the code that loads it. */
+    /** Pages that etcd wrote have no checksums, and a damaged record can break any assumption of the code that loads it. */
     private static boolean blamesDatabase(Exception failed) {
         if (StoreDamage.in(failed) != null) return StoreDamage.isInContents(failed);
         return failed instanceof StartError

@@ -10,6 +10,7 @@ import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.safety.guard.GuardFile;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.commands.UnreadableEntry;
+import io.binnacle.member.state.health.DamagedPage;
 import io.binnacle.member.state.health.DatabaseMark;
 import io.binnacle.member.state.health.Health;
 import io.binnacle.member.state.health.Reopening;
@@ -50,9 +51,10 @@ public final class SelfRepair {
         this.audit = new HashAudit(member, calls, world, file);
         if (member.raft().admission().isBlank()) file.agreed(); // it begins with the same keys as its peers, or none
         this.donor = new DatabaseDonor(member, world.offload());
+        DamageWatch watch = new DamageWatch(member, world.offload());
         Health health = member.health();
         if (!member.autopilot().allows(Action.FENCE)) {
-            this.agents = List.of();
+            this.agents = List.of(watch);
             return;
         }
         if (health.standsIn()) {
@@ -65,10 +67,10 @@ public final class SelfRepair {
         health.fence(!file.damage().isEmpty());
         Fetches fetches = new Fetches(member, world, calls, audit.periodNanos());
         RepairPilot pilot = new RepairPilot(member, file, audit, fetches, checksAlarm);
-        this.agents = List.of(audit, pilot, donor);
+        this.agents = List.of(watch, audit, pilot, donor);
     }
 
-    /** The core agents; none if the autopilot is off. */
+    /** The core agents. */
     public List<Agent> agents() {
         return agents;
     }
@@ -91,6 +93,14 @@ public final class SelfRepair {
     /** Whether the last comparison found a member with other keys than this one. */
     public boolean seesMismatch() {
         return !audit.verdict().dissenters().isEmpty();
+    }
+
+    /**
+     * Whether the member goes on after a request has failed like this. A read changes nothing, and the index in memory
+     * is sound, so a sole member can serve all that lies in other pages.
+     */
+    public boolean servesOnAfter(Throwable requestFailure) {
+        return DamagedPage.caused(requestFailure) && DamageWatch.isAlone(member);
     }
 
     /**

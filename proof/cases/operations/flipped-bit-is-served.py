@@ -1,0 +1,52 @@
+"""A sole member gets one flipped bit in a value, and later one in the byte that says that authentication is on.
+
+While it runs, it must refuse that value and a snapshot, serve the rest, and say so. It must not start on either file, and
+the tools must refuse them too. etcd serves the wrong value, and serves without a login.
+"""
+
+import shutil
+
+from harness import end, expect, kill, sole, stop, tool, until
+
+member = sole()
+database = member.data / "member/snap/db"
+member.write("/account", "balance=1000000")
+for n in range(8):  # so that later writes leave its page alone
+    member.write(f"/other/{n}", "x" * 3000)
+member.require(until(lambda: b"/other/7" in database.read_bytes(), 30), "commits nothing")
+
+
+def write_balance(digit: bytes) -> None:
+    """Changes the value in place, since the member has the file mapped."""
+    with database.open("r+b") as file:
+        content = file.read()
+        at = -1
+        while (at := content.find(b"balance=", at + 1)) >= 0:
+            file.seek(at + len(b"balance="))
+            file.write(digit)
+
+
+def expect_refusal(what: str) -> None:
+    member.expect(not member.start().comes_up(), f"serves with {what}")
+    member.expect(member.logged("restore a backup"), f"does not say what to do about {what}")
+
+
+write_balance(b"9")
+member.expect(until(lambda: not member.has("/account"), 30), "serves a wrong value")
+member.expect(member.get("/other/7") and member.put("/new"), "does not serve the rest")
+member.expect(until(lambda: member.logged("/account at revision 2"), 30), "does not name the key")
+expect("balance" not in member.log(), "the log shows the value")
+expect(not member.etcdctl("snapshot", "save", "saved.db").ok, "a snapshot is saved")
+member.binnacle("status").expect(3, "has a damaged page")
+kill(member)
+expect_refusal("a wrong value")
+shutil.copy(database, "copy.db")
+tool("etcdutl", "snapshot", "status", "copy.db").expect(2, "does not match its checksum")
+tool("etcdutl", "snapshot", "restore", "--skip-hash-check", "copy.db").expect(1, "does not match its checksum")
+
+write_balance(b"1")
+member.start().up().enable_authentication("pw")
+stop(member)
+member.alter_database(b"authEnabled\1", b"authEnabled\0")
+expect_refusal("authentication switched off")
+end(True, "no flipped bit is served, and the member names the key")
