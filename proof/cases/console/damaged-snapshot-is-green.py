@@ -5,11 +5,12 @@ from pathlib import Path
 
 from harness import end, require, sole, tool
 from harness.console import Console
+from harness.pages import forged
 
 member, file = sole(), Path("saved.db")
 member.write("/config/limit", "amount=1000000")
 member.save(file)
-file.write_bytes(file.read_bytes().replace(b"amount=1000000", b"amount=9000000"))
+file.write_bytes(forged(file.read_bytes(), b"amount=1000000", b"amount=9000000"))  # so only the file's own sum shows it
 require(not tool("etcdutl", "snapshot", "restore", file, "--data-dir=restored").ok, "etcdutl takes the snapshot")
 console = Console(f"--snapshot={file}")
 console.ask("usage")

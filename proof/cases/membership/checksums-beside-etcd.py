@@ -1,7 +1,7 @@
 """Real etcd 3.5 to 3.7 reads, writes and defragments a file with checksums, and Binnacle then raises no false alarm.
 
-It gives etcd's pages their checksums by itself. A second member keeps the cluster at etcd's version.
-No counterpart in etcd.
+It gives etcd's pages their checksums by itself. etcd's defragmentation also frees a damaged file of them.
+A second member keeps the cluster at etcd's version. No counterpart in etcd.
 """
 
 import os
@@ -24,7 +24,6 @@ def take_turns(etcd: Path) -> None:
         tool("etcdutl", "snapshot", "status", database).expect(0)
         member.program = program
         member.start().up()
-        member.expect(program == etcd or member.metric(WITHOUT) > 0, "finds no page of etcd's")
         member.expect(all(member.get(key) == value for key, value in values.items()), f"has other values as {program}")
         for n in range(45):
             values[key := f"/{len(values)}"] = os.urandom((40, 1000, 6000)[n % 3]).hex()
@@ -36,13 +35,18 @@ def take_turns(etcd: Path) -> None:
         member.expect(not member.metric("binnacle_damaged_page") and not member.logged("damaged"), "sees damage")
 
     swap(BIN / "etcd")
-    await_checksums()
     swap(etcd)
     swap(BIN / "etcd")
     await_checksums()
-    swap(etcd).insist("maintenance/defragment", 30)
+    swap(etcd).etcdctl("defrag", "--command-timeout=30s").require()
     swap(BIN / "etcd")
     await_checksums()
+    stop(member)
+    old = values["/1"].encode()  # lies in a page that etcd's defragmentation wrote
+    member.alter_database(old, b"x" + old[1:])
+    tool("etcdutl", "snapshot", "status", database).expect(2, "does not match its checksum")
+    run(etcd.with_name("etcdutl"), "defrag", f"--data-dir={member.data}").require()
+    tool("etcdutl", "snapshot", "status", database).expect(0)
     wipe(witness, member)
 
 

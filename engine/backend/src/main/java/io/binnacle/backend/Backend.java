@@ -1,8 +1,8 @@
 package io.binnacle.backend;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.bolt.BoltWriter;
 import io.binnacle.bolt.BoltException;
+import io.binnacle.bolt.BoltWriter;
 import io.binnacle.io.Agent;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Commits sealed buffers to the file, one or more per transaction. Each transaction records the index and term of the
- * last entry it covers. Between commits it runs the steps of a defragmentation, or else of a scrub. This is the file's only writer.
+ * last entry it covers. Between commits it runs the steps of a defragmentation, or else of a scrub. This is the file's
+ * only writer.
  */
 final class Committer implements Agent {
 

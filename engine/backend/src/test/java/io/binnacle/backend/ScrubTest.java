@@ -134,7 +134,9 @@ final class ScrubTest {
         assertThat(backend.committer().nextDeadlineNanos()).isGreaterThan(clock.nanoTime() + SECONDS.toNanos(300));
 
         String text = new String(disk.read(DB, Integer.MAX_VALUE).toByteArray(), StandardCharsets.ISO_8859_1);
-        List<Integer> copies = List.of(text.indexOf(MARK), text.lastIndexOf(MARK)).stream().distinct().toList();
+        List<Integer> copies = List.of(text.indexOf(MARK), text.lastIndexOf(MARK)).stream()
+                .distinct()
+                .toList();
         for (int at : copies) disk.flipBit(DB, at, 0);
         run(MINUTES.toNanos(60), () -> {});
         assertThat(backend.damage()).hasMessageEndingWith("does not match its checksum");
@@ -142,6 +144,8 @@ final class ScrubTest {
         for (int at : copies) disk.flipBit(DB, at, 0);
         run(MINUTES.toNanos(60), () -> {});
         assertThat(backend.damage()).isNull();
-        assertThat(backend.fileStates()).as("a pass that only checks writes nothing").isEqualTo(commits);
+        assertThat(backend.fileStates())
+                .as("a pass that only checks writes nothing")
+                .isEqualTo(commits);
     }
 }

@@ -408,7 +408,8 @@ public final class BoltFile implements AutoCloseable {
         long listId = Meta.NO_FREELIST;
         int listSpan = 0;
         if (options.freelistSync()) {
-            listSpan = FreelistPage.span((long) freelist.freeCount() + freelist.pendingCount(), pages.pageSize, options.gapBytes());
+            listSpan = FreelistPage.span(
+                    (long) freelist.freeCount() + freelist.pendingCount(), pages.pageSize, options.gapBytes());
             listId = writer.allocate(listSpan);
         }
         Meta meta = new Meta(base.pageSize(), spilled.root(), base.sequence(), listId, writer.hwm(), writer.txid());

@@ -76,7 +76,8 @@ public final class BoltWriter {
         Bytes value = Objects.requireNonNull(root.get(name, true));
         TxBucket committed = TxBucket.of(this, value, 1.0);
         if (committed.root() != 0) {
-            new TreeWalk(pages, base.hwm()).visit(committed.root(), page -> free(page.id, page.span, page.hasChecksum()));
+            new TreeWalk(pages, base.hwm())
+                    .visit(committed.root(), page -> free(page.id, page.span, page.hasChecksum()));
         }
         root.delete(name, true);
         buckets.remove(name);

@@ -25,7 +25,8 @@ final class CheckedCopy {
         list(snapshot.meta().root());
         BoltCursor names = snapshot.root().cursor();
         for (boolean more = names.first(); more; more = names.next()) {
-            if (names.isBucket() && !names.bucket().isInline()) list(names.bucket().root());
+            if (names.isBucket() && !names.bucket().isInline())
+                list(names.bucket().root());
         }
     }
 

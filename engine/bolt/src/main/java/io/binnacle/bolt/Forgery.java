@@ -14,7 +14,8 @@ public final class Forgery {
         int pageSize = Meta.decode(all).pageSize();
         int id = position / pageSize;
         while (id > 0 && all.getLong(id * pageSize) != id) id--;
-        ByteBuffer memory = all.slice(id * pageSize, file.length - id * pageSize).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer memory =
+                all.slice(id * pageSize, file.length - id * pageSize).order(ByteOrder.LITTLE_ENDIAN);
         if (memory.getShort(8) != Page.LEAF || !Checksum.isIn(memory, true)) return;
         Page leaf = new Page(memory, 0, id, true, memory.getShort(10) & 0xffff, 1 + memory.getInt(12));
         int gapAt = Page.HEADER_BYTES + leaf.count * Page.ELEMENT_BYTES;

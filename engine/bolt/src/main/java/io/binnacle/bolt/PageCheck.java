@@ -16,7 +16,8 @@ final class PageCheck {
     private long copiedBytes;
 
     /**
-     * Checks that every element lies inside the page, keys are strictly ascending and adjoin, and child IDs are in range.
+     * Checks that every element lies inside the page, keys are strictly ascending and adjoin, and child IDs are in
+     * range.
      *
      * @param length the page's size in bytes, including overflow pages
      * @param name the page ID to report in errors

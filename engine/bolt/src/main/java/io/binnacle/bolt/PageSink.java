@@ -137,7 +137,11 @@ final class PageSink {
         if (gapAt >= start) {
             buffer.putInt((int) (gapAt - start), value);
         } else {
-            write(gapAt, ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(0, value));
+            write(
+                    gapAt,
+                    ByteBuffer.allocate(Integer.BYTES)
+                            .order(ByteOrder.LITTLE_ENDIAN)
+                            .putInt(0, value));
         }
     }
 

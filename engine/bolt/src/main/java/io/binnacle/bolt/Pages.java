@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pages of one open file. A page's structure is validated on first load and again after the writer replaces it.
- * Its checksum is checked on every load, unless it is mapped and was checked a moment ago. Thread-safe, but only the writer may call {@link #written} and {@link #reserve}.
+ * Its checksum is checked on every load, unless it is mapped and was checked a moment ago. Thread-safe, but only the
+ * writer may call {@link #written} and {@link #reserve}.
  */
 final class Pages {
 

@@ -77,7 +77,9 @@ public final class Scrub {
             if (!ended) bucket = names.key();
         }
 
-        /** Visits the subtree to which a key leads. Returns the key at which the next step begins, if it is in there. */
+        /**
+         * Visits the subtree to which a key leads. Returns the key at which the next step begins, if it is in there.
+         */
         private @Nullable Bytes visit(long id, Bytes key, int depth) {
             Page page = read(id, depth);
             pagesLeft -= page == null ? 1 : page.span;

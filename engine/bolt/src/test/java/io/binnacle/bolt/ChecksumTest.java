@@ -120,7 +120,8 @@ final class ChecksumTest {
                     bytes()[at] ^= (byte) (1 << bit);
                     int pieceBytes = bit % 2 == 0 ? 4 * PAGE : 700 + at % 2000;
                     List<Boolean> noticed = List.of(
-                            isRefused(() -> Check.that(BoltFiles.pairs(state, TREE).equals(pairs), "wrong pairs")),
+                            isRefused(() ->
+                                    Check.that(BoltFiles.pairs(state, TREE).equals(pairs), "wrong pairs")),
                             isRefused(() -> image(state, pieceBytes)),
                             !file.check(state).isEmpty());
                     if (noticed.contains(!used.get(at))) {
@@ -157,7 +158,8 @@ final class ChecksumTest {
     @Test
     void aWrongFreelistOfBboltGivesAwayNoPageInUse() {
         long list;
-        try (BoltFile file = fill(BoltFile.open(disk, DB, OPTIONS.withChecksums(false).withFreelistSync(true)));
+        try (BoltFile file = fill(
+                        BoltFile.open(disk, DB, OPTIONS.withChecksums(false).withFreelistSync(true)));
                 BoltSnapshot state = file.snapshot()) {
             list = state.meta().freelist();
         }

@@ -1,6 +1,7 @@
 package io.binnacle.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.leasepb.Lease;
@@ -182,6 +183,7 @@ final class ReuseTest {
 
     @Test
     void aFlawThatOnlyMisleadsSearchesIsMendedByACopy() throws IOException {
+        create(BoltOptions.defaults().withChecksums(false)); // as etcd writes it; ours would be refused
         ByteBuffer file = ByteBuffer.wrap(Files.readAllBytes(base)).order(ByteOrder.LITTLE_ENDIAN);
         int branch = 0;
         while (file.getLong(branch) != branch / 4096 || file.getShort(branch + 8) != 1) branch += 4096;
@@ -190,6 +192,16 @@ final class ReuseTest {
         Files.write(base, file.put(lastKeyByte, (byte) 1).array());
 
         assertThat(reuses(goal(LAST, -1, 0), QUOTA_BYTES)).isFalse();
+    }
+
+    @Test
+    void aBaseWithAFlippedBitIsNotRestored() throws IOException {
+        String text = Files.readString(base, StandardCharsets.ISO_8859_1);
+        Files.writeString(base, text.replace("key100", "key101"), StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(this::replayed)
+                .isInstanceOf(MalformedDatabase.class)
+                .hasMessageEndingWith("does not match its checksum");
     }
 
     @Test

@@ -181,7 +181,10 @@ class FlippedBitTest {
     }
 
     private void addRole(String name) {
-        script.must(script.leader(), Rpc.roleAdd(), AuthRoleAddRequest.newBuilder().setName(name).build());
+        script.must(
+                script.leader(),
+                Rpc.roleAdd(),
+                AuthRoleAddRequest.newBuilder().setName(name).build());
     }
 
     /** Asks the victim for all that it stores. An error gives an empty answer. */
@@ -192,11 +195,14 @@ class FlippedBitTest {
             questions.add(() -> ask(Rpc.range(), one));
         }
         questions.add(() -> ask(Rpc.range(), rangeOf("a", "z").build()));
-        questions.add(() -> ask(Rpc.range(), rangeOf("a", "z").setRevision(compacted + KEYS).build()));
+        questions.add(() ->
+                ask(Rpc.range(), rangeOf("a", "z").setRevision(compacted + KEYS).build()));
         questions.add(() -> ask(Rpc.leaseLeases(), LeaseLeasesRequest.getDefaultInstance()));
         questions.add(() -> ask(Rpc.roleList(), AuthRoleListRequest.getDefaultInstance()));
         questions.add(() -> ask(Rpc.authStatus(), AuthStatusRequest.getDefaultInstance()));
-        questions.add(() -> ask(Rpc.memberList(), MemberListRequest.newBuilder().setLinearizable(true).build()));
+        questions.add(() -> ask(
+                Rpc.memberList(),
+                MemberListRequest.newBuilder().setLinearizable(true).build()));
         questions.add(() -> ask(Rpc.hashKv(), HashKVRequest.getDefaultInstance()));
         questions.add(this::history);
         questions.add(this::snapshot);
@@ -221,7 +227,9 @@ class FlippedBitTest {
                 .setPrevKv(true)
                 .build();
         Watching watch = script.watch(victim, 2, all);
-        script.until("the watch ends or is through", () -> watch.end != null || watch.events().size() > 2 * KEYS + 2);
+        script.until(
+                "the watch ends or is through",
+                () -> watch.end != null || watch.events().size() > 2 * KEYS + 2);
         List<Event> events = watch.events();
         return watch.end == null ? Optional.of(events) : Optional.empty();
     }

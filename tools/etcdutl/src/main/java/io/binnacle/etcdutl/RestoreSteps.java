@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Turns a copied database into a new member's. The transactions and log lines follow etcd's, so that the resulting
- * files match.
+ * files differ only by their checksums.
  */
 final class RestoreSteps {
 

@@ -113,7 +113,8 @@ public final class Scrape {
                 volume(),
                 gauge("binnacle_joins_need_root") == 1,
                 gauge("binnacle_audit_dropped_total"),
-                new MemberMetrics.Pages(gauge("binnacle_damaged_page") == 1, gauge("binnacle_db_without_checksums_bytes")));
+                new MemberMetrics.Pages(
+                        gauge("binnacle_damaged_page") == 1, gauge("binnacle_db_without_checksums_bytes")));
     }
 
     /** The members that a label names in the series above 0. */

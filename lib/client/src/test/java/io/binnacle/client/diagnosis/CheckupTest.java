@@ -78,7 +78,8 @@ class CheckupTest {
                     List.of(),
                     volume,
                     joinsNeedRoot,
-                    0, pages);
+                    0,
+                    pages);
             return new MemberStatus(
                     id,
                     "m" + id,

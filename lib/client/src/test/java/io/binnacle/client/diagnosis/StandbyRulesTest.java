@@ -42,7 +42,8 @@ class StandbyRulesTest {
                 List.of(),
                 own == null ? null : new MemberMetrics.Volume(freeBytes, 100 * QUOTA_BYTES),
                 false,
-                0, new MemberMetrics.Pages(false, 0));
+                0,
+                new MemberMetrics.Pages(false, 0));
         boolean answers = state != State.UNREACHABLE;
         Role role = own == null ? Role.VOTER : Role.STANDBY;
         return new MemberStatus(

@@ -81,7 +81,9 @@ public final class MemberDamage {
         }
     }
 
-    /** Like {@link #replaceFirstByte} in a stopped member's database, but as if in memory: the checksums still match. */
+    /**
+     * Like {@link #replaceFirstByte} in a stopped member's database, but as if in memory: the checksums still match.
+     */
     public static void forgeFirstByte(Path database, String text, int replacement) throws IOException {
         byte[] bytes = Files.readAllBytes(database);
         String contents = contents(database);

@@ -2,20 +2,30 @@ package io.binnacle.prove.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
+import io.binnacle.bolt.BoltCursor;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltOptions;
+import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.etcdutl.Etcdutl;
+import io.binnacle.io.SystemDisk;
 import io.binnacle.prove.process.InProcessTool;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code etcdutl snapshot restore} writes the same files as etcd's tool, except for nondeterministic parts. */
+/**
+ * {@code etcdutl snapshot restore} writes the same files as etcd's tool, except for checksums and what chance decides.
+ */
 final class RestoredFilesTest {
     private static final String LOG = "member/wal/0000000000000000-0000000000000000.wal";
 
@@ -23,7 +33,7 @@ final class RestoredFilesTest {
     Path temp;
 
     @Test
-    void databaseAndLogOfARestoredMemberAreEtcdsByteForByte() throws IOException {
+    void aRestoredMemberHasEtcdsRecordsAndEtcdsLogByteForByte() throws IOException {
         String alone = "--name m1 --initial-cluster m1=http://127.0.0.1:12002"
                 + " --initial-advertise-peer-urls http://127.0.0.1:12002";
         check("plain", alone);
@@ -41,12 +51,29 @@ final class RestoredFilesTest {
         assertThat(restore(SharedFolder.etcd("snapshots/history-3.7.snapshot"), made, flags.split(" ")))
                 .isZero();
 
-        assertThat(made.resolve("member/snap/db")).hasSameBinaryContentAs(recorded.resolve("member/snap/db"));
+        assertThat(contents(made)).isEqualTo(contents(recorded));
         byte[] log = Files.readAllBytes(recorded.resolve(LOG)); // recorded without trailing zeros
         try (InputStream in = Files.newInputStream(made.resolve(LOG))) {
             assertThat(in.readNBytes(log.length)).isEqualTo(log);
         }
         assertThat(Files.size(made.resolve(LOG))).isEqualTo(64_000_000);
+    }
+
+    /** The transaction, the length, the findings of a check, and every bucket with its pairs. */
+    private static List<Object> contents(Path directory) {
+        BoltOptions reading = BoltOptions.defaults().withReadOnly(true);
+        try (BoltFile file = BoltFile.open(new SystemDisk(), directory.resolve("member/snap/db"), reading);
+                BoltSnapshot state = file.snapshot()) {
+            List<Object> all = new ArrayList<>(List.of(state.txid(), state.lengthBytes(), file.check(state)));
+            for (Bytes name : state.bucketNames()) {
+                all.add(name);
+                BoltCursor cursor = Check.present(state.bucket(name)).cursor();
+                for (boolean more = cursor.first(); more; more = cursor.next()) {
+                    all.add(List.of(cursor.key(), cursor.value()));
+                }
+            }
+            return all;
+        }
     }
 
     @Test
@@ -84,8 +111,8 @@ final class RestoredFilesTest {
 
     private int restore(Path snapshot, Path target, String... flags) {
 
-        List<String> line = new java.util.ArrayList<>(
-                List.of("snapshot", "restore", snapshot.toString(), "--data-dir", target.toString()));
+        List<String> line =
+                new ArrayList<>(List.of("snapshot", "restore", snapshot.toString(), "--data-dir", target.toString()));
         line.addAll(List.of(flags));
         ToolRun run = InProcessTool.run(Etcdutl::run, temp, line);
         System.out.print(run.exit() <= 1 ? "" : run.stdout());

@@ -20,8 +20,9 @@ import java.util.function.Consumer;
 
 /**
  * A bit flips in a value in one member's memory, and reaches its database with a matching checksum. A member serves
- * such a value until it is found, so the key is one that no client reads, unlike those that {@link FaultKind#ROT} hits. The victim must repair itself, or be named by an alarm if the autopilot is off. No sound member
- * may be fenced or named.
+ * such a value until it is found, so the key is one that no client reads, unlike those that {@link FaultKind#ROT} hits.
+ * The victim must repair itself, or be named by an alarm if the autopilot is off. No sound member may be fenced or
+ * named.
  *
  * <p>A member that gets a snapshot meanwhile may share the damage, so it has no say. Then there may be no majority, and
  * nothing is repaired on a guess. An alarm that names nobody is left to a person too. Wherever the damage or an alarm

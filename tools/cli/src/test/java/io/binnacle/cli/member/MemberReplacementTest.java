@@ -65,7 +65,8 @@ class MemberReplacementTest {
                     List.of(),
                     null,
                     false,
-                    0, new MemberMetrics.Pages(false, 0));
+                    0,
+                    new MemberMetrics.Pages(false, 0));
             members.add(new MemberStatus(
                     id,
                     parts[0],

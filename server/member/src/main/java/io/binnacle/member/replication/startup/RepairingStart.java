@@ -110,7 +110,9 @@ public final class RepairingStart {
         }
     }
 
-    /** Pages that etcd wrote have no checksums, and a damaged record can break any assumption of the code that loads it. */
+    /**
+     * Pages that etcd wrote have no checksums, and a damaged record can break any assumption of the code that loads it.
+     */
     private static boolean blamesDatabase(Exception failed) {
         if (StoreDamage.in(failed) != null) return StoreDamage.isInContents(failed);
         return failed instanceof StartError

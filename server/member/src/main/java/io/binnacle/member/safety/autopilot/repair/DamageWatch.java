@@ -37,9 +37,10 @@ final class DamageWatch extends Duty {
         if (isAlone(member)) {
             DamagedPage.logRefusal(damage);
         } else {
-            offload.run(() -> { // not on the core, which a leader still needs to hand over
-                throw damage;
-            });
+            offload.run(
+                    () -> { // not on the core, which a leader still needs to hand over
+                        throw damage;
+                    });
         }
     }
 }
