@@ -46,6 +46,9 @@ final class CheckedCopy {
         Page page = pages.load(id, hwm);
         long[] children = new long[page.leaf ? 0 : page.count];
         for (int index = 0; index < children.length; index++) children[index] = page.child(index);
+        for (long child : children) {
+            if (height > 1 && !pages.isCached(child, 1)) pages.prefetch(child, 1); // the receiver is waiting
+        }
         for (long child : children) list(child, height - 1);
     }
 

@@ -42,6 +42,9 @@ final class Page {
     /** Whether the page is known to hold no nested buckets. For use by the caller that loaded it. */
     boolean plain;
 
+    /** Decided once, so that a held page cannot lose its checksum together with its header. */
+    private final boolean summed;
+
     /** Null if the memory is a copy, which cannot change. */
     private @Nullable Pages mapping;
     /** The mapping's period in which the page was last checked. A lost update only costs another check. */
@@ -54,6 +57,7 @@ final class Page {
         this.leaf = leaf;
         this.count = count;
         this.span = span;
+        this.summed = id != 0 && Checksum.isIn(memory, leaf);
     }
 
     /** Reads and validates the inline leaf in the bucket value at {@code valueAt}. */
@@ -84,7 +88,7 @@ final class Page {
 
     /** An inline page has none, since that of the leaf around it covers it. */
     boolean hasChecksum() {
-        return id != 0 && Checksum.isIn(memory, leaf);
+        return summed;
     }
 
     /** Throws if the page has a checksum that does not match. */

@@ -254,6 +254,18 @@ final class ChecksumTest {
     }
 
     @Test
+    void aHeldPageThatTurnsToZerosIsNotRewritten() {
+        try (BoltFile file = fill(BoltFile.open(disk, DB, OPTIONS))) {
+            BoltWriter writer = file.begin();
+            writer.put(TREE, Bytes.utf8("k30a"), Bytes.EMPTY); // leaves the large value in the file
+            int page = indexOf(bytes(), "k30xxx") / PAGE * PAGE;
+            Arrays.fill(bytes(), page, page + PAGE, (byte) 0);
+
+            assertThat(isRefused(writer::commit)).isTrue();
+        }
+    }
+
+    @Test
     void aWriterReliesOnNoEarlierCheck(@TempDir Path temp) throws IOException {
         Path path = temp.resolve("db");
         try (BoltFile file = fill(BoltFile.open(new SystemDisk(), path, OPTIONS));
