@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,7 @@ public final class BoltFile implements AutoCloseable {
     /** Free pages, plus pages reachable only from older snapshots. */
     private volatile long deadPages;
 
-    private volatile long unsummedPages;
+    private final AtomicLong unsummedPages = new AtomicLong();
     private volatile @Nullable BoltException failure;
     private volatile boolean closed;
     /** Whether the newest meta page is known to be durable. Owned by the writer. */
@@ -213,7 +214,7 @@ public final class BoltFile implements AutoCloseable {
 
     /** The part of {@link #liveBytes()} that has no checksum; 0 until the free pages are found. */
     public long unsummedBytes() {
-        return unsummedPages * pages.pageSize;
+        return unsummedPages.get() * pages.pageSize;
     }
 
     /** The damaged page that a reader has met last, unless a whole {@link Scrub} has found none since. Thread-safe. */
@@ -352,7 +353,7 @@ public final class BoltFile implements AutoCloseable {
         try {
             confirm();
             publish(write(writer));
-            unsummedPages = unsummedPages + writer.unsummedChange();
+            unsummedPages.addAndGet(writer.unsummedChange());
         } catch (IOException | RuntimeException e) { // continuing after any partial commit could lose data
             throw fail(e);
         }
@@ -387,7 +388,7 @@ public final class BoltFile implements AutoCloseable {
         Meta meta = newest.meta();
         walk.visit(meta.root(), page -> {});
         BitSet free = FileOpening.unreached(walk.reached(), meta, pages);
-        unsummedPages = walk.unsummed();
+        unsummedPages.set(walk.unsummed());
         for (int id = free.nextSetBit(0); id >= 0; id = free.nextSetBit(id + 1)) freelist.add(id);
         count();
         freePagesFound = true;

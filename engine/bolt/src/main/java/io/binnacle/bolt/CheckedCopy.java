@@ -73,7 +73,7 @@ final class CheckedCopy {
     }
 
     private boolean isWhole(ByteBuffer target, int at) {
-        long room = (target.capacity() - at) / pages.pageSize;
+        int room = (target.capacity() - at) / pages.pageSize;
         return room > 0
                 && Integer.toUnsignedLong(part(target, at, Page.HEADER_BYTES).getInt(12)) < room;
     }

@@ -181,7 +181,7 @@ final class ChecksumTest {
         byte[] wiped = bytes().clone();
         Arrays.fill(wiped, gapAt, gapAt + Checksum.GAP_BYTES, (byte) 0);
         byte[] skipped = bytes().clone();
-        skipped[page + Page.HEADER_BYTES + 4] -= Checksum.GAP_BYTES;
+        skipped[page + Page.HEADER_BYTES + 4] &= (byte) ~Checksum.GAP_BYTES;
 
         for (byte[] damaged : List.of(wiped, skipped)) {
             assertThatThrownBy(() -> BoltFile.open(MemoryDisk.holding(DB, damaged), DB, OPTIONS))
