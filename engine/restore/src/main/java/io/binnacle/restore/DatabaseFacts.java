@@ -4,6 +4,9 @@ import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.mvcc.StoredKeys;
 import java.io.IOException;
@@ -25,6 +28,22 @@ public record DatabaseFacts(long revision, long compactRevision, long authRevisi
     public static DatabaseFacts read(Path file) throws IOException {
         try (Database database = Database.open(file)) {
             return database.facts();
+        }
+    }
+
+    /**
+     * How far a file that cannot be opened may reach: its revision if the pages that say so are sound, and any revision
+     * if they are damaged. 0 if it is no database, or is cut short.
+     */
+    public static long revisionMax(Path path) throws IOException {
+        try (BoltFile file = BoltFile.openToLoad(
+                        BoltAccess.DISK, path, BoltOptions.defaults().withReadOnly(true));
+                BoltSnapshot state = file.snapshot()) {
+            return of(state).revision();
+        } catch (BoltException e) {
+            return e.kind() == BoltException.Kind.CORRUPT_PAGE ? Long.MAX_VALUE : 0;
+        } catch (MalformedDatabase e) {
+            return 0;
         }
     }
 

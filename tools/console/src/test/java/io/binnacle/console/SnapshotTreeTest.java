@@ -104,9 +104,11 @@ final class SnapshotTreeTest {
 
     @Test
     void aDamagedSnapshotWithAHigherRevisionStopsPutBackWhateverItsDate() throws Exception {
-        shell("cp old.db b; LC_ALL=C sed s/tuesday/tuesdax/ new.db >b/new.db; touch -t 201901010000 b/new.db;"
-                + "touch -t 201906010000 b/{1,2,3}.db");
+        String dates = "; touch -t 201901010000 b/new.db; touch -t 201906010000 b/{1,2,3}.db";
+        shell("cp old.db b; { head -c -32 new.db; printf %032d 0; } >b/new.db" + dates);
         assertThat(putBack().refusal()).contains("new.db is left out: its checksum is wrong", "--at=" + old);
+        shell("LC_ALL=C sed s/tuesday/tuesdax/ new.db >b/new.db" + dates);
+        assertThat(putBack().refusal()).contains("new.db is left out: it is damaged (page", "--at=" + old);
         assertThat(writer.read("/a", 0)).isEmpty();
         assertPutsBack("monday", "--at=" + old);
     }

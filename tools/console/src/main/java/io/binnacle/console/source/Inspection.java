@@ -6,6 +6,7 @@ import io.binnacle.console.source.SnapshotCatalog.Findings;
 import io.binnacle.console.source.SnapshotCatalog.Saved;
 import io.binnacle.console.source.SnapshotCatalog.Unread;
 import io.binnacle.restore.Database;
+import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ final class Inspection {
             try (Database database = Database.open(plain)) {
                 check(entry, database, SnapshotHash.check(plain, progress));
             } catch (IOException unreadable) {
-                leaveOut(entry, 0, SnapshotFile.reason(unreadable, plain));
+                leaveOut(entry, DatabaseFacts.revisionMax(plain), SnapshotFile.reason(unreadable, plain));
             }
         }
     }

@@ -51,7 +51,7 @@ public record SnapshotCatalog(
         }
     }
 
-    /** A file that is or may hold a snapshot, but cannot be read. Its revision is 0 if it does not tell. */
+    /** A file that is or may hold a snapshot, but cannot be read. Its revision is at most this; 0 if unknown. */
     public record Unread(String name, Instant modified, long revision, String reason) {
         /** etcdctl's file has this ending until it is whole. */
         static final String UNFINISHED = ".part";
