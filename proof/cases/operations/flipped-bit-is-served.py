@@ -1,7 +1,7 @@
 """A sole member gets one flipped bit in a value, and later one in the byte that says that authentication is on.
 
-While it runs, it must refuse that value and a snapshot, serve the rest, and say so. It must not start on either file, and
-the tools must refuse them too. etcd serves the wrong value, and serves without a login.
+While it runs, it must refuse that value and a snapshot, serve the rest, and say so. It must not start on either file,
+and the tools must refuse them too. etcd serves the wrong value, and serves without a login.
 """
 
 import shutil
