@@ -1,7 +1,7 @@
 """A gRPC proxy that has just started has little memory, and its member has plenty. Clients ask for more than it holds.
 
-Reads must all be answered, also of many values that the proxy would cache. A write cannot be repeated, so a burst of
-writes with large responses may fail in part. Those calls must end with an error, and the proxy must stay up.
+Reads must all be answered, also of many values that the proxy would cache. So must a burst of writes with large
+responses, and each must take effect once.
 """
 
 from collections import Counter
@@ -42,10 +42,9 @@ def answers(method: str, requests: list[bytes], size: int) -> tuple[int, int]:
     return sum(got > size for got in received.values()), ended
 
 
-def burst(what: str, method: str, requests: list[bytes], size: int, at_least: int | None = None) -> None:
+def burst(what: str, method: str, requests: list[bytes], size: int) -> None:
     answered, ended = answers(method, requests, size)
-    right = answered >= (at_least or len(requests)) and ended == len(requests)
-    proxy.expect(right, f"answers {answered} and ends {ended} of {len(requests)} {what}")
+    proxy.expect(answered == ended == len(requests), f"answers {answered} and ends {ended} of {len(requests)} {what}")
 
 
 member.write("large", "v" * LARGE)
@@ -55,12 +54,13 @@ get, gets = field(1, b"large"), [field(1, b"k%d" % n) for n in range(120)]
 reading = field(2, field(1, get))
 writing = reading + field(2, field(2, field(1, b"small")))
 
-start_proxy(256)
+start_proxy(512)
 burst("gets", "KV/Range", [get] * 300, LARGE)
 burst("transactions that only read", "KV/Txn", [reading] * 100, LARGE)
-burst("transactions that write", "KV/Txn", [writing] * 25, LARGE)
-for count in 45, 150:
-    burst("transactions that write", "KV/Txn", [writing] * count, LARGE, at_least=25)
+before = member.write()
+burst("transactions that write", "KV/Txn", [writing] * 150, LARGE)
+written = member.write() - before - 1
+proxy.expect(written == 150, f"made {written} writes of 150")
 burst("gets after these", "KV/Range", [get], LARGE)
 
 start_proxy(256, "--namespace=l")
@@ -72,4 +72,4 @@ burst("gets of keys to lease", "KV/Range", gets, CACHED)
 start_proxy(128)
 for each in gets:
     burst("gets of a value to cache", "KV/Range", [each], CACHED)
-end(True, "all reads were answered, and the proxy stayed up")
+end(True, "all calls were answered, and the proxy stayed up")

@@ -109,9 +109,12 @@ public record HeapShares(long heapBytes) {
         return Math.max((heapBytes - IDLE_BYTES - uncommittedBytes()) / 5 * 4, heapBytes / 4);
     }
 
-    /** For the messages that a proxy relays. A proxy has no write path or watcher store, so it takes their shares. */
-    public long relayBytes() {
-        return writeBytes() + watcherBytes();
+    /**
+     * For a proxy's requests to one of so many members, and as much again for that member's responses. A proxy has no
+     * write path or watcher store, so it takes their shares.
+     */
+    public long relayBytes(int members) {
+        return (writeBytes() + watcherBytes()) / members / 2;
     }
 
     /** For each of a proxy's two caches of responses. They come out of the last quarter, since it has no key index. */

@@ -18,12 +18,14 @@ class HeapSharesTest {
                 + heap.proposalBytes()
                 + heap.peerInboxBytes();
 
+        long relayed = 3 * 2 * heap.relayBytes(3);
+
         long most = heap.heapBytes() / 6 * 5;
         assertThat(listeners + writes + heap.watcherBytes() + heap.tokenBytes())
                 .as("a member")
                 .isLessThan(most);
-        assertThat(listeners + heap.relayBytes()).as("a proxy").isLessThan(most);
-        assertThat(listeners + heap.relayBytes() + 2 * heap.cacheBytes())
+        assertThat(listeners + relayed).as("a proxy").isLessThan(most);
+        assertThat(listeners + relayed + 2 * heap.cacheBytes())
                 .as("a proxy with its caches")
                 .isLessThan(heap.heapBytes());
     }

@@ -5,13 +5,17 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** One call. A single thread receives the responses; any thread may send, one at a time. */
+/**
+ * One call. A single thread receives the responses; any thread may send, one at a time. On a {@linkplain Channel#paced
+ * paced} channel, a message that does not fit the window stays in the server until {@link #take} asks for it.
+ */
 public final class Call {
     /** The maximum number of unconsumed bytes a server may send, unless a single message is larger. */
     static final int WINDOW_BYTES = 4 << 20;
+    /** The same for a paced call, whatever the size of the message. */
+    public static final int PACED_WINDOW_BYTES = 16 << 10;
     /** No deadline. */
     public static final long FOREVER = Long.MAX_VALUE;
 
@@ -27,6 +31,7 @@ public final class Call {
     private final int id;
     private final long deadline;
     private final int messageBytesMax;
+    private final boolean paced;
     // The following fields are guarded by this.
     private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
     private final byte[] prefix = new byte[PREFIX_BYTES];
@@ -36,15 +41,17 @@ public final class Call {
     private int bodyLength = -1;
     /** The total size of the complete messages in the queue. */
     private long waitingBytes;
-    /** Bytes received but not yet returned to the server's window; never less than the queued bytes. */
+    /** Bytes received but not yet returned to the server's window, less those that were granted ahead. */
     private long owedBytes;
+    /** Whether the reader of a paced call has asked for the message that is arriving. */
+    private boolean demanded;
 
     private long sendBytes;
     private boolean answered;
-    private IntPredicate hasMemoryFor = bytes -> true;
     private @Nullable Status status;
 
-    Call(Connection connection, int id, long sendBytes, long deadline, int messageBytesMax) {
+    Call(Connection connection, int id, long sendBytes, long deadline, int messageBytesMax, boolean paced) {
+        this.paced = paced;
         this.connection = connection;
         this.id = id;
         this.sendBytes = sendBytes;
@@ -58,6 +65,7 @@ public final class Call {
         this.id = 0;
         this.deadline = FOREVER;
         this.messageBytesMax = 0;
+        this.paced = false;
         this.status = status;
     }
 
@@ -79,14 +87,44 @@ public final class Call {
         if (connection != null) connection.send(this, message, last);
     }
 
-    /** Ends the call, instead of receiving a message, if the test refuses its length. The test must not block. */
-    public synchronized void receiveOnlyIf(IntPredicate test) {
-        hasMemoryFor = test;
-    }
-
     /** Signals that no more messages will be sent. */
     public void halfClose() {
         if (connection != null) connection.halfClose(this);
+    }
+
+    /** Waits until the next message has begun, and returns its length. Returns -1 where {@link #take} returns null. */
+    public int nextLength() throws InterruptedException {
+        synchronized (this) {
+            if (awaitNews(deadline, true)) {
+                if (!messages.isEmpty()) return messages.element().length;
+                return status == null ? bodyLength : -1;
+            }
+        }
+        cancel(Status.DEADLINE);
+        return -1;
+    }
+
+    /** Lets the server send so many more bytes ahead of the reader, for the rest of the call. */
+    public void widen(int bytes) {
+        int allowed;
+        synchronized (this) {
+            owedBytes += bytes;
+            allowed = allowance();
+        }
+        allow(allowed);
+    }
+
+    private void demand() {
+        int allowed;
+        synchronized (this) {
+            demanded = messages.isEmpty();
+            allowed = allowance();
+        }
+        allow(allowed);
+    }
+
+    private void allow(int bytes) {
+        if (bytes > 0 && connection != null) connection.allow(this, bytes);
     }
 
     /**
@@ -95,10 +133,14 @@ public final class Call {
      * @return null once the call has ended, including by deadline; {@link #status} gives the reason
      */
     public byte @Nullable [] take() throws InterruptedException {
+        if (paced) {
+            if (nextLength() < 0) return null;
+            demand();
+        }
         byte[] message;
         int allowed;
         synchronized (this) {
-            if (!awaitNews(deadline)) {
+            if (!awaitNews(deadline, false)) {
                 message = null;
                 allowed = -1;
             } else {
@@ -110,19 +152,19 @@ public final class Call {
         }
         if (allowed < 0) {
             cancel(Status.DEADLINE);
-        } else if (allowed > 0 && connection != null) {
-            connection.allow(this, allowed);
+        } else {
+            allow(allowed);
         }
         return message;
     }
 
     /** Waits up to the given time for a message or the end of the call. Returns false on timeout. */
     public synchronized boolean await(long nanos) throws InterruptedException {
-        return awaitNews(System.nanoTime() + nanos);
+        return awaitNews(System.nanoTime() + nanos, paced);
     }
 
-    private boolean awaitNews(long until) throws InterruptedException {
-        while (messages.isEmpty() && status == null) {
+    private boolean awaitNews(long until, boolean orBeginning) throws InterruptedException {
+        while (messages.isEmpty() && status == null && !(orBeginning && bodyLength >= 0)) {
             if (until == FOREVER) {
                 wait();
                 continue;
@@ -215,6 +257,7 @@ public final class Call {
                 waitingBytes += bodyLength + PREFIX_BYTES;
                 bodyLength = -1;
                 prefixBytes = 0;
+                demanded = false;
                 notifyAll();
             }
         }
@@ -229,26 +272,23 @@ public final class Call {
             end(new Status(
                     Code.RESOURCE_EXHAUSTED,
                     "grpc: received message larger than max (" + length + " vs. " + messageBytesMax + ")"));
-        } else if (!hasMemoryFor.test((int) length)) {
-            endForMemory(length);
         } else {
             bodyLength = (int) length;
             bodyBytes = 0;
-            body = new byte[Math.min(bodyLength, BODY_BYTES_AT_ONCE)];
+            body = new byte[Math.min(bodyLength, paced ? PACED_WINDOW_BYTES : BODY_BYTES_AT_ONCE)];
+            notifyAll();
         }
-    }
-
-    private void endForMemory(long length) {
-        end(new Status(Code.RESOURCE_EXHAUSTED, "grpc: no memory for a received message of " + length + " bytes"));
     }
 
     private int fill(byte[] bytes, int at, int end) {
         int count = Math.min(end - at, bodyLength - bodyBytes);
         if (bodyBytes + count > body.length) {
+            long grown = demanded ? bodyLength : Math.max(2L * body.length, bodyBytes + count);
             try {
-                body = Arrays.copyOf(body, (int) Math.min(bodyLength, Math.max(2L * body.length, bodyBytes + count)));
+                body = Arrays.copyOf(body, (int) Math.min(bodyLength, grown));
             } catch (OutOfMemoryError e) { // a retry would need just as much
-                endForMemory(bodyLength);
+                String why = "grpc: no memory for a received message of " + bodyLength + " bytes";
+                end(new Status(Code.RESOURCE_EXHAUSTED, why));
                 return end - at;
             }
         }
@@ -257,10 +297,17 @@ public final class Call {
         return count;
     }
 
-    /** Returns window credit, in large increments, for bytes that are not part of a queued message. */
+    /**
+     * Returns window credit, in large increments, for bytes that are not part of a queued message. A paced call gives
+     * none for an arriving message until it is demanded, and then for all of it.
+     */
     private int allowance() {
         long free = owedBytes - waitingBytes;
-        if (status != null || free < WINDOW_STEP_BYTES) return 0;
+        if (paced && bodyLength >= 0) {
+            // A window must stay below 2 GiB.
+            free += demanded ? Math.min(bodyLength - bodyBytes, Integer.MAX_VALUE / 2) : -bodyBytes;
+        }
+        if (status != null || free < (paced ? PACED_WINDOW_BYTES / 2 : WINDOW_STEP_BYTES)) return 0;
         owedBytes -= free;
         return (int) free;
     }

@@ -27,6 +27,7 @@ public final class Channel implements AutoCloseable {
 
     private final ChannelSettings settings;
     private final int lastId;
+    private final boolean paced;
     // Guarded by this.
     private final List<Seat> seats = new ArrayList<>();
     private int turn;
@@ -36,11 +37,17 @@ public final class Channel implements AutoCloseable {
 
     /** Creates a channel without connecting. */
     public Channel(ChannelSettings settings) {
-        this(settings, Connection.LAST_ID);
+        this(settings, Connection.LAST_ID, false);
+    }
+
+    /** Creates a channel whose calls take in no more than {@link Call#PACED_WINDOW_BYTES} that were not asked for. */
+    public static Channel paced(ChannelSettings settings) {
+        return new Channel(settings, Connection.LAST_ID, true);
     }
 
     /** Creates a channel whose connections accept new calls up to the given stream id. */
-    Channel(ChannelSettings settings, int lastId) {
+    Channel(ChannelSettings settings, int lastId, boolean paced) {
+        this.paced = paced;
         this.settings = settings;
         this.lastId = lastId;
         this.keepaliveMillis = settings.keepaliveMillis();
@@ -81,6 +88,36 @@ public final class Channel implements AutoCloseable {
             if (call != null) return call;
             if (until != Call.FOREVER && until - System.nanoTime() <= 0) return null;
         }
+    }
+
+    /**
+     * Starts a call to one of the {@link #connected} servers.
+     *
+     * @return null if its connection is gone, or has no free stream by {@code until}
+     */
+    public @Nullable Call start(Endpoint server, String path, Map<String, String> metadata, long deadline, long until)
+            throws InterruptedException {
+        Connection connection = connectionTo(server);
+        return connection == null ? null : connection.open(fields(path, server, metadata, deadline), deadline, until);
+    }
+
+    private synchronized @Nullable Connection connectionTo(Endpoint server) {
+        for (Seat seat : seats) {
+            if (seat.endpoint.equals(server) && seat.isUsable()) return seat.connection;
+        }
+        return null;
+    }
+
+    /** The servers that take calls, from the one whose turn it is. Empty if there is none by {@code until}. */
+    public synchronized List<Endpoint> connected(long until) throws InterruptedException {
+        Seat first = ready(until);
+        if (first == null) return List.of();
+        List<Endpoint> usable = new ArrayList<>(seats.size());
+        for (int i = 0, from = seats.indexOf(first); i < seats.size(); i++) {
+            Seat seat = seats.get((from + i) % seats.size());
+            if (seat.isUsable()) usable.add(seat.endpoint);
+        }
+        return List.copyOf(usable);
     }
 
     /**
@@ -130,7 +167,7 @@ public final class Channel implements AutoCloseable {
         return keepaliveMillis;
     }
 
-    private synchronized boolean closed() {
+    public synchronized boolean closed() {
         return closed;
     }
 
@@ -183,7 +220,7 @@ public final class Channel implements AutoCloseable {
     private @Nullable Seat usable(int from) {
         for (int i = 0; i < seats.size(); i++) {
             Seat seat = seats.get((from + i) % seats.size());
-            if (seat.connection != null && seat.connection.usable()) return seat;
+            if (seat.isUsable()) return seat;
         }
         return null;
     }
@@ -228,6 +265,11 @@ public final class Channel implements AutoCloseable {
             this.endpoint = endpoint;
         }
 
+        boolean isUsable() {
+            Connection open = connection;
+            return open != null && open.usable();
+        }
+
         /** Stops accepting new calls. */
         void retire() {
             retired = true;
@@ -237,7 +279,7 @@ public final class Channel implements AutoCloseable {
 
         /** Starts connecting if there is no connection and the backoff has elapsed. */
         void connect() {
-            boolean none = connection == null || !connection.usable();
+            boolean none = !isUsable();
             if (none && !connecting && Channel.this.connecting < CONNECTING_MAX && System.nanoTime() - dueNanos >= 0) {
                 if (connection != null) learnFrom(connection); // its thread may not have left yet
                 connecting = true;
@@ -275,7 +317,7 @@ public final class Channel implements AutoCloseable {
         private Connection greeted(Link link) throws IOException {
             boolean greeted = false;
             try {
-                Connection made = new Connection(link, settings, keepaliveMillis(), lastId);
+                Connection made = new Connection(link, settings, keepaliveMillis(), lastId, paced);
                 made.greet();
                 greeted = true;
                 return made;

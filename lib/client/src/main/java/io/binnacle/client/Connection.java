@@ -49,6 +49,7 @@ final class Connection implements AutoCloseable {
     private final boolean keepaliveIdle;
     private final int messageBytesMax;
     private final int lastId;
+    private final boolean paced;
     private final FrameReader reader;
     private final FrameWriter writer;
 
@@ -70,7 +71,8 @@ final class Connection implements AutoCloseable {
     private boolean closing;
     private boolean toldToPingLess;
 
-    Connection(Link link, ChannelSettings settings, int keepaliveMillis, int lastId) throws IOException {
+    Connection(Link link, ChannelSettings settings, int keepaliveMillis, int lastId, boolean paced) throws IOException {
+        this.paced = paced;
         this.link = link;
         this.keepaliveMillis = keepaliveMillis;
         this.lastId = lastId;
@@ -89,7 +91,8 @@ final class Connection implements AutoCloseable {
     void greet() throws IOException {
         link.socket().setSoTimeout(Dialer.STEP_MILLIS_MAX);
         try {
-            writer.preface(SETTING_TABLE, 0, SETTING_PUSH, 0, SETTING_WINDOW, Call.WINDOW_BYTES);
+            int window = paced ? Call.PACED_WINDOW_BYTES : Call.WINDOW_BYTES;
+            writer.preface(SETTING_TABLE, 0, SETTING_PUSH, 0, SETTING_WINDOW, window);
             writer.numberFrame(FrameWriter.WINDOW_UPDATE, 0, WINDOW_BYTES - DEFAULT_WINDOW_BYTES);
         } catch (IOException e) {
             reader.next(); // surfaces the server's reason for closing, e.g. a missing certificate
@@ -169,7 +172,7 @@ final class Connection implements AutoCloseable {
                 synchronized (this) {
                     if (closing) return null;
                     if (calls.size() >= callsMax) continue;
-                    call = new Call(this, nextId, callSendBytes, deadline, messageBytesMax);
+                    call = new Call(this, nextId, callSendBytes, deadline, messageBytesMax, paced);
                     calls.put(nextId, call);
                     nextId += 2;
                     closing = nextId > lastId;

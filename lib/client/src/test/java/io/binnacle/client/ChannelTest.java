@@ -33,7 +33,7 @@ final class ChannelTest {
         return new Channel(settings(messageBytesMax, keepaliveMillis, endpoints));
     }
 
-    private static ChannelSettings settings(int messageBytesMax, int keepaliveMillis, List<String> endpoints) {
+    static ChannelSettings settings(int messageBytesMax, int keepaliveMillis, List<String> endpoints) {
         return new ChannelSettings(
                 endpoints.stream().map(Endpoint::of).toList(),
                 null,
@@ -399,7 +399,7 @@ final class ChannelTest {
             }
         })) {
 
-            try (Channel channel = new Channel(settings(100, 0, List.of(server.address())), 5)) {
+            try (Channel channel = new Channel(settings(100, 0, List.of(server.address())), 5, false)) {
                 Call lasting = ask(channel, HELLO, in(20_000));
                 for (int call = 0; call < 2; call++) {
                     assertThat(end(ask(channel, HELLO, in(20_000))).code()).isEqualTo(Code.OK);

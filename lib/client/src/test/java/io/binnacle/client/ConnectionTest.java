@@ -54,7 +54,7 @@ class ConnectionTest {
                 new ChannelSettings(List.of(endpoint), null, false, "", "test", 1, 0, 1, false, Thread::new);
         Socket refused = new Refused();
         try (Link link = new Link(refused, refused, new Peer("", "", "tls", List.of()))) {
-            Connection connection = new Connection(link, settings, 0, Integer.MAX_VALUE);
+            Connection connection = new Connection(link, settings, 0, Integer.MAX_VALUE, false);
 
             IOException why = catchThrowableOfType(IOException.class, connection::greet);
 

@@ -1,17 +1,17 @@
 package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Threads;
-import io.binnacle.proxy.grpc.ArrivingResponses.Claim;
 import io.binnacle.rpc.Call;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The context of an upstream call: the metadata to forward, the deadline, the room for the response, and the
+ * The context of an upstream call: the metadata to forward, the deadline, the permits, and the
  * cancellation state. Thread-safe.
  */
 final class CallContext {
@@ -19,6 +19,8 @@ final class CallContext {
     private static final Logger LOG = LoggerFactory.getLogger(CallContext.class);
 
     static final long FOREVER = Long.MAX_VALUE;
+    /** The interval between checks for cancellation, while a call waits for a connection or a permit. */
+    static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** The metadata keys that members read. */
     private static final String[] FIELDS = {"token", "authorization", "hasleader", "client-api-version"};
 
@@ -26,7 +28,7 @@ final class CallContext {
 
     private final Map<String, String> metadata;
     private final long deadline;
-    private final @Nullable Claim room;
+    private final @Nullable Admission admission;
     private @Nullable UpstreamCall upstreamCall; // guarded by this
     private boolean gone; // guarded by this
 
@@ -35,8 +37,8 @@ final class CallContext {
         this(metadata, deadline, null);
     }
 
-    private CallContext(Map<String, String> metadata, long deadline, @Nullable Claim room) {
-        this.room = room;
+    CallContext(Map<String, String> metadata, long deadline, @Nullable Admission admission) {
+        this.admission = admission;
         this.metadata = metadata;
         this.deadline = deadline;
     }
@@ -46,8 +48,8 @@ final class CallContext {
         return new CallContext(Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax));
     }
 
-    static CallContext of(Call call, @Nullable Claim room) {
-        return new CallContext(metadataOf(call), call.deadlineNanos(), room);
+    static CallContext of(Call call, Admission admission) {
+        return new CallContext(metadataOf(call), call.deadlineNanos(), admission);
     }
 
     /** Selects the call metadata to forward to members. */
@@ -68,10 +70,10 @@ final class CallContext {
         return deadline;
     }
 
-    /** Null for a stream, which has flow control, and for the proxy's own requests, whose responses are small. */
+    /** Null for the proxy's own calls, which are few and small. */
     @Nullable
-    Claim room() {
-        return room;
+    Admission admission() {
+        return admission;
     }
 
     /** Whether the call has no credentials, so that the response is not user-specific. */
@@ -86,6 +88,13 @@ final class CallContext {
 
     synchronized boolean gone() {
         return gone;
+    }
+
+    /** Parks until a permit is granted, or it is time to look again. Throws if the caller has left. */
+    void pause() throws Refused, InterruptedException {
+        LockSupport.parkNanos(LOOK_NANOS);
+        if (Thread.interrupted()) throw new InterruptedException();
+        if (gone()) throw new Refused(Refused.LEFT);
     }
 
     /** Sets the current upstream call, which is cancelled if the caller leaves. */

@@ -6,6 +6,7 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
 import io.binnacle.base.Threads;
+import io.binnacle.proxy.grpc.MemberBudget.Permit;
 import io.binnacle.rpc.Status;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One upstream watcher serving one or more client watchers. Its thread reads the member's responses and resumes on
- * another member if the connection is lost. Shared state is guarded by the group.
+ * another member if the connection is lost. While it waits long for its client or for memory, it has no stream to a
+ * member, and so holds no events. Shared state is guarded by the group.
  */
 final class Feed implements Runnable {
 
@@ -24,13 +26,12 @@ final class Feed implements Runnable {
     private static final Bytes PROGRESS =
             Upstream.encoded(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()));
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
-    /** Makes clients reconnect and resume from the last event they received. */
-    private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the proxy cannot continue this stream");
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private final WatchGroup group;
+    private final Admission admission;
     private final CallContext caller;
     private boolean heard; // the current member has responded; feed thread only
     private volatile @Nullable UpstreamCall present;
@@ -53,10 +54,31 @@ final class Feed implements Runnable {
     /** Starts with one watcher, at that watcher's start revision. */
     Feed(WatchGroup group, Watcher first) {
         this.group = group;
-        this.caller = new CallContext(group.kind().metadata(), CallContext.FOREVER);
+        this.admission = new Admission(() -> group.payer(this), 0, () -> {});
+        this.caller = new CallContext(group.kind().metadata(), CallContext.FOREVER, admission);
         this.next = first.from();
         this.delivered = Math.max(0, next - 1);
         watchers.add(first);
+    }
+
+    /** Moves a watcher to a stalled feed of its own, which goes on from here, even amid a fragmented response. */
+    Feed splitOff(Watcher slow) {
+        watchers.remove(slow);
+        slow.from(next);
+        Feed own = new Feed(group, slow);
+        own.stalled = true;
+        if (own.next == next) {
+            own.delivered = delivered;
+            own.part = part;
+            own.midway = midway;
+        }
+        return own;
+    }
+
+    /** The permit of the response that is being forwarded. Feed thread only. */
+    @Nullable
+    Permit permit() {
+        return admission.response();
     }
 
     /** Whether a watcher that has seen everything before this revision can join without missing events. */
@@ -120,10 +142,14 @@ final class Feed implements Runnable {
     public void run() {
         long pause = PAUSE_NANOS_MIN;
         try {
-            while (group.awaitClient(this)) {
+            while (group.has(this)) {
+                if (!group.awaitClient(this)) {
+                    admission.releaseResponse();
+                    continue;
+                }
                 heard = false;
                 Status end = follow();
-                if (end == null) return;
+                if (end == null) continue;
                 if (isFinal(end)) {
                     group.fail(this, end);
                     return;
@@ -135,8 +161,9 @@ final class Feed implements Runnable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error unexpected) { // otherwise the clients would wait forever
             LOG.atError().setCause(unexpected).log("an upstream watcher failed; its clients must watch again");
-            group.fail(this, BROKEN);
+            group.fail(this, Refused.BROKEN);
         } finally {
+            admission.close();
             group.ended(this);
         }
     }
@@ -153,7 +180,7 @@ final class Feed implements Runnable {
                         && end.message().equals("etcdserver: no leader"));
     }
 
-    /** Reads from one member. Returns the stream's final status, or null if no watchers remain. */
+    /** Reads from one member. Returns the stream's final status, or null if the feed has given it up. */
     private @Nullable Status follow() throws InterruptedException {
         UpstreamCall call;
         try {
@@ -163,22 +190,31 @@ final class Feed implements Runnable {
         }
         present = call;
         try {
-            for (Bytes message = call.take(); message != null; message = call.take()) {
-                heard = true;
-                WatchResponse response = Upstream.parsed(WatchResponse.parser(), message);
-                Bytes encoded = message;
-                if (!group.keys().isWhole()) {
-                    response = group.keys().inner(response);
-                    encoded = Bytes.of(response.toByteArray());
-                }
-                if (!group.take(this, response, encoded) || !group.awaitClient(this)) return null;
+            // The first response only confirms the watcher. Events follow at once if a permit is prepaid.
+            if (!forward(call)) return null;
+            for (int length = call.nextLength(); length >= 0; length = call.nextLength()) {
+                long until = System.nanoTime() + Admission.PATIENCE_NANOS;
+                if (!admission.admit(length, call, until, caller) || !forward(call)) return null;
+                admission.releaseResponse();
+                if (!group.awaitClient(this)) return null;
             }
             return caller.gone() ? null : call.end();
-        } catch (Refused malformed) {
-            return malformed.status();
+        } catch (Refused refused) {
+            return caller.gone() ? null : refused.status();
         } finally {
             call.cancel();
         }
+    }
+
+    /** Forwards the next response, if there is one. Returns false if the feed is no longer needed. */
+    private boolean forward(UpstreamCall call) throws Refused, InterruptedException {
+        Bytes message = call.take();
+        if (message == null) return true;
+        heard = true;
+        WatchResponse response = Upstream.parsed(WatchResponse.parser(), message);
+        if (group.keys().isWhole()) return group.take(this, response, message);
+        response = group.keys().inner(response);
+        return group.take(this, response, Bytes.of(response.toByteArray()));
     }
 
     private UpstreamCall upstreamCall() throws Refused, InterruptedException {

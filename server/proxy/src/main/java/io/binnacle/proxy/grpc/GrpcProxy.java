@@ -2,7 +2,6 @@ package io.binnacle.proxy.grpc;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.binnacle.api.wire.ApiDescriptors;
-import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
 import io.binnacle.base.HeapShares;
@@ -33,12 +32,6 @@ public final class GrpcProxy implements AutoCloseable {
     private final Watches watches;
     private final Registration registration;
     private final LeasingKv leasing;
-    private final Allowance budget = new Allowance(HeapShares.PROCESS.relayBytes());
-    /** Lends the free part of the budget to arriving responses, which the budget will hold once they have arrived. */
-    private final Allowance lender = new Allowance(Relay.writeBytesMax(budget), budget::used);
-    /** A third, since a long response is copied as it grows, and takes whole regions of the collector. */
-    private final ArrivingResponses arriving = new ArrivingResponses(HeapShares.PROCESS.responseBytes() / 3, lender);
-
     private final Semaphore slots = new Semaphore(STREAMS_MAX);
 
     /** Forwards calls to {@code upstream}, which is closed with the proxy. */
@@ -53,6 +46,7 @@ public final class GrpcProxy implements AutoCloseable {
 
     /** Starts the proxy's background tasks. */
     public void start() {
+        LastingTask.start("reserves", upstream::retryReserves);
         if (!settings.resolverPrefix().isEmpty()) LastingTask.start("registration", registration::run);
         if (!settings.leasingPrefix().isEmpty()) LastingTask.start("leasing", leasing::run);
         if (settings.syncNanos() > 0) LastingTask.start("sync", () -> upstream.followMembers(settings.syncNanos()));
@@ -86,35 +80,23 @@ public final class GrpcProxy implements AutoCloseable {
 
     private CallHandler plain(MethodDescriptor method, String path) {
         if (kindOf(method) != CallKind.UNARY) return StreamRelay.of(upstream, slots, method.isClientStreaming());
-        return relay((request, caller) -> upstream.ask(path, false, request, caller));
-    }
-
-    private Relay relay(Relay.Answering answering) {
-        return new Relay(budget, arriving, request -> false, answering);
-    }
-
-    private Relay read(Relay.Answering answering) {
-        return new Relay(budget, arriving, request -> true, answering);
-    }
-
-    private Relay write(Relay.Answering answering) {
-        return new Relay(budget, arriving, request -> false, answering);
+        return Relay.of((request, caller) -> upstream.ask(path, false, request, caller));
     }
 
     private Map<String, CallHandler> special() {
         KvRelay kv = new KvRelay(upstream, keys, cache, new NewestRevision(settings.ordered()), leasing);
         Map<String, CallHandler> special = new HashMap<>();
-        special.put("/etcdserverpb.KV/Range", read(kv::range));
-        special.put("/etcdserverpb.KV/Put", write(kv::put));
-        special.put("/etcdserverpb.KV/DeleteRange", write(kv::deleteRange));
-        special.put("/etcdserverpb.KV/Txn", new Relay(budget, arriving, KvRelay::isRepeatable, kv::txn));
-        special.put("/etcdserverpb.KV/Compact", relay(kv::compact));
-        special.put("/etcdserverpb.Lease/LeaseTimeToLive", read(kv::timeToLive));
+        special.put("/etcdserverpb.KV/Range", Relay.of(kv::range));
+        special.put("/etcdserverpb.KV/Put", Relay.of(kv::put));
+        special.put("/etcdserverpb.KV/DeleteRange", Relay.of(kv::deleteRange));
+        special.put("/etcdserverpb.KV/Txn", Relay.of(kv::txn));
+        special.put("/etcdserverpb.KV/Compact", Relay.of(kv::compact));
+        special.put("/etcdserverpb.Lease/LeaseTimeToLive", Relay.of(kv::timeToLive));
         special.put("/etcdserverpb.Watch/Watch", watches);
-        special.put("/etcdserverpb.KV/RangeStream", relay((request, caller) -> {
+        special.put("/etcdserverpb.KV/RangeStream", Relay.of((request, caller) -> {
             throw new Refused(Code.UNIMPLEMENTED, "RangeStream is not supported by the gRPC proxy");
         }));
-        special.put("/etcdserverpb.Auth/AuthEnable", relay((request, caller) -> {
+        special.put("/etcdserverpb.Auth/AuthEnable", Relay.of((request, caller) -> {
             try {
                 return upstream.ask("/etcdserverpb.Auth/AuthEnable", false, request, caller);
             } finally {
@@ -123,7 +105,7 @@ public final class GrpcProxy implements AutoCloseable {
             }
         }));
         if (!settings.advertised().isEmpty()) {
-            special.put("/etcdserverpb.Cluster/MemberList", relay((request, caller) -> registration.members()));
+            special.put("/etcdserverpb.Cluster/MemberList", Relay.of((request, caller) -> registration.members()));
         }
         return special;
     }

@@ -91,11 +91,6 @@ final class KvRelay {
         return write("Txn", outer, txn, caller, TxnResponse.parser(), keys::inner);
     }
 
-    /** Whether a well-formed transaction writes nothing, and is short enough to be kept uncounted until its repeat. */
-    static boolean isRepeatable(Bytes txn) {
-        return txn.length() <= 16_000 && WrittenSpan.of(Txn.decode(txn)).isEmpty();
-    }
-
     private <R extends MessageLite> Bytes write(
             String method, Bytes outer, Op op, CallContext caller, Parser<R> parser, UnaryOperator<R> inner)
             throws Refused, InterruptedException {

@@ -10,11 +10,11 @@ final class Refused extends Exception {
     /** The proxy is at capacity. */
     static final Status TOO_MANY = new Status(Code.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
 
-    /** The response to a write did not fit into the proxy's memory. */
-    static final Status NO_ROOM = new Status(
-            Code.RESOURCE_EXHAUSTED,
-            "the request may have been carried out, but the proxy had no memory for its response; send fewer such"
-                    + " requests at once, or give the proxy more memory");
+    /** The caller has stopped waiting. */
+    static final Status LEFT = new Status(Code.CANCELLED, "context canceled");
+
+    /** Makes clients reconnect and resume from the last event they received. */
+    static final Status BROKEN = new Status(Code.UNAVAILABLE, "the proxy cannot continue this stream");
 
     /** The member ended the call without a response. */
     static final Status UNANSWERED = new Status(Code.INTERNAL, "the member sent no response");

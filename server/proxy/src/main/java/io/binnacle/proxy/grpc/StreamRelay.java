@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +26,14 @@ final class StreamRelay implements CallReceiver {
     private static final int AHEAD_BYTES_MAX = 16 * 1024;
     /** What a queued request takes besides its bytes. */
     private static final int ENTRY_BYTES = 96;
+    /** A snapshot is read ahead too, or each of its pieces would take a round trip. */
+    private static final int SNAPSHOT_AHEAD_BYTES = 1 << 20;
 
     private final Upstream upstream;
     private final Semaphore slots;
     private final Call call;
+    private final int windowBytes;
+    private final Admission admission;
     private final CallContext caller;
     private final Outbox outbox;
     private final boolean clientStreams;
@@ -41,7 +46,9 @@ final class StreamRelay implements CallReceiver {
         this.upstream = upstream;
         this.slots = slots;
         this.call = call;
-        this.caller = CallContext.of(call, null);
+        this.windowBytes = call.path().equals("/etcdserverpb.Maintenance/Snapshot") ? SNAPSHOT_AHEAD_BYTES : 0;
+        this.admission = new Admission(call::remoteAddress, windowBytes, () -> {});
+        this.caller = CallContext.of(call, admission);
         this.outbox = new Outbox(call);
         this.clientStreams = clientStreams;
     }
@@ -107,6 +114,7 @@ final class StreamRelay implements CallReceiver {
         boolean begun = false;
         try {
             UpstreamCall upstreamCall = upstream.open(call.path(), caller);
+            upstreamCall.widen(windowBytes);
             Threads.virtual("relay-replies", LOG::error).start(() -> receiveAll(upstreamCall));
             begun = true;
             for (Optional<Bytes> next = requests.take(); next.isPresent(); next = requests.take()) {
@@ -124,6 +132,7 @@ final class StreamRelay implements CallReceiver {
             throw unexpected;
         } finally {
             if (!begun) {
+                admission.close();
                 slots.release();
                 outbox.finish(Refused.FAILED); // no effect except after an unexpected exception
             }
@@ -132,17 +141,24 @@ final class StreamRelay implements CallReceiver {
 
     private void receiveAll(UpstreamCall upstreamCall) {
         try {
-            for (Bytes message = upstreamCall.take(); message != null; message = upstreamCall.take()) {
-                outbox.send(message);
-                outbox.awaitRoom();
-            }
+            while (outbox.awaitRoom(CallContext.FOREVER) && forward(upstreamCall)) admission.releaseResponse();
             outbox.finish(upstreamCall.end());
+        } catch (Refused left) {
+            outbox.finish(left.status());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } finally {
             outbox.finish(Refused.FAILED); // as above
+            admission.close();
             slots.release();
             requests.add(Optional.empty());
         }
+    }
+
+    /** Forwards the next response. Returns false at the end of the stream. */
+    private boolean forward(UpstreamCall from) throws Refused, InterruptedException {
+        Bytes message = Upstream.admit(from, CallContext.FOREVER, caller) ? from.take() : null;
+        if (message != null) outbox.send(message, UnaryOperator.identity(), admission.response());
+        return message != null;
     }
 }

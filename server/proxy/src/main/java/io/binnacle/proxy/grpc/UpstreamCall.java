@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
 import io.binnacle.client.Call;
 import io.binnacle.rpc.Status;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** An upstream call to a member. One thread reads the responses; any thread may send or cancel. */
@@ -37,9 +36,14 @@ final class UpstreamCall {
         }
     }
 
-    /** See {@link Call#receiveOnlyIf}. */
-    void receiveOnlyIf(IntPredicate test) {
-        call.receiveOnlyIf(test);
+    /** See {@link Call#nextLength}. */
+    int nextLength() throws InterruptedException {
+        return call.nextLength();
+    }
+
+    /** See {@link Call#widen}. */
+    void widen(int bytes) {
+        call.widen(bytes);
     }
 
     void halfClose() {

@@ -6,7 +6,6 @@ import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Threads;
 import io.binnacle.rpc.Status;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -127,6 +126,7 @@ final class WatchGroup {
             feed.next = Math.max(feed.next, header.getRevision() + 1);
             for (Watcher watcher : feed.watchers) watcher.progress(response, encoded);
         } else {
+            splitOffSlow(feed);
             pass(feed, response, encoded);
         }
         return settle(feed);
@@ -148,7 +148,7 @@ final class WatchGroup {
                     .build();
             bytes = Bytes.of(news.toByteArray());
         }
-        for (Watcher watcher : feed.watchers) watcher.events(news, bytes);
+        for (Watcher watcher : feed.watchers) watcher.events(news, bytes, feed.permit());
     }
 
     /**
@@ -168,41 +168,43 @@ final class WatchGroup {
         }
     }
 
-    /**
-     * Merges feeds where possible and splits off slow clients so that they delay no others. Returns false if this feed
-     * is no longer needed.
-     */
+    /** Gives slow clients feeds of their own, so that they neither delay the others nor collect events. */
+    private void splitOffSlow(Feed feed) {
+        for (Watcher slow : feed.watchers.stream().filter(Watcher::isSlow).toList()) {
+            if (feed.watchers.size() > 1) begin(feed.splitOff(slow));
+        }
+    }
+
+    /** Merges feeds where possible, and stalls one whose only client is slow. Returns false if it is merged or gone. */
     private boolean settle(Feed feed) {
         if (!feeds.contains(feed)) return false;
-        if (feed.midway) return true;
         if (main == null || main.stalled) {
-            if (feed.confirmed) main = feed;
-        } else if (main != feed && feed.next > 0 && main.serves(feed.next)) {
+            if (feed.confirmed && !feed.midway) main = feed;
+        } else if (main != feed && !feed.midway && feed.next > 0 && main.serves(feed.next)) {
             for (Watcher watcher : feed.watchers) watcher.from(feed.next);
             main.watchers.addAll(feed.watchers);
             if (feed.watchers.stream().anyMatch(Watcher::isAsked)) main.ask();
             drop(feed);
             return false;
         }
-        List<Watcher> slow = new ArrayList<>();
-        for (Watcher watcher : feed.watchers) {
-            if (watcher.isSlow()) slow.add(watcher);
-        }
-        for (Watcher watcher : slow) {
-            if (feed.watchers.size() == 1) {
-                feed.stalled = true;
-                break;
-            }
-            feed.watchers.remove(watcher);
-            watcher.from(feed.next);
-            Feed own = new Feed(this, watcher);
-            own.stalled = true;
-            begin(own);
-        }
+        feed.stalled =
+                feed.watchers.size() == 1 && feed.watchers.iterator().next().isSlow();
         return true;
     }
 
-    /** Blocks while a feed's only client is not reading. Returns false if the feed is no longer needed. */
+    /** The connection that a feed's responses count against; null if they are for several watchers. */
+    synchronized @Nullable String payer(Feed feed) {
+        return feed.watchers.size() == 1 ? feed.watchers.iterator().next().client() : null;
+    }
+
+    synchronized boolean has(Feed feed) {
+        return feeds.contains(feed);
+    }
+
+    /**
+     * Blocks while a feed's only client is not reading. Returns false if the feed is no longer needed, or if the client
+     * has had no room for {@link Admission#PATIENCE_NANOS}.
+     */
     boolean awaitClient(Feed feed) throws InterruptedException {
         while (true) {
             Watcher slow;
@@ -211,7 +213,7 @@ final class WatchGroup {
                 if (!feed.stalled) return true;
                 slow = feed.watchers.iterator().next();
             }
-            slow.awaitRoom();
+            if (!slow.awaitRoom(Admission.PATIENCE_NANOS)) return false;
             synchronized (this) {
                 feed.stalled = false;
                 if (!settle(feed)) return false;

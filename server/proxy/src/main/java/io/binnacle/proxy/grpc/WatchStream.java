@@ -49,7 +49,7 @@ final class WatchStream implements CallReceiver {
                 case PROGRESS_REQUEST -> askProgress();
                 case REQUESTUNION_NOT_SET -> {} // ignored, as on a member
             }
-            call.request(1);
+            outbox.requestNext();
         } catch (InvalidProtocolBufferException malformed) {
             failed(new Status(Code.INTERNAL, "grpc: error unmarshalling request: " + malformed.getMessage()));
         }

@@ -6,7 +6,9 @@ import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
+import io.binnacle.proxy.grpc.MemberBudget.Permit;
 import io.binnacle.rpc.Status;
+import org.jspecify.annotations.Nullable;
 
 /** One watcher of a client. Guarded by its {@link WatchGroup}. */
 final class Watcher {
@@ -57,8 +59,12 @@ final class Watcher {
         return outbox.full();
     }
 
-    void awaitRoom() throws InterruptedException {
-        outbox.awaitRoom();
+    boolean awaitRoom(long nanosMax) throws InterruptedException {
+        return outbox.awaitRoom(nanosMax);
+    }
+
+    String client() {
+        return outbox.client();
     }
 
     /** Sends the created response, at most once. */
@@ -68,23 +74,23 @@ final class Watcher {
     }
 
     /** Forwards events, skipping those already received from another feed. */
-    void events(WatchResponse response, Bytes encoded) {
+    void events(WatchResponse response, Bytes encoded, @Nullable Permit permit) {
         long last = response.getEvents(response.getEventsCount() - 1).getKv().getModRevision();
         if (response.getEvents(0).getKv().getModRevision() >= from) {
-            tell(last, encoded);
+            tell(last, encoded, permit);
             return;
         }
         WatchResponse.Builder rest = response.toBuilder().clearEvents();
         for (Event event : response.getEventsList()) {
             if (event.getKv().getModRevision() >= from) rest.addEvents(event);
         }
-        if (rest.getEventsCount() > 0) tell(last, Upstream.encoded(rest));
+        if (rest.getEventsCount() > 0) tell(last, Upstream.encoded(rest), permit);
     }
 
-    private void tell(long revision, Bytes encoded) {
+    private void tell(long revision, Bytes encoded, @Nullable Permit permit) {
         told = revision;
         owner.progress().sends(id, revision);
-        outbox.send(encoded, this::labelled);
+        outbox.send(encoded, this::labelled, permit);
     }
 
     /** Records that the stream has requested this watcher's progress. */
@@ -106,12 +112,19 @@ final class Watcher {
             told = revision;
             owner.progress().reached(id, response.getHeader());
         } else if (progress && response.getWatchId() == 0) {
-            tell(revision, encoded);
+            tell(revision, encoded, null);
         }
     }
 
-    /** Forwards the cluster's cancellation and its reason. A watcher that was never created gets no id. */
+    /**
+     * Forwards the cluster's cancellation and its reason. A watcher that was never created gets no id. If a member
+     * refuses to resume one, its token may have expired since, so the client must ask again itself.
+     */
     void cancel(WatchResponse response, Bytes encoded) {
+        if (confirmed && response.getCreated() && response.getCompactRevision() == 0) {
+            fail(Refused.BROKEN);
+            return;
+        }
         outbox.send(response.getWatchId() == 0 ? labelled(encoded) : encoded);
         owner.cancelled(this);
     }

@@ -30,10 +30,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class FakeMember implements AutoCloseable {
 
+    static final String EXPIRED = "etcdserver: invalid auth token";
+
     private final History history;
     private final TestServer listener;
     private final List<Stream> streams = new CopyOnWriteArrayList<>();
     private final AtomicInteger reads = new AtomicInteger();
+    private volatile boolean expired;
 
     FakeMember(History history, long seed) {
         this.history = history;
@@ -63,6 +66,11 @@ final class FakeMember implements AutoCloseable {
 
     int reads() {
         return reads.get();
+    }
+
+    /** Refuses all watchers from now on. */
+    void expireTokens() {
+        expired = true;
     }
 
     /** Ends one watch stream, as a stopping member would. */
@@ -114,6 +122,14 @@ final class FakeMember implements AutoCloseable {
                     send(WatchResponse.newBuilder().setHeader(header()).setWatchId(-1));
                 }
                 return; // a lagging watcher gets no response, as on a real member
+            }
+            if (expired) {
+                send(WatchResponse.newBuilder()
+                        .setWatchId(-1)
+                        .setCreated(true)
+                        .setCanceled(true)
+                        .setCancelReason(EXPIRED));
+                return;
             }
             long revision = history.revision();
             next = create.getStartRevision() == 0 ? revision + 1 : create.getStartRevision();

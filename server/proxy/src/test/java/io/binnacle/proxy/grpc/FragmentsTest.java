@@ -16,6 +16,7 @@ import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.RecordingCall;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import io.binnacle.rpc.netty.TestServer;
@@ -82,6 +83,31 @@ class FragmentsTest {
                 at = end;
             }
             revision = to + 1;
+        }
+    }
+
+    @Test
+    void aWatcherThatIsSplitOffAmidAResponseGetsOnlyTheRestOfIt() {
+        WatchCreateRequest range = WatchCreateRequest.getDefaultInstance();
+        try (Upstream idle = new Upstream(ProxyUnderTest.channel(List.of("127.0.0.1:0")), 1)) {
+            Keyspace keys = new Keyspace(Bytes.EMPTY);
+            RecordingCall call = new RecordingCall();
+            WatchStream stream = new WatchStream(new Watches(idle, keys), call);
+            Watcher slow = new Watcher(0, 1, false, new Outbox(call), stream);
+            Feed shared = new Feed(new WatchGroup(idle, keys, new Watches.Kind(range, Map.of()), () -> {}), slow);
+            Event event = Event.newBuilder()
+                    .setKv(KeyValue.newBuilder().setModRevision(5))
+                    .build();
+            WatchResponse.Builder response = WatchResponse.newBuilder().addAllEvents(List.of(event, event));
+            assertThat(shared.advance(response.setFragment(true).build())).isZero();
+
+            Feed own = shared.splitOff(slow);
+            own.beginsAnew();
+
+            assertThat(own.next).isEqualTo(5);
+            assertThat(own.advance(response.addEvents(event).setFragment(false).build()))
+                    .as("repeated events")
+                    .isEqualTo(2);
         }
     }
 

@@ -1,99 +1,136 @@
 package io.binnacle.proxy.grpc;
 
-import static java.util.Objects.requireNonNull;
+import static io.binnacle.proxy.grpc.ProxyUnderTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.Allowance;
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.client.Call;
-import io.binnacle.client.Channel;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
-import io.binnacle.rpc.Loop;
-import io.binnacle.rpc.RecordingCall;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import io.binnacle.rpc.netty.TestServer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+/** Unary calls wait for a member's budget, and give it all back. */
+@Timeout(60)
 class RelayTest {
 
-    private static final int RESPONSE_BYTES = 1 << 20;
+    private static final HeapShares HEAP = new HeapShares(1 << 20);
+    private static final String PUT = "/etcdserverpb.KV/Put";
+    private static final String RANGE = "/etcdserverpb.KV/Range";
+    private static final ByteString KEY = ByteString.copyFromUtf8("k");
+    private static final Bytes LARGE = Bytes.of(new byte[1 << 20]);
 
-    private final Allowance budget = new Allowance(8 << 20);
-    private final ArrivingResponses arriving = new ArrivingResponses(RESPONSE_BYTES, budget);
+    private final TestServer members = new TestServer();
+    private final AtomicInteger answered = new AtomicInteger();
+    private final Queue<io.binnacle.rpc.Call> unanswered = new ConcurrentLinkedQueue<>();
+
+    @AfterEach
+    void close() {
+        members.close();
+    }
+
+    /** Starts a member, and returns its endpoint. */
+    private String member(Consumer<io.binnacle.rpc.Call> answer) {
+        CallHandler handler = TestServer.onMessage((call, message) -> answer.accept(call));
+        members.serve(
+                new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, handler),
+                new RpcMethod("etcdserverpb.KV", "Range", CallKind.UNARY, handler));
+        return "127.0.0.1:" + members.port();
+    }
+
+    private String answering(Bytes response) {
+        return member(call -> {
+            answered.incrementAndGet();
+            call.reply(response);
+        });
+    }
+
+    private static List<Call> burst(ProxyUnderTest proxy, int count, String path, byte[] request) throws Exception {
+        List<Call> calls = new ArrayList<>();
+        for (int at = 0; at < count; at++) {
+            calls.add(proxy.client().start(path, Map.of(), Call.FOREVER));
+            calls.getLast().send(request, true);
+        }
+        return calls;
+    }
+
+    private static byte[] put(int valueBytes) {
+        return PutRequest.newBuilder()
+                .setKey(KEY)
+                .setValue(ByteString.copyFrom(new byte[valueBytes]))
+                .build()
+                .toByteArray();
+    }
 
     @Test
-    void aResponseKeepsItsRoomUntilALateLoopHasTakenIt() throws Exception {
-        CompletableFuture<Loop> loop = new CompletableFuture<>();
-        CompletableFuture<Thread> answering = new CompletableFuture<>();
-        CompletableFuture<Boolean> loopGoesOn = new CompletableFuture<>();
-        Relay relay = new Relay(budget, arriving, request -> true, (request, caller) -> {
-            requireNonNull(caller.room()).tryTake(RESPONSE_BYTES);
-            loop.join().execute(loopGoesOn::join);
-            answering.complete(Thread.currentThread());
-            return Bytes.of(new byte[RESPONSE_BYTES]);
-        });
-        CallHandler handler = call -> {
-            loop.complete(call.loop());
-            return relay.start(call);
-        };
-        try (TestServer server = new TestServer().serve(new RpcMethod("test.Relay", "Get", CallKind.UNARY, handler));
-                Channel channel = new Channel(ProxyUnderTest.channel(List.of("127.0.0.1:" + server.port())))) {
-            Call call = channel.start("/test.Relay/Get", Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(20));
-            call.send(new byte[0], true);
-            answering.get(20, TimeUnit.SECONDS).join();
+    void aMemberThatHangsTakesWhatFitsItsBudgetAndAllElseGoesToTheOthers() throws Exception {
+        try (ProxyUnderTest proxy =
+                new ProxyUnderTest(HEAP, List.of(member(unanswered::add), answering(Bytes.EMPTY)))) {
+            List<Call> calls = new ArrayList<>(burst(proxy, 200, PUT, put(100_000)));
+            await(() -> answered.get() + unanswered.size() == 200);
 
-            boolean hadRoomMeanwhile = hasRoom();
-            loopGoesOn.complete(true);
-
-            assertThat(hadRoomMeanwhile).isFalse();
-            assertThat(call.take()).hasSize(RESPONSE_BYTES);
-            assertThat(hasRoom()).isTrue();
+            assertThat(unanswered.size() * 100_000L).isPositive().isLessThan(HEAP.relayBytes(2));
+            calls.forEach(Call::cancel);
+            await(() -> proxy.upstream().usedBytes() == 0);
         }
     }
 
     @Test
-    void theResponseToAWriteWaitsInTheRoomThatReadsLeave() throws Exception {
-        budget.take(budget.max() / 4 * 3);
+    void eachWriteOfABurstIsMadeOnceAndAnsweredAlthoughFewAnswersFit() throws Exception {
+        try (ProxyUnderTest proxy = new ProxyUnderTest(HEAP, List.of(answering(LARGE)))) {
+            for (Call each : burst(proxy, 60, PUT, put(0)))
+                assertThat(each.take()).hasSize(LARGE.length());
 
-        RecordingCall call = writeWhileTheBuffersAreFull(true);
-        assertThat(call.ended()).isFalse();
-
-        call.hasMemory(true);
-        call.loop().pass(1000);
-        assertThat(call.status).isEqualTo(Status.OK);
+            assertThat(answered).hasValue(60);
+            await(() -> proxy.upstream().usedBytes() == 0);
+        }
     }
 
     @Test
-    void aWriteFailsForLackOfRoomOnlyIfItsOwnConnectionHoldsMuch() throws Exception {
-        budget.take(Relay.writeBytesMax(budget));
-
-        assertThat(writeWhileTheBuffersAreFull(true).status).isEqualTo(Refused.NO_ROOM);
-        assertThat(writeWhileTheBuffersAreFull(false).status).isEqualTo(Status.OK);
-    }
-
-    private RecordingCall writeWhileTheBuffersAreFull(boolean connectionHoldsMuch) throws Exception {
-        CompletableFuture<Thread> answering = new CompletableFuture<>();
-        Relay relay = new Relay(budget, arriving, request -> false, (request, caller) -> {
-            answering.complete(Thread.currentThread());
-            return Bytes.of(new byte[100_000]);
+    void aReadThatFindsNoRoomLeavesTheMemberAndIsRepeatedOnceItHasSome() throws Exception {
+        Bytes filling = Bytes.of(new byte[(int) HEAP.relayBytes(1)]);
+        String member = member(call -> {
+            int turn = answered.incrementAndGet();
+            call.send(turn == 1 ? filling : LARGE);
+            if (turn == 2) {
+                unanswered.add(call); // stays open, to show when it is cancelled
+            } else {
+                call.finish(Status.OK);
+            }
         });
-        RecordingCall call = new RecordingCall();
-        call.hasMemory(false);
-        call.loop().hasBacklog = connectionHoldsMuch;
-        relay.start(call).message(Bytes.utf8("a write"));
-        answering.get(20, TimeUnit.SECONDS).join();
-        return call;
+        Bytes get = Upstream.encoded(RangeRequest.newBuilder().setKey(KEY));
+        try (ProxyUnderTest proxy = new ProxyUnderTest(HEAP, List.of(member))) {
+            Admission other = new Admission(() -> null, 0, () -> {});
+            var unused = proxy.upstream().ask(RANGE, true, get, new CallContext(Map.of(), Call.FOREVER, other));
+            Call read = burst(proxy, 1, RANGE, get.toByteArray()).getFirst();
+
+            await(() -> !unanswered.isEmpty() && hasEnded(unanswered.element()));
+            assertThat(answered).hasValue(2);
+            other.close();
+
+            assertThat(read.take()).hasSize(LARGE.length());
+            assertThat(answered).hasValue(3);
+            await(() -> proxy.upstream().usedBytes() == 0);
+        }
     }
 
-    private boolean hasRoom() {
-        try (ArrivingResponses.Claim claim = arriving.new Claim()) {
-            return claim.tryTake(RESPONSE_BYTES);
-        }
+    private static boolean hasEnded(io.binnacle.rpc.Call call) {
+        return CompletableFuture.supplyAsync(call::ended, call.loop()::execute).join();
     }
 }

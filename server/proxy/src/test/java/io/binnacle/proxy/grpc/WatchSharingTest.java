@@ -1,5 +1,6 @@
 package io.binnacle.proxy.grpc;
 
+import static io.binnacle.proxy.grpc.ProxyUnderTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -9,6 +10,7 @@ import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.Code;
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -83,14 +84,6 @@ class WatchSharingTest {
         }
     }
 
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waited too long").isLessThan(end);
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
-    }
-
     private static List<Long> revisions(long from, long to) {
         return LongStream.rangeClosed(from, to).boxed().toList();
     }
@@ -140,6 +133,40 @@ class WatchSharingTest {
         assertThat(quick.upTo(last)).isEqualTo(revisions(History.FIRST, last));
         assertThat(slow.upTo(last)).isEqualTo(revisions(History.FIRST, last));
         await(() -> member.streams() == 1);
+    }
+
+    @Test
+    void watchersThatLagHoldNothingHereOrInTheMemberAndMissNothing() throws Exception {
+        ByteString value = ByteString.copyFrom(new byte[100_000]);
+        long last = 0;
+        for (int at = 0; at < 30; at++) last = history.put("k", value);
+        try (ProxyUnderTest small = new ProxyUnderTest(new HeapShares(1 << 20), List.of(member.endpoint()));
+                Channel paced = Channel.paced(ProxyUnderTest.channel(List.of(small.endpoint())))) {
+            List<Client> slow = new ArrayList<>();
+            for (int at = 0; at < 20; at++) slow.add(Client.watch(paced, History.FIRST, Map.of()));
+            for (Client each : slow) assertThat(each.next().getCreated()).isTrue();
+
+            await(() -> member.streams() == 0 && small.upstream().usedBytes() == 0);
+
+            for (Client each : slow) assertThat(each.upTo(last)).isEqualTo(revisions(History.FIRST, last));
+            await(() -> small.upstream().usedBytes() == 0);
+        }
+    }
+
+    @Test
+    void aClientIsToldToWatchAgainIfItsTokenNoLongerResumesItsWatcher() throws Exception {
+        Client client = Client.watch(proxy.client(), 0, Map.of("token", "t"));
+        assertThat(client.next().getCreated()).isTrue();
+
+        member.expireTokens();
+        member.breakOne(0);
+
+        assertThat(client.call.take()).isNull();
+        assertThat(client.call.status())
+                .extracting(io.binnacle.client.Status::code)
+                .isEqualTo(Code.UNAVAILABLE);
+        assertThat(Client.watch(proxy.client(), 0, Map.of("token", "t")).next().getCancelReason())
+                .isEqualTo(FakeMember.EXPIRED);
     }
 
     @Test
