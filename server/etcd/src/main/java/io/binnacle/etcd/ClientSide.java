@@ -16,6 +16,8 @@ import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.serving.service.Services;
+import io.binnacle.member.wiring.WiredMember;
+import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.netty.RpcConfig;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,12 +69,12 @@ final class ClientSide {
     /** Binds the client URLs without accepting connections yet. */
     void bind(
             List<RpcMethod> methods,
-            Map<String, HttpHandler> own,
+            WiredMember wired,
             List<String> commandLine,
             Offload offload,
             ClientListeners.Binding binding)
             throws StartError, IOException {
-        ClientHttp http = http(methods, own, commandLine, offload);
+        ClientHttp http = http(methods, wired, commandLine, offload);
         List<String> webUrls = webUrls();
         listeners = ClientListeners.bind(
                 config.network().listenClientUrls(),
@@ -101,8 +104,7 @@ final class ClientSide {
         Check.present(listeners).serveQuietly();
     }
 
-    private ClientHttp http(
-            List<RpcMethod> methods, Map<String, HttpHandler> own, List<String> commandLine, Offload offload) {
+    private ClientHttp http(List<RpcMethod> methods, WiredMember wired, List<String> commandLine, Offload offload) {
         boolean certificates =
                 config.clientTls().clientCertAuth() && config.http().grpcGateway();
         AccessControl access = new AccessControl(
@@ -121,9 +123,12 @@ final class ClientSide {
             LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
             mounts.add(new Profiles(commandLine, offload).mount());
         }
-        Map<String, HttpHandler> pages = new HashMap<>(own);
+        Map<String, HttpHandler> pages = new HashMap<>(wired.pages());
         pages.put("/debug/vars", new DebugVars(member, commandLine));
-        return ClientHttp.clientPort(member, metrics, offload, access, pages, mounts);
+        boolean servesKeys =
+                config.http().grpcGateway() || config.http().listenUrls().isEmpty();
+        Predicate<HttpExchange> readsKeys = exchange -> servesKeys && wired.mayReadKeys(exchange);
+        return ClientHttp.clientPort(member, metrics, offload, access, readsKeys, pages, mounts);
     }
 
     private List<String> webUrls() throws StartError {

@@ -132,7 +132,7 @@ public final class Server implements AutoCloseable {
             this.clients = new ClientSide(config, loops, shares, member, metrics(peerSide.series()), clientTls);
             clients.bind(
                     tracing == null ? wired.methods() : tracing.follow(wired.methods()),
-                    wired.pages(),
+                    wired,
                     commandLine,
                     offload,
                     this::bind);

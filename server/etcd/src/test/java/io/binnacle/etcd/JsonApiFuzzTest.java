@@ -127,6 +127,7 @@ class JsonApiFuzzTest {
                         List.of()),
                 Runnable::run,
                 new AccessControl(config.http(), () -> false),
+                wired::mayReadKeys,
                 Map.of("/debug/vars", new DebugVars(member, List.of("etcd"))),
                 List.of(new ClientHttp.Mount(JsonApi.PREFIX, gateway::handle)));
         paths = List.copyOf(JsonApi.methodsByPath().keySet());

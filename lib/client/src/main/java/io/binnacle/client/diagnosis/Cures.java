@@ -33,6 +33,7 @@ final class Cures {
     }
 
     static String list(Space.Prefix prefix) {
+        if (prefix.isHidden()) return "binnacle status --user=root";
         return "etcdctl get --prefix --keys-only --limit=20 -- " + forShell(prefix.name());
     }
 }

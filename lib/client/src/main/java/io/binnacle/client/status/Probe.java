@@ -102,7 +102,10 @@ final class Probe implements AutoCloseable {
             readMetrics(left(deadline) / 2);
             readAutopilot(left(deadline) / 2);
             readStandby(left(deadline) / 2);
-            if (config.credentials().login() && client.token().isEmpty() && mayCommit()) client.login(left(deadline));
+            if (config.credentials().login() && client.token().isEmpty() && mayCommit()) {
+                client.login(left(deadline));
+                readAutopilot(left(deadline) / 2); // root is told more
+            }
             readStatus(left(deadline));
             if (learner()) return; // it would refuse the rest
             list = client.unary(Rpc.memberList(), MemberListRequest.getDefaultInstance(), left(deadline));
@@ -186,7 +189,7 @@ final class Probe implements AutoCloseable {
     private void readAutopilot(long nanos) throws InterruptedException {
         if (scrape == null || scrape.sample().server() != Server.BINNACLE) return;
         try {
-            autopilot = AutopilotStatus.parse(HttpPage.get(transport, AutopilotStatus.PATH, nanos));
+            autopilot = AutopilotStatus.parse(HttpPage.get(transport, AutopilotStatus.PATH, client.token(), nanos));
         } catch (IOException unserved) {
             return; // an earlier release has no such page
         }

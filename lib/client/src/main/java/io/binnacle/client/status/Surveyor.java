@@ -86,9 +86,9 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
             MemberReport sample = member.sample();
             if (sample == null) continue;
             List<Space.Prefix> own = sample.space().prefixes();
-            // With authentication, a member lists only those that it limits.
+            // Unless root asks, a member with authentication names only those that have a limit.
             if (own.stream().anyMatch(each -> !each.refused() && each.limitBytes() == 0)) return own;
-            if (refused.isEmpty()) refused.addAll(own);
+            if (refused.isEmpty()) own.stream().filter(each -> !each.isHidden()).forEach(refused::add);
             if (member.commits() || member.state() == MemberStatus.State.LEADERLESS) readable.add(member);
         }
         if (readable.isEmpty()

@@ -1,6 +1,7 @@
 package io.binnacle.etcd.http;
 
 import io.binnacle.api.status.AutopilotStatus;
+import io.binnacle.api.status.Space;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonWriter;
 import io.binnacle.etcd.metrics.Metrics;
@@ -16,11 +17,14 @@ import io.binnacle.rpc.Metadata;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The non-gRPC HTTP endpoints of a client port: JSON gateway, version, health, metrics and debugging. A metrics port
- * serves only health, metrics and the autopilot's status, without access control. Safe to use from any event loop.
+ * serves only health, metrics and the autopilot's status, without access control, and so names no keys.
+ * Safe to use from any event loop.
  */
 public final class ClientHttp implements HttpHandler {
 
@@ -45,18 +49,24 @@ public final class ClientHttp implements HttpHandler {
     }
 
     public static ClientHttp metricsPort(LocalMember member, Metrics metrics, Offload offload) {
-        return new ClientHttp(common(member, metrics, offload).build(), null, List.of());
+        return new ClientHttp(
+                common(member, metrics, offload, exchange -> false).build(), null, List.of());
     }
 
-    /** The handler of a client port, with further pages by their paths. Access control covers the mounts too. */
+    /**
+     * The handler of a client port, with further pages by their paths. Access control covers the mounts too.
+     *
+     * @param readsKeys whether the sender of a request may read all keys, and so may be told their prefixes
+     */
     public static ClientHttp clientPort(
             LocalMember member,
             Metrics metrics,
             Offload offload,
             AccessControl access,
+            Predicate<HttpExchange> readsKeys,
             Map<String, HttpHandler> pages,
             List<Mount> mounts) {
-        HttpRoutes.Builder routes = common(member, metrics, offload);
+        HttpRoutes.Builder routes = common(member, metrics, offload, readsKeys);
         routes.exact(
                 "/version",
                 PlainAnswers.getOnly(exchange -> exchange.respond(
@@ -69,20 +79,30 @@ public final class ClientHttp implements HttpHandler {
         return new ClientHttp(routes, null, mounts);
     }
 
-    private static HttpRoutes.Builder common(LocalMember member, Metrics metrics, Offload offload) {
-        HealthHttp health = new HealthHttp(member, metrics);
+    private static HttpRoutes.Builder common(
+            LocalMember member, Metrics metrics, Offload offload, Predicate<HttpExchange> readsKeys) {
+        // A proxy asks with its own rights, and passes the answer on to anybody.
+        Function<HttpExchange, AutopilotStatus> shown =
+                exchange -> exchange.headers().get("via") == null && readsKeys.test(exchange)
+                        ? member.autopilot().status()
+                        : member.autopilot().statusWithoutKeyNames();
+        HealthHttp health = new HealthHttp(member, metrics, shown);
         HttpRoutes.Builder routes = HttpRoutes.builder(PlainAnswers::notFound);
-        routes.exact("/metrics", new MetricsHttp(metrics::text, offload));
+        routes.exact("/metrics", exchange -> {
+            Space space = shown.apply(exchange).space();
+            new MetricsHttp(() -> metrics.text(space), offload).handle(exchange);
+        });
         routes.exact("/health", PlainAnswers.getOnly(health::health));
-        routes.exact(AutopilotStatus.PATH, PlainAnswers.getOnly(exchange -> autopilot(exchange, member)));
+        routes.exact(
+                AutopilotStatus.PATH, PlainAnswers.getOnly(exchange -> autopilot(exchange, shown.apply(exchange))));
         for (String probe : HealthHttp.PROBES) {
             routes.exact(probe, PlainAnswers.getOnly(exchange -> health.probe(exchange, probe)));
         }
         return routes;
     }
 
-    private static void autopilot(HttpExchange exchange, LocalMember member) {
-        JsonWriter json = member.autopilot().status().write(new JsonWriter(new StringBuilder()));
+    private static void autopilot(HttpExchange exchange, AutopilotStatus status) {
+        JsonWriter json = status.write(new JsonWriter(new StringBuilder()));
         exchange.respond(200, Metadata.of("Content-Type", "application/json"), Bytes.utf8(json + "\n"));
     }
 

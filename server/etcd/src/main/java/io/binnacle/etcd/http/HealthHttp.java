@@ -2,6 +2,7 @@ package io.binnacle.etcd.http;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Space;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.member.replication.applyloop.Published;
@@ -20,13 +21,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code /health}, {@code /livez} and {@code /readyz}. */
-record HealthHttp(LocalMember member, Metrics metrics) {
+/**
+ * {@code /health}, {@code /livez} and {@code /readyz}.
+ *
+ * @param shown the autopilot's status as the sender of a request may see it
+ */
+record HealthHttp(LocalMember member, Metrics metrics, Function<HttpExchange, AutopilotStatus> shown) {
 
     static final List<String> PROBES = List.of(
             "/livez",
@@ -86,12 +92,12 @@ record HealthHttp(LocalMember member, Metrics metrics) {
 
     private void answerHealth(HttpExchange exchange, String reason) {
         metrics.health(reason.isEmpty());
-        PlainAnswers.health(exchange, reason.isEmpty(), reason.isEmpty() ? refusals() : reason);
+        PlainAnswers.health(exchange, reason.isEmpty(), reason.isEmpty() ? refusals(exchange) : reason);
     }
 
     /** A full prefix leaves the member healthy, or load balancers would take all other keys out of service too. */
-    private String refusals() {
-        return member.autopilot().space().prefixes().stream()
+    private String refusals(HttpExchange exchange) {
+        return shown.apply(exchange).space().prefixes().stream()
                 .filter(Space.Prefix::refused)
                 .map(prefix -> "PREFIX FULL:" + prefix.name())
                 .collect(Collectors.joining(", "));

@@ -83,10 +83,9 @@ public final class AutopilotSeries {
                 "binnacle_prefix_refusals_total",
                 "Writes that were refused because of their prefix.",
                 counts.prefixRefusals::sum);
-        series.family(out -> prefixes(out, autopilot.space().prefixes()));
     }
 
-    private static void prefixes(StringBuilder out, List<Prefix> all) {
+    static void prefixes(StringBuilder out, List<Prefix> all) {
         gauge(
                 out,
                 "binnacle_prefix_bytes",

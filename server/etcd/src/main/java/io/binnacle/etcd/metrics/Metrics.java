@@ -1,5 +1,6 @@
 package io.binnacle.etcd.metrics;
 
+import io.binnacle.api.status.Space;
 import io.binnacle.base.metrics.ProcessSeries;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.config.ServerConfig;
@@ -263,9 +264,11 @@ public final class Metrics {
         (good ? healthSuccess : healthFailures).increment();
     }
 
-    public String text() {
-        String text = series.text();
+    /** All series, with the prefixes that the reader may know. */
+    public String text(Space space) {
+        StringBuilder text = new StringBuilder(series.text());
+        AutopilotSeries.prefixes(text, space.prefixes());
         scrapes.increment();
-        return text;
+        return text.toString();
     }
 }

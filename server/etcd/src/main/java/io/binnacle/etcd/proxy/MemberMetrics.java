@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** A proxy's {@code /metrics}: streams the metrics of any member that responds. Safe to use from any event loop. */
 final class MemberMetrics implements HttpHandler {
 
+    /** Tells a member that the page is not for the proxy itself, so that it names no keys. */
+    private static final Metadata VIA = Metadata.of("Via", "1.1 grpc-proxy");
+
     private static final long CONNECT_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
     private final HttpClient client;
@@ -57,8 +60,7 @@ final class MemberMetrics implements HttpHandler {
 
         void next() {
             if (left.hasNext()) {
-                call = client.open(
-                        exchange.loop(), left.next(), "GET", "/metrics", Metadata.EMPTY, 0, CONNECT_NANOS_MAX, this);
+                call = client.open(exchange.loop(), left.next(), "GET", "/metrics", VIA, 0, CONNECT_NANOS_MAX, this);
             } else {
                 PlainAnswers.text(exchange, 500, "Internal server error\n");
             }

@@ -67,6 +67,7 @@ final class HttpListeners {
                 metrics(config),
                 Runnable::run,
                 new AccessControl(config.http(), () -> true),
+                wired::mayReadKeys,
                 Map.of("/debug/vars", new DebugVars(member, List.of("etcd", "--name=m1"))),
                 mounts);
     }

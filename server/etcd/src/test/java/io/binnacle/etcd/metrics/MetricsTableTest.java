@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.status.Space;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
 import io.binnacle.base.SharedFolder;
@@ -146,6 +147,6 @@ class MetricsTableTest {
         RpcObserver.MethodObserver observer = metrics.rpc().method(put, 0);
         observer.handled(Code.OK, 6_000_000L);
         observer.handled(Code.UNAVAILABLE, 20_000_000_000L);
-        return metrics.text();
+        return metrics.text(Space.UNKNOWN);
     }
 }

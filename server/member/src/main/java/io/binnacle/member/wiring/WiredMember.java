@@ -74,6 +74,7 @@ import io.binnacle.member.state.credentials.Passwords;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.watch.WatchHub;
+import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.RpcMethod;
@@ -288,6 +289,11 @@ public final class WiredMember {
     /** Whether a peer must show a certificate to ask for a place. */
     public boolean peersNeedCertificates() {
         return peerGuard.needsCertificate();
+    }
+
+    /** Whether the sender of a request to a client port may read all keys. */
+    public boolean mayReadKeys(HttpExchange exchange) {
+        return member.health().isReady() && services.mayAdminister(exchange) == null;
     }
 
     /** Creates the member's own pages of the client port, by their paths. */

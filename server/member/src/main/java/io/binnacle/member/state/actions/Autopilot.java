@@ -74,13 +74,21 @@ public final class Autopilot {
         space = now;
     }
 
-    /** What was last reported of the store's contents. */
-    public Space space() {
-        return space;
+    public AutopilotStatus status() {
+        return status(recent(), space);
     }
 
-    public AutopilotStatus status() {
-        return new AutopilotStatus(
-                settings.mode().label(), Duration.ofNanos(settings.patienceNanos()), recent(), space);
+    /** The status for a caller who may read no keys. */
+    public AutopilotStatus statusWithoutKeyNames() {
+        List<Taken> actions = recent().stream()
+                .map(each -> each.action().equals(Action.REFUSE_PREFIX.label())
+                        ? new Taken(each.time(), each.action(), "the quota is nearly full")
+                        : each)
+                .toList();
+        return status(actions, space.withoutKeyNames());
+    }
+
+    private AutopilotStatus status(List<Taken> actions, Space shown) {
+        return new AutopilotStatus(settings.mode().label(), Duration.ofNanos(settings.patienceNanos()), actions, shown);
     }
 }

@@ -205,7 +205,6 @@ public final class SpacePilot extends Duty {
                         surveys.last().sizes().all().bytes(), trend.bytesPerHour(), trend.span(), prefixes()));
     }
 
-    /** Whoever can reach a port may read the report, so with authentication it names only what it must. */
     private List<Space.Prefix> prefixes() {
         PrefixSizes sizes = surveys.last().sizes();
         Map<Bytes, Space.Prefix> all = new LinkedHashMap<>();
@@ -214,11 +213,7 @@ public final class SpacePilot extends Duty {
             all.put(limit.prefix, shown(sizes.of(limit.prefix), limit.bytesMax, refused));
         }
         for (Bytes prefix : guard.refused()) all.putIfAbsent(prefix, shown(sizes.of(prefix), 0, true));
-        if (!member.published().auth().enabled()) {
-            sizes.units().stream()
-                    .limit(REPORTED_MAX)
-                    .forEach(unit -> all.putIfAbsent(unit.name(), shown(unit, 0, false)));
-        }
+        sizes.units().stream().limit(REPORTED_MAX).forEach(unit -> all.putIfAbsent(unit.name(), shown(unit, 0, false)));
         return all.values().stream()
                 .sorted(Comparator.comparingLong(Space.Prefix::bytes).reversed())
                 .toList();
