@@ -8,6 +8,7 @@ import io.binnacle.io.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ final class FrameReader {
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int SECTOR_BYTES = 512;
     private static final int ALIGNMENT = 8;
+    /** The most that precedes a record's data: three tags, the type, the checksum and the data's length. */
+    private static final int RECORD_HEAD_BYTES_MAX = 14;
+
     private static final long RECORD_BYTES_MASK = 0x00FFFFFFFFFFFFFFL;
 
     private final DiskFile file;
@@ -139,7 +143,7 @@ final class FrameReader {
             if (recordBytes == 0 || recordBytes > Integer.MAX_VALUE - 64 || !hasRoom(other)) continue;
             byte[] record = new byte[(int) recordBytes];
             read(offset + 8, record);
-            if (continues(record)) {
+            if (continues(Bytes.of(record))) {
                 return failure(
                         WalException.Kind.MALFORMED,
                         "invalid length field " + Long.toHexString(lengthField) + " for a record of " + recordBytes
@@ -150,9 +154,9 @@ final class FrameReader {
     }
 
     /** Whether these bytes are a record whose checksum continues the one before it. */
-    private boolean continues(byte[] bytes) {
+    private boolean continues(Bytes bytes) {
         try {
-            WalRecord record = WalRecord.decode(Bytes.of(bytes));
+            WalRecord record = WalRecord.decode(bytes);
             if (record.type() == RecordType.CRC) return crc == 0 || crc == record.crc();
             return record.data() != null && Crc32c.update(crc, record.data()) == record.crc();
         } catch (ProtoFormatException none) {
@@ -165,7 +169,7 @@ final class FrameReader {
         try {
             record = WalRecord.decode(Bytes.of(frame, 0, recordBytes));
         } catch (ProtoFormatException malformed) {
-            if (torn(frame)) throw endsEarly(lengthField, "unexpected EOF, torn record");
+            if (torn(frame, recordBytes, -1)) throw endsEarly(lengthField, "unexpected EOF, torn record");
             throw failure(WalException.Kind.MALFORMED, "no record: " + malformed.getMessage());
         }
         crcBefore = crc;
@@ -177,7 +181,9 @@ final class FrameReader {
         if (record.data() == null) throw failure(WalException.Kind.MALFORMED, "empty record");
         int computed = Crc32c.update(crc, record.data());
         if (computed != record.crc()) {
-            if (torn(frame)) throw endsEarly(lengthField, "unexpected EOF, torn record");
+            long bit = Crc32c.flippedBit(computed, record.crc(), record.data().length());
+            int flipped = bit < 0 ? -1 : recordBytes - record.data().length() + (int) (bit / 8);
+            if (torn(frame, recordBytes, flipped)) throw endsEarly(lengthField, "unexpected EOF, torn record");
             throw failure(
                     WalException.Kind.CRC_MISMATCH,
                     "walpb: crc mismatch: expected: " + Integer.toHexString(record.crc()) + " computed: "
@@ -187,18 +193,48 @@ final class FrameReader {
         return record;
     }
 
-    /** Whether the frame's bytes within any one sector are all zero, indicating a sector that was never written. */
-    private boolean torn(byte[] frame) {
-        if (!last) return false;
-        long at = frameOffset + 8;
-        for (int from = 0; from < frame.length; ) {
-            int to = (int) Math.min(frame.length, from + SECTOR_BYTES - (at + from) % SECTOR_BYTES);
-            boolean zero = true;
-            for (int index = from; index < to && zero; index++) zero = frame[index] == 0;
-            if (zero) return true;
-            from = to;
+    /**
+     * Whether a bad frame is the result of an interrupted write. It must have a sector that was never written, and no
+     * single flipped bit in the others may explain it, since a value can hold a sector of zeros too.
+     *
+     * @param flipped the byte of the data in which one bit explains the checksum, or -1
+     */
+    private boolean torn(byte[] frame, int recordBytes, int flipped) {
+        if (!last || (flipped >= 0 && !isBlank(frame, flipped))) return false;
+        boolean blank = isBlank(frame, frame.length - 1);
+        for (int at = 0; at < frame.length && !blank; at += SECTOR_BYTES) blank = isBlank(frame, at);
+        return blank && !hasFlippedHead(frame, recordBytes);
+    }
+
+    private boolean hasFlippedHead(byte[] frame, int recordBytes) {
+        byte[] record = Arrays.copyOf(frame, recordBytes);
+        for (int bit = 0; bit < 8 * Math.min(recordBytes, RECORD_HEAD_BYTES_MAX); bit++) {
+            int at = bit / 8;
+            record[at] = (byte) (frame[at] ^ 1 << bit % 8);
+            if (!isBlank(frame, at) && continues(Bytes.of(record))) return true;
+            record[at] = frame[at];
         }
         return false;
+    }
+
+    /** Whether the frame has only zeros in the sector of this byte of it. */
+    private boolean isBlank(byte[] frame, int at) {
+        if (at < 0) return false;
+        int from = at - (int) ((frameOffset + 8 + at) % SECTOR_BYTES);
+        for (int index = Math.max(0, from); index < Math.min(frame.length, from + SECTOR_BYTES); index++) {
+            if (frame[index] != 0) return false;
+        }
+        return true;
+    }
+
+    /**
+     * Whether anything but zeros follows the last record. Looks no further than a chunk, or each start would read all
+     * the space that is preallocated.
+     */
+    boolean hasRemains() throws IOException {
+        int length = (int) Math.min(chunk.capacity(), size - offset);
+        ByteBuffer rest = load(offset, length);
+        return rest.slice(rest.position(), length).mismatch(ByteBuffer.allocate(length)) >= 0;
     }
 
     /**

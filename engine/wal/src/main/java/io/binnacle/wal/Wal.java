@@ -44,6 +44,7 @@ public final class Wal implements AutoCloseable {
     private final WalConfig config;
     private final Bytes metadata;
     private final WalContents contents;
+    private final @Nullable String discarded;
     private final SegmentPipeline pipeline;
     private final EntryPositions positions;
     private final FrameWriter frames;
@@ -66,6 +67,7 @@ public final class Wal implements AutoCloseable {
         this.directory = directory;
         this.config = config;
         this.contents = opened.contents();
+        this.discarded = opened.discarded();
         this.metadata = Objects.requireNonNullElse(contents.metadata(), Bytes.EMPTY);
         this.pipeline = new SegmentPipeline(disk, directory, config);
         this.positions = opened.positions();
@@ -142,6 +144,11 @@ public final class Wal implements AutoCloseable {
     /** The contents read when the log was opened. */
     public WalContents contents() {
         return contents;
+    }
+
+    /** What was cut off the log's end when it was opened, and why; null if nothing was. */
+    public @Nullable String discarded() {
+        return discarded;
     }
 
     /** The agent that preallocates segments. The log's owner must run it, on a separate thread if available. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens a log for writing: locks and reads its segments, verifies that no required entries are missing, repairs a torn
@@ -20,8 +21,14 @@ final class WalOpening {
     /** A segment that is held open and locked. */
     record Held(SegmentName name, DiskFile file) {}
 
-    /** An opened log; writing continues in the last segment. */
-    record Opened(List<Held> held, WalContents contents, EntryPositions positions, int crc, long offset) {}
+    /** An opened log; writing continues in the last segment. {@code discarded}: see {@link Wal#discarded}. */
+    record Opened(
+            List<Held> held,
+            WalContents contents,
+            EntryPositions positions,
+            int crc,
+            long offset,
+            @Nullable String discarded) {}
 
     private static final int COPY_BYTES = 1 << 20;
 
@@ -35,6 +42,7 @@ final class WalOpening {
     private WalReading reading;
     private int crc;
     private long end;
+    private @Nullable String discarded;
 
     /** Prepares to open a log at a snapshot. The log must contain all entries up to {@code reach}. */
     WalOpening(Disk disk, Path directory, WalSnapshot at, long reach, UnaryOperator<Entry> kept) {
@@ -61,12 +69,13 @@ final class WalOpening {
                 reading.checkReach(reach, directory, torn);
                 if (!repair()) throw torn;
                 repaired = true;
+                discarded = torn.getMessage() + "; a copy is in " + copyOf(held.getLast());
                 formerLength = held.getLast().file().size();
                 read();
             }
             clearTail(formerLength);
             nameDurably();
-            return new Opened(held, reading.contents(true, repaired), positions, crc, end);
+            return new Opened(held, reading.contents(true, repaired), positions, crc, end, discarded);
         } catch (IOException failed) {
             for (Held segment : held) segment.file().close();
             throw failed;
@@ -93,6 +102,9 @@ final class WalOpening {
             reading.checkHead(segment.name());
             crc = reader.crc();
             end = reader.offset();
+            if (last && reader.hasRemains()) {
+                discarded = "data after a missing record: in file '" + segment.name() + "' at position: " + end;
+            }
         }
     }
 
@@ -109,8 +121,7 @@ final class WalOpening {
         } catch (WalException torn) {
             if (torn.kind() != WalException.Kind.UNEXPECTED_END) return false;
         }
-        Path aside = directory.resolve(last.name() + ".broken");
-        try (DiskFile copy = disk.open(aside, Disk.Open.CREATE_OR_TRUNCATE)) {
+        try (DiskFile copy = disk.open(copyOf(last), Disk.Open.CREATE_OR_TRUNCATE)) {
             ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
             for (long position = 0; position < reader.size(); ) {
                 buffer.clear();
@@ -123,6 +134,10 @@ final class WalOpening {
         last.file().truncate(reader.offset());
         last.file().sync();
         return true;
+    }
+
+    private Path copyOf(Held segment) {
+        return directory.resolve(segment.name() + ".broken");
     }
 
     /**

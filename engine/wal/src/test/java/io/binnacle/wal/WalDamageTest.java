@@ -12,6 +12,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,6 +90,58 @@ class WalDamageTest {
         everyBit(11);
     }
 
+    @Test
+    void noBitFlipsUnnoticedBesideASectorOfZeros() throws IOException {
+        Entry zeros = new Entry(0, true, 3, 2, Bytes.utf8("before" + "\0".repeat(1_600) + "after"));
+        create(List.of(List.of(put(3, 1), zeros), List.of(put(3, 3))), new HardState(0, 0, 0));
+        everyBit(1);
+    }
+
+    @Test
+    void aLostSectorThatHeldOneSetBitIsATornWrite() throws IOException {
+        String zeros = "\0".repeat(600);
+        Path segment = zeroSectorOf("@", new Entry(0, true, 3, 2, Bytes.utf8(zeros + "@" + zeros)));
+
+        try (Wal wal = Wal.open(disk, DIRECTORY, START, SMALL)) {
+            assertThat(wal.contents().entries()).hasSize(1);
+            assertThat(wal.discarded()).contains("torn record", segment + ".broken");
+        }
+    }
+
+    @Test
+    void whatFollowsALostWriteIsReportedOnceAsItIsCutOff() throws IOException {
+        create(List.of(List.of(put(3, 1))), new HardState(0, 0, 0));
+        try (DiskFile file = disk.open(firstSegment(), Disk.Open.WRITE)) {
+            file.write(1_024, Bytes.utf8("the rest of a record").asByteBuffer());
+            file.sync();
+        }
+
+        try (Wal wal = Wal.open(disk, DIRECTORY, START, SMALL)) {
+            assertThat(wal.discarded()).contains("data after a missing record");
+        }
+        try (Wal wal = Wal.open(disk, DIRECTORY, START, SMALL)) {
+            assertThat(wal.discarded()).isNull();
+        }
+    }
+
+    private Path zeroSectorOf(String text, Entry second) throws IOException {
+        create(List.of(List.of(put(3, 1), second)), new HardState(0, 0, 0));
+        Path segment = firstSegment();
+        int at = new String(content(disk, segment), StandardCharsets.ISO_8859_1).indexOf(text, 512);
+        try (DiskFile file = disk.open(segment, Disk.Open.WRITE)) {
+            file.write(at - at % 512, ByteBuffer.allocate(512));
+            file.sync();
+        }
+        return segment;
+    }
+
+    private Path firstSegment() throws IOException {
+        return DIRECTORY.resolve(disk.list(DIRECTORY).stream()
+                .filter(name -> name.endsWith(".wal"))
+                .findFirst()
+                .orElseThrow());
+    }
+
     private void everyBit(int step) throws IOException {
         WalContents whole = WalReading.readOnly(disk, DIRECTORY, START);
         for (String name : disk.list(DIRECTORY)) {
@@ -135,10 +188,7 @@ class WalDamageTest {
         List<Entry> entries = new ArrayList<>();
         for (long index = 1; index <= 6; index++) entries.add(put(3, index));
         create(List.of(entries), new HardState(0, 0, 0));
-        Path segment = DIRECTORY.resolve(disk.list(DIRECTORY).stream()
-                .filter(name -> name.endsWith(".wal"))
-                .findFirst()
-                .orElseThrow());
+        Path segment = firstSegment();
         int at = new String(content(disk, segment), StandardCharsets.ISO_8859_1).indexOf("value " + entry);
         try (DiskFile file = disk.open(segment, Disk.Open.WRITE)) {
             file.truncate(at);

@@ -22,9 +22,7 @@ public final class Crc32c {
     static {
         for (int index = 0; index < 256; index++) {
             int register = index;
-            for (int bit = 0; bit < 8; bit++) {
-                register = (register & 1) != 0 ? (register >>> 1) ^ POLYNOMIAL : register >>> 1;
-            }
+            for (int bit = 0; bit < 8; bit++) register = step(register);
             TABLE[index] = register;
             INDEX_BY_TOP_BYTE[register >>> 24] = index;
         }
@@ -42,6 +40,24 @@ public final class Crc32c {
     /** Like {@link #update(int, byte[], int, int)}, for all of {@code bytes}. */
     public static int update(int crc, Bytes bytes) {
         return update(crc, bytes.array(), bytes.offset(), bytes.length());
+    }
+
+    /**
+     * The position of the one bit whose flip turns one of these checksums into the other, counted from the lowest bit
+     * of the first of the last {@code length} bytes; -1 if there is none. Unrelated checksums have one by chance, once
+     * in 2^29 / {@code length} times.
+     */
+    public static long flippedBit(int crc, int other, int length) {
+        int difference = 1;
+        for (long bit = 8L * length - 1; bit >= 0; bit--) {
+            difference = step(difference);
+            if (difference == (crc ^ other)) return bit;
+        }
+        return -1;
+    }
+
+    private static int step(int register) {
+        return (register & 1) != 0 ? (register >>> 1) ^ POLYNOMIAL : register >>> 1;
     }
 
     /** Returns a JDK checksum instance that resumes from {@code crc}. */

@@ -345,7 +345,14 @@ public final class MemberStart {
      */
     private Wal openLog(WalSnapshot at, Path database, long consistentIndex) throws StartError, IOException {
         try {
-            return Wal.open(disk, directory.wal(), at, consistentIndex, WalReading::outline, logConfig());
+            Wal log = Wal.open(disk, directory.wal(), at, consistentIndex, WalReading::outline, logConfig());
+            if (log.discarded() != null) {
+                LOG.atWarn()
+                        .addKeyValue("last-index", log.lastIndex())
+                        .addKeyValue("error", log.discarded())
+                        .log("repaired WAL");
+            }
+            return log;
         } catch (WalException refused) {
             if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
             if (setup.cluster().forceNewCluster()) { // etcd's message, which its tools and users' alerts match on
