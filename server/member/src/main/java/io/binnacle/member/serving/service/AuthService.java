@@ -1,6 +1,7 @@
 package io.binnacle.member.serving.service;
 
 import com.google.protobuf.Message;
+import io.binnacle.api.authpb.Role;
 import io.binnacle.api.etcdserverpb.AuthDisableRequest;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
@@ -24,6 +25,7 @@ import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.member.state.commands.AuthStore;
 import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Identity;
+import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.state.credentials.Passwords;
 import io.binnacle.rpc.Call;
@@ -80,10 +82,11 @@ public final class AuthService {
                 logged("RoleGet", AuthRoleGetRequest.getDefaultInstance(), Kind.AUTH_ROLE_GET),
                 logged("RoleList", AuthRoleListRequest.getDefaultInstance(), Kind.AUTH_ROLE_LIST),
                 logged("RoleDelete", AuthRoleDeleteRequest.getDefaultInstance(), Kind.AUTH_ROLE_DELETE),
-                logged(
+                services.method(
+                        NAME,
                         "RoleGrantPermission",
                         AuthRoleGrantPermissionRequest.getDefaultInstance(),
-                        Kind.AUTH_ROLE_GRANT_PERMISSION),
+                        this::grantPermission),
                 logged(
                         "RoleRevokePermission",
                         AuthRoleRevokePermissionRequest.getDefaultInstance(),
@@ -97,11 +100,49 @@ public final class AuthService {
 
     private void propose(Call call, Kind kind, Message request) {
         Identity who = services.identify(call);
-        if (who == null) return;
+        if (who == null || !hasRoom(call, request, who)) return;
+        services.propose(call, kind, Bytes.of(request.toByteArray()), who);
+    }
+
+    private boolean hasRoom(Call call, Message request, Identity who) {
         // A request that apply will deny must not learn of the limit.
         boolean grows = grows(request) && services.member().published().auth().mayAdminister(who) == null;
-        if (grows && !services.memory().admitsRecord(call, AuthView.heapBytes(request.getSerializedSize(), 1))) return;
-        services.propose(call, kind, Bytes.of(request.toByteArray()), who);
+        return !grows || services.memory().admitsRecord(call, AuthView.heapBytes(request.getSerializedSize(), 1));
+    }
+
+    /**
+     * Every member applies a grant as etcd does, which may add it beside a wider one to the same range. That one is
+     * therefore revoked first, by an entry that etcd understands too.
+     */
+    private void grantPermission(Call call, AuthRoleGrantPermissionRequest request) {
+        Identity who = services.identify(call);
+        if (who == null) return;
+        Runnable grant =
+                () -> services.propose(call, Kind.AUTH_ROLE_GRANT_PERMISSION, Bytes.of(request.toByteArray()), who);
+        services.afterBarrier(call, () -> {
+            if (!hasRoom(call, request, who)) return;
+            AuthView auth = services.member().published().auth();
+            Role role = auth.roles().get(request.getName());
+            if (role != null && auth.mayAdminister(who) == null && AuthStore.mayKeepRights(role, request.getPerm())) {
+                revokeBefore(call, request, who, grant);
+            } else {
+                grant.run();
+            }
+        });
+    }
+
+    private void revokeBefore(Call call, AuthRoleGrantPermissionRequest request, Identity who, Runnable grant) {
+        Bytes revocation = Services.encode(AuthRoleRevokePermissionRequest.newBuilder()
+                .setRole(request.getName())
+                .setKey(request.getPerm().getKey())
+                .setRangeEnd(request.getPerm().getRangeEnd()));
+        services.member().proposals().propose(Kind.AUTH_ROLE_REVOKE_PERMISSION, revocation, who, outcome -> {
+            if (outcome instanceof Outcome.Refused(Refusal why) && why != Refusal.PERMISSION_NOT_GRANTED) {
+                services.replyOutcome(call, outcome);
+            } else {
+                call.loop().execute(grant);
+            }
+        });
     }
 
     /** A password can always be changed, but a client may send any text as its hash. */

@@ -43,6 +43,8 @@ public final class AuthStore {
     private static final Bytes REVISION_KEY = Bytes.utf8("authRevision");
     private static final Bytes ON = Bytes.of(new byte[] {1});
     private static final Bytes OFF = Bytes.of(new byte[] {0});
+    /** Up to this many permissions, etcd keeps those with the same key in the order of their grants. */
+    private static final int STABLY_SORTED_MAX = 12;
 
     private final Backend backend;
     private SimpleTokens tokens;
@@ -256,6 +258,22 @@ public final class AuthStore {
                 .addAllKeyPermission(permissions)
                 .build());
         return null;
+    }
+
+    /**
+     * Whether this grant could leave the role, on any member, with a right to the same range that the grant lacks. It
+     * replaces only the first permission with its key, and in a long list etcd may have put another one first.
+     */
+    public static boolean mayKeepRights(Role role, Permission grant) {
+        if (grant.getPermType() == Permission.Type.READWRITE) return false;
+        List<Permission> sameKey = role.getKeyPermissionList().stream()
+                .filter(each -> each.getKey().equals(grant.getKey()))
+                .toList();
+        boolean firstIsSure = sameKey.size() == 1 || role.getKeyPermissionCount() <= STABLY_SORTED_MAX;
+        return sameKey.stream()
+                .skip(firstIsSure ? 1 : 0)
+                .anyMatch(each -> each.getRangeEnd().equals(grant.getRangeEnd())
+                        && each.getPermTypeValue() != grant.getPermTypeValue());
     }
 
     @Nullable

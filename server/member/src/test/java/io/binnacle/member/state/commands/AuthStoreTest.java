@@ -79,6 +79,28 @@ class AuthStoreTest {
     }
 
     @Test
+    void aGrantMayKeepRightsOnlyWhereItMightNotReplaceTheWiderPermission() {
+        Permission key = read("a", "");
+        Permission wide = permission(Permission.Type.READWRITE, "a", "b");
+        Permission narrow = read("a", "b");
+        Role.Builder many = Role.newBuilder();
+        for (int other = 0; other < 12; other++) many.addKeyPermission(read("k" + other, ""));
+
+        assertThat(mayKeepRights(Role.newBuilder(), narrow, key, wide)).isTrue();
+        assertThat(mayKeepRights(Role.newBuilder(), narrow, wide, key)).isFalse();
+        assertThat(mayKeepRights(Role.newBuilder(), narrow, key, narrow)).isFalse();
+        assertThat(mayKeepRights(Role.newBuilder(), wide, key, narrow)).isFalse();
+        assertThat(mayKeepRights(many.clone(), narrow, wide)).isFalse();
+        assertThat(mayKeepRights(many, narrow, wide, key))
+                .as("etcd may have reordered them")
+                .isTrue();
+    }
+
+    private static boolean mayKeepRights(Role.Builder role, Permission grant, Permission... held) {
+        return AuthStore.mayKeepRights(role.addAllKeyPermission(List.of(held)).build(), grant);
+    }
+
+    @Test
     void usersWhoShareARoleShareItsIntervals() {
         addRootAndEnable();
         applyAsRoot(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("shared"));
