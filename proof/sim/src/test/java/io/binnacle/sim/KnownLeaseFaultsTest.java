@@ -93,6 +93,45 @@ class KnownLeaseFaultsTest {
         assertThat(script.api.tryTimeToLive(leader, 7)).isInstanceOf(Answer.Failed.class);
     }
 
+    /** Its successor may have revoked the lease. A follower that is cut off with it forwards to it. */
+    @Test
+    void aLeaderWithoutAQuorumReportsNoRenewal() throws Exception {
+        renewWithoutAQuorum(true);
+        renewWithoutAQuorum(false);
+    }
+
+    private static void renewWithoutAQuorum(boolean throughFollower) throws Exception {
+        Script script = new Script(58, 5, 10_000);
+        script.api.grant(script.leader(), 7, 3600);
+        script.converged();
+        Host leader = script.leader();
+        Host follower = script.follower();
+        for (Host host : script.hosts) {
+            if (host != leader && host != follower) script.isolate(host, true);
+        }
+
+        assertThat(script.ask(throughFollower ? follower : leader, Rpc.leaseKeepAlive(), ApiCalls.renewal(7)))
+                .as("a renewal without a quorum")
+                .isInstanceOf(Answer.Failed.class);
+    }
+
+    @Test
+    void aLeaderThatIsBehindWithApplyRenewsAllButALeaseThatAFollowerHasRevoked() throws Exception {
+        Script script = new Script(59, 3, 10_000);
+        Host leader = script.leader();
+        script.api.grant(leader, 7, 3600);
+        script.api.grant(leader, 8, 3600);
+        script.converged();
+        script.core.stall(leader, "apply", 3 * SECOND);
+        script.api.revoke(script.follower(), 7);
+
+        assertThat(script.api.keepAlive(leader, 8)).isEqualTo(3600);
+        assertThat(script.published(leader).leases().find(7))
+                .as("not yet revoked here")
+                .isNotNull();
+        assertThat(script.api.keepAlive(leader, 7)).isZero();
+    }
+
     /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */
     @Test
     void aLeaderThatIsCutOffReportsNoLeaseAsMissing() throws Exception {

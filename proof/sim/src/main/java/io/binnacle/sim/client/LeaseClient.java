@@ -1,9 +1,11 @@
 package io.binnacle.sim.client;
 
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.sim.world.Host;
 
 /** Acquires leases, keeps them alive for a while, lets them expire or revokes them, and polls until they are gone. */
 final class LeaseClient extends LeaseHolder {
@@ -51,6 +53,7 @@ final class LeaseClient extends LeaseHolder {
                     long revision = revoked.getHeader().getRevision();
                     records.leases.add(new LeaseFact.Revoked(id, world.now(), revision));
                     gone(id, "revoke");
+                    addresses.hosts().forEach(host -> renewLate(host, id));
                 }
                 case Answer.Failed<LeaseRevokeResponse>(var status)
                 when status.code() == Code.NOT_FOUND -> gone(id, "a refused revoke");
@@ -59,6 +62,21 @@ final class LeaseClient extends LeaseHolder {
                     look(id);
                 }
             }
+        });
+    }
+
+    /** A member that has not heard of the revocation, such as a leader that is cut off, must not report a renewal. */
+    private void renewLate(Host host, long id) {
+        world.after(1, () -> {
+            long sent = world.now();
+            ask(
+                    host,
+                    Rpc.leaseKeepAlive(),
+                    LeaseKeepAliveRequest.newBuilder().setID(id).build(),
+                    kept -> {
+                        if (kept == null || kept.getTTL() <= 0) return;
+                        records.leases.add(new LeaseFact.Promised(id, sent, kept.getTTL()));
+                    });
         });
     }
 

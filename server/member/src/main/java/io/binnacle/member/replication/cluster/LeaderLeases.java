@@ -3,6 +3,7 @@ package io.binnacle.member.replication.cluster;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.cluster.OtherMembers.LeaseTimes;
+import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Lease;
@@ -10,6 +11,8 @@ import io.binnacle.member.state.commands.Leases;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.Loop;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -37,7 +40,7 @@ public final class LeaderLeases {
             leader.renewLease(loop, id, then);
             return;
         }
-        Runnable renew = () -> whenSure(
+        Runnable renew = () -> whenKnown(
                 member,
                 loop,
                 id,
@@ -50,12 +53,14 @@ public final class LeaderLeases {
         }
     }
 
-    /**
-     * Like {@link #whenConfirmed}, but a leader that knows the lease and has not stalled goes ahead at once. Asking
-     * waits for apply, and leases must not expire because a member is overloaded.
-     */
-    static void whenSure(LocalMember member, Loop loop, long id, Runnable then, Runnable refused) {
-        if (member.raft().leadsSurely() && member.published().leases().find(id) != null) {
+    /** Whether the lease exists, and no entry that waits for apply may end it. */
+    static boolean isKnown(LocalMember member, long id) {
+        return !member.raft().isRevoking(id) && member.published().leases().find(id) != null;
+    }
+
+    /** Runs {@code then} at once if the lease is known, and otherwise {@link #whenConfirmed}. */
+    static void whenKnown(LocalMember member, Loop loop, long id, Runnable then, Runnable refused) {
+        if (isKnown(member, id)) {
             then.run();
         } else {
             whenConfirmed(member, loop, then, refused);
@@ -80,7 +85,11 @@ public final class LeaderLeases {
     }
 
     private void renewKnown(Loop loop, long id, Consumer<Reply<Long>> then) {
-        switch (renewHere(member, id)) {
+        renewHere(member, loop, List.of(id), results -> renewed(loop, id, results.getFirst(), then));
+    }
+
+    private void renewed(Loop loop, long id, Leases.Renewal renewal, Consumer<Reply<Long>> then) {
+        switch (renewal) {
             case Leases.Renewal.Renewed(long ttl) -> then.accept(new Reply.Got<>(ttl));
             case Leases.Renewal.Unknown() -> then.accept(new Reply.Refused<>(Refusal.LEASE_NOT_FOUND));
             case Leases.Renewal.Checkpointed() ->
@@ -103,10 +112,27 @@ public final class LeaderLeases {
     }
 
     /**
-     * Resets a lease to its full TTL if this member is the leader. Only the leader can report a lease as missing, since
-     * other members may not have applied its grant yet.
+     * Resets leases to their full TTL at once, so that none expires while it waits. But a leader that is cut off may
+     * have a successor that has revoked them, so they count as renewed only once a quorum has confirmed it. That does
+     * not wait for apply, or clients would give up their leases because a member is overloaded.
+     *
+     * @param then gets a result for each lease, on the event loop
      */
-    static Leases.Renewal renewHere(LocalMember member, long id) {
+    static void renewHere(LocalMember member, Loop loop, List<Long> ids, Consumer<List<Leases.Renewal>> then) {
+        Leadership before = member.raft().leadership();
+        List<Leases.Renewal> results = new ArrayList<>(ids.size());
+        for (long id : ids) results.add(renewNow(member, id));
+        if (before.leadsAlone() || results.stream().noneMatch(Leases.Renewal.Renewed.class::isInstance)) {
+            then.accept(results);
+            return;
+        }
+        Consumer<Boolean> report = confirmed ->
+                then.accept(confirmed ? results : Collections.nCopies(ids.size(), new Leases.Renewal.NotPrimary()));
+        member.raft().confirmLeader(before.term(), confirmed -> loop.execute(() -> report.accept(confirmed)));
+    }
+
+    /** Only the leader can report a lease as missing, since other members may not have applied its grant yet. */
+    private static Leases.Renewal renewNow(LocalMember member, long id) {
         Leases.Renewal renewal =
                 member.published().leases().renew(id, member.clock().nanoTime());
         return renewal instanceof Leases.Renewal.Unknown && !member.raft().leadsSurely()
@@ -148,7 +174,7 @@ public final class LeaderLeases {
 
     /**
      * Returns a lease's remaining TTL from local state. On a non-leader, a missing lease is reported as a leader
-     * change, for the same reason as in {@link #renewHere}.
+     * change, for the same reason as in {@link #renewNow}.
      */
     static Reply<LeaseTimes> timesHere(LocalMember member, long id, boolean keys) {
         // read first: a primary has applied all entries of earlier leaders

@@ -18,6 +18,7 @@ import io.binnacle.member.state.commands.Lease;
 import io.binnacle.member.state.commands.Leases;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.HttpExchange;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -38,7 +39,7 @@ final class LeaseHttp {
 
     void renew(HttpExchange exchange) {
         this.<LeaseKeepAliveRequest>read(
-                exchange, LeaseKeepAliveRequest.parser(), request -> renewWhenSure(exchange, request.getID()));
+                exchange, LeaseKeepAliveRequest.parser(), request -> renewWhenKnown(exchange, request.getID()));
     }
 
     void renewAll(HttpExchange exchange) {
@@ -55,13 +56,19 @@ final class LeaseHttp {
                 () -> PeerHttp.error(exchange, 413, "request body too large"));
     }
 
-    private void renewWhenSure(HttpExchange exchange, long id) {
-        LeaderLeases.whenSure(member, exchange.loop(), id, () -> renew(exchange, id), () -> notPrimary(exchange));
+    private void renewWhenKnown(HttpExchange exchange, long id) {
+        LeaderLeases.whenKnown(member, exchange.loop(), id, () -> renew(exchange, id), () -> notPrimary(exchange));
     }
 
     private void renew(HttpExchange exchange, long id) {
         if (exchange.ended()) return;
-        switch (LeaderLeases.renewHere(member, id)) {
+        LeaderLeases.renewHere(
+                member, exchange.loop(), List.of(id), results -> renewed(exchange, id, results.getFirst()));
+    }
+
+    private void renewed(HttpExchange exchange, long id, Leases.Renewal renewal) {
+        if (exchange.ended()) return;
+        switch (renewal) {
             case Leases.Renewal.Renewed(long ttl) ->
                 respond(exchange, LeaseKeepAliveResponse.newBuilder().setID(id).setTTL(ttl));
             case Leases.Renewal.Unknown() -> PeerHttp.error(exchange, 404, NOT_FOUND);

@@ -19,11 +19,10 @@ import org.jspecify.annotations.Nullable;
  * request's event loop.
  *
  * <ol>
- *   <li>A leader that is not sure that it leads asks a quorum, once for all leases.
- *   <li>It renews every lease that it knows.
- *   <li>It asks a quorum before it calls a lease missing, and clears a checkpoint before it calls a lease renewed.
- *   <li>It responds once that is done, or after half an election timeout. The follower asks again for each lease that
- *       has no result by then, and for an expired one, whose revocation the others must not wait for.
+ *   <li>The leader renews every lease that it knows, and asks a quorum, once for all of them.
+ *   <li>It catches up before it judges any other, and clears a checkpoint before it calls a lease renewed.
+ *   <li>It responds once that is done, or half an election timeout after the first step. The follower asks again for
+ *       each lease that has no result by then, and for an expired one, whose revocation the others must not wait for.
  * </ol>
  */
 final class RenewalBatch {
@@ -91,38 +90,36 @@ final class RenewalBatch {
 
     /** Renews the leases and responds. */
     void serve() {
-        if (member.raft().leadsSurely()) {
-            renewAll(false);
-        } else {
-            LeaderLeases.whenConfirmed(member, exchange.loop(), () -> renewAll(true), this::respond);
-        }
-    }
-
-    private void renewAll(boolean confirmed) {
+        List<Integer> known = new ArrayList<>();
         List<Integer> unknown = new ArrayList<>();
         for (int at = 0; at < ids.length; at++) {
-            if (confirmed || member.published().leases().find(ids[at]) != null) {
-                renew(at);
-            } else {
-                unknown.add(at);
-            }
+            (LeaderLeases.isKnown(member, ids[at]) ? known : unknown).add(at);
         }
+        renew(known);
         if (!unknown.isEmpty()) {
-            LeaderLeases.whenConfirmed(member, exchange.loop(), () -> unknown.forEach(this::renew), this::respond);
+            Runnable refused = () -> unknown.forEach(at -> settle(at, ASK_AGAIN));
+            LeaderLeases.whenConfirmed(member, exchange.loop(), () -> renew(unknown), refused);
         }
-        if (exchange.ended()) return;
-        patience =
-                exchange.loop().schedule(this::respond, member.setup().timing().electionNanos() / 2);
     }
 
-    private void renew(int at) {
-        if (exchange.ended()) return;
-        switch (LeaderLeases.renewHere(member, ids[at])) {
+    private void renew(List<Integer> places) {
+        if (exchange.ended() || places.isEmpty()) return;
+        List<Long> leases = places.stream().map(at -> ids[at]).toList();
+        LeaderLeases.renewHere(member, exchange.loop(), leases, renewals -> {
+            for (int next = 0; next < places.size(); next++) renewed(places.get(next), renewals.get(next));
+            if (patience != null || exchange.ended()) return;
+            patience = exchange.loop()
+                    .schedule(this::respond, member.setup().timing().electionNanos() / 2);
+        });
+    }
+
+    private void renewed(int at, Leases.Renewal renewal) {
+        switch (renewal) {
             case Leases.Renewal.Renewed(long ttl) -> settle(at, ttl);
             case Leases.Renewal.Unknown() -> settle(at, MISSING);
             case Leases.Renewal.Checkpointed() ->
                 LeaderLeases.forgetCheckpoint(
-                        member, exchange.loop(), ids[at], () -> renew(at), unused -> settle(at, ASK_AGAIN));
+                        member, exchange.loop(), ids[at], () -> renew(List.of(at)), unused -> settle(at, ASK_AGAIN));
             case Leases.Renewal.Expired unused -> settle(at, ASK_AGAIN);
             case Leases.Renewal.NotPrimary() -> settle(at, ASK_AGAIN);
         }

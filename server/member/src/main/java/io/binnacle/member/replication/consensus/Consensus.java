@@ -79,6 +79,7 @@ final class Consensus implements Agent {
     private final long applyLagMax;
     private final boolean standsIn;
 
+    private final Revocations revocations = new Revocations();
     private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
     private final Queue<AppliedBatch> appliedBatches = new MpscVarHandleArrayQueue<>(ApplyLoop.BATCHES_MAX);
     /** Batches waiting for space in the apply loop's queue. Bounded by the core's limit on unapplied bytes. */
@@ -215,6 +216,10 @@ final class Consensus implements Agent {
     /** Runs a task on this agent. Returns false if the inbox is full or the agent has stopped. */
     boolean execute(Runnable task) {
         return !closed && inbox.offer(task);
+    }
+
+    Revocations revocations() {
+        return revocations;
     }
 
     /** The pending linearizable reads. Use only inside {@link #execute}. */
@@ -418,6 +423,7 @@ final class Consensus implements Agent {
         long now = clock.nanoTime();
         proposals.expire(now);
         reads.expire(now);
+        revocations.applied(apply.published().appliedIndex());
         return ticks;
     }
 
@@ -442,6 +448,7 @@ final class Consensus implements Agent {
         List<Message> candidacy = Outbound.candidacy(ready.messages());
         for (Message message : ready.messages()) {
             if (message.to() != NodeId.APPEND_THREAD) continue;
+            if (leadership().local() && peers.count() > 0) revocations.logged(message.entries());
             if (changeCommits.next(message)) {
                 handoff.writer().syncCommit(message.commit());
                 held = ready.messages();

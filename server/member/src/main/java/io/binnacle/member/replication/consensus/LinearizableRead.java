@@ -8,6 +8,11 @@ public interface LinearizableRead {
     /** The latest published state includes every write acknowledged before the read was requested. */
     void ready();
 
+    /** Whether it waits for the state. If not, it is ready as soon as a quorum has confirmed the leader. */
+    default boolean readsState() {
+        return true;
+    }
+
     /** The read cannot be served in time. */
     void refused(Refusal why);
 }

@@ -79,6 +79,10 @@ public final class RaftControl {
             reader.ready();
             return;
         }
+        joinRound(reader);
+    }
+
+    private void joinRound(LinearizableRead reader) {
         long deadline = clock.nanoTime() + timeoutNanos;
         if (!submit(() -> consensus.reads().add(reader, deadline))) reader.refused(Refusal.TOO_MANY_REQUESTS);
     }
@@ -96,6 +100,35 @@ public final class RaftControl {
                 refused.accept(why);
             }
         });
+    }
+
+    /**
+     * Reports whether a quorum confirms, after this call, that this member leads in this term. It shares the round of
+     * the reads, but does not wait for apply. Calls back on this thread or an agent's.
+     */
+    public void confirmLeader(long term, Consumer<Boolean> then) {
+        joinRound(new LinearizableRead() {
+            @Override
+            public boolean readsState() {
+                return false;
+            }
+
+            @Override
+            public void ready() {
+                Leadership now = leadership(); // a deposed leader has asked its successor
+                then.accept(now.local() && now.term() == term);
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                then.accept(false);
+            }
+        });
+    }
+
+    /** Whether this member, as the leader, has logged a revocation of this lease that it may not have applied yet. */
+    public boolean isRevoking(long lease) {
+        return consensus.revocations().has(lease);
     }
 
     /**

@@ -105,8 +105,8 @@ final class ReadBarriers {
     }
 
     /**
-     * Handles a read index result. Returns the round's readers, to be released once the index is applied, or null for a
-     * stale round.
+     * Handles a read index result. Returns the round's readers, to be released once the index is applied, or null if
+     * none has to wait for that, or the round is stale.
      */
     @Nullable
     Released answered(ReadState answer) {
@@ -122,9 +122,16 @@ final class ReadBarriers {
         // Every attempt of this round was sent after its last reader arrived, so any of their indexes is recent enough.
         if (id - firstContext < 0 || id - context > 0) return null;
         List<LinearizableRead> readers = new ArrayList<>(asked.size());
-        for (Waiting waiting : asked) readers.add(waiting.reader());
+        List<Waiting> round = asked;
         asked = new ArrayList<>();
-        return new Released(answer.index(), readers);
+        for (Waiting waiting : round) {
+            if (waiting.reader().readsState()) {
+                readers.add(waiting.reader());
+            } else {
+                waiting.reader().ready();
+            }
+        }
+        return readers.isEmpty() ? null : new Released(answer.index(), readers);
     }
 
     void expire(long nowNanos) {
