@@ -10,9 +10,15 @@ CHECKS = "etcd_mvcc_hash_rev_duration_seconds_count"
 (etcd,), far = cluster(1, "--corrupt-check-time=1s", program=real(37)), Standby(2)
 etcd.write("a", "the right value")
 far.join(etcd)
+etcd.write("b")
+etcd.delete("b")
+etcd.insist("kv/compaction", revision=etcd.status()["header"]["revision"], physical=True)
 stop(far)
-far.alter_database(b"the right", b"the wrong")
-far.start().follows()
+far.start().follows()  # it has compared its keys, here right after a compaction
+with (far.data / "member/snap/db").open("r+b") as database:
+    altered = database.read().replace(b"the right", b"the wrong")
+    database.seek(0)
+    database.write(altered)
 before = etcd.metric(CHECKS)
 require(until(lambda: etcd.metric(CHECKS) > before + 4, 30), "etcd checks no hashes")
 expect(etcd.put(), "the cluster has stopped")

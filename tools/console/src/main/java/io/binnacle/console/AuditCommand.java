@@ -91,7 +91,10 @@ final class AuditCommand {
         if (lines.isEmpty())
             lines.add("No change of this key is recorded. Keys that only begin with it were not searched.");
         for (AuditHistory.Span gap : history.gaps()) lines.add("Gap: " + span(gap));
-        if (history.extent().after() < history.extent().last()) {
+        if (history.hasDiverged()) {
+            lines.add("A standby found other keys on the voters, as after a rollback. Any of these changes may have"
+                    + " been undone, and others may be missing.");
+        } else if (history.extent().after() < history.extent().last()) {
             lines.add((history.gaps().isEmpty() ? "No gaps in " : "No other gaps in ") + span(history.extent()));
         }
         if (history.extent().after() > 0)

@@ -31,6 +31,7 @@ public final class AuditHistory {
 
     private final Set<String> skipped = new TreeSet<>();
     private @Nullable Instant knownUpTo;
+    private boolean diverged;
 
     AuditHistory() {}
 
@@ -59,6 +60,16 @@ public final class AuditHistory {
         other.spans.values().forEach(this::add);
         skip(other.skipped);
         knowUpTo(other.knownUpTo);
+        diverged |= other.diverged;
+    }
+
+    void diverge() {
+        diverged = true;
+    }
+
+    /** Whether a standby has found that its cluster had other entries. Any change may then be undone or missing. */
+    public boolean hasDiverged() {
+        return diverged;
     }
 
     void knowUpTo(@Nullable Instant time) {
@@ -85,11 +96,12 @@ public final class AuditHistory {
 
     /** No change that was acknowledged before this time lies above the extent. Null if no line vouches for a time. */
     public @Nullable Instant knownUpTo() {
-        return knownUpTo;
+        return diverged ? null : knownUpTo;
     }
 
-    /** The entries within the extent that no line accounts for. */
+    /** The entries within the extent that no line accounts for; all of them if the history has diverged. */
     public List<Span> gaps() {
+        if (diverged) return List.of(extent());
         List<Span> gaps = new ArrayList<>();
         Span before = null;
         for (Span span : spans.values()) {
@@ -101,7 +113,7 @@ public final class AuditHistory {
                         /* ended= */ span.began()));
             before = span;
         }
-        return gaps;
+        return List.copyOf(gaps);
     }
 
     /** The users whose changes some of the members left out. */

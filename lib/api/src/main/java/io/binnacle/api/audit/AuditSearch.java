@@ -86,6 +86,7 @@ public final class AuditSearch {
         run.history.add(new AuditHistory.Span(after == null ? index - 1 : after, time, index, time));
         run.history.knowUpTo(knownUpTo);
         if (change != null) run.history.add(change);
+        if (line.get("op").text().equals("diverged")) run.history.diverge();
         if (!line.get("cluster").text().isEmpty()) {
             run.owner =
                     line.get("cluster").text() + "/" + line.get("member").text() + "/" + line.wholeOrZero("restore");

@@ -49,6 +49,7 @@ import io.binnacle.member.safety.hashes.HashHttp;
 import io.binnacle.member.safety.hashes.HashMonitor;
 import io.binnacle.member.safety.standby.Freshness;
 import io.binnacle.member.safety.standby.RequestLimits;
+import io.binnacle.member.safety.standby.RollbackWatch;
 import io.binnacle.member.safety.standby.StandbyWatch;
 import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.serving.audit.AuditLog;
@@ -232,6 +233,7 @@ public final class WiredMember {
         all.add(new MaintenanceLog(member));
         all.add(new StepDown(member));
         all.add(leaseHandover);
+        if (standby != null) all.add(new RollbackWatch(member, freshness, gatedCalls(), offload, this::diverged));
         if (audit != null || standby != null) all.add(freshness);
         if (standby != null) all.add(standby);
         all.addAll(VersionMonitor.duties(member, others, wanted.downgradeCheckNanos()));
@@ -245,6 +247,11 @@ public final class WiredMember {
         if (changesMembers()) all.add(membership);
         if (member.autopilot().allows(Action.UPDATE_ADDRESS)) all.add(new AddressUpdate(member, gatedCalls()));
         return all;
+    }
+
+    private void diverged(String verdict) {
+        if (audit != null) audit.diverged();
+        throw guard.diverged(verdict);
     }
 
     private boolean setsPassword() {

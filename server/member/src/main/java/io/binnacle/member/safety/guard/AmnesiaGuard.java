@@ -110,6 +110,11 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         repeatIn(0);
     }
 
+    /** Stores the verdict that this member's history is not its cluster's, and returns what ends it. */
+    public RuntimeException diverged(String verdict) {
+        return dataLoss.diverged(verdict);
+    }
+
     @Override
     public boolean admits(long sender) {
         return admits(phase, sender);

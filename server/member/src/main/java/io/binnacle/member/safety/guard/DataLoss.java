@@ -41,6 +41,11 @@ record DataLoss(LocalMember member, GuardFile file) {
         return end(evidence, new Loss(member.clusterId(), member.id(), List.of(), evidence));
     }
 
+    /** For a member that may hold writes which its cluster has lost. Only a person may set those aside. */
+    RuntimeException diverged(String verdict) {
+        return end(verdict, null);
+    }
+
     /**
      * Whether the member may hold data that its cluster lacks: a snapshot that an operator has restored, or writes that
      * it has acknowledged alone. Only a person may set those aside.

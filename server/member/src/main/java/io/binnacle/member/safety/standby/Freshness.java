@@ -24,6 +24,8 @@ public final class Freshness extends Duty {
     /** A read whose entries are not on disk yet. */
     private @Nullable Read pending;
 
+    private boolean doubted;
+
     private volatile long confirmedNanos;
     private volatile boolean confirmed;
 
@@ -39,6 +41,12 @@ public final class Freshness extends Duty {
         if (ageMillis < 0) return;
         confirmedNanos = member.clock().nanoTime() - TimeUnit.MILLISECONDS.toNanos(ageMillis);
         confirmed = true;
+    }
+
+    /** While the member's keys are in doubt, a read proves nothing. Core thread only. */
+    void doubt(boolean now) {
+        if (doubted && !now) repeatIn(0);
+        doubted = now;
     }
 
     /** Whether the member is known to have been current at some time. Thread-safe. */
@@ -59,7 +67,7 @@ public final class Freshness extends Duty {
 
     @Override
     protected boolean isNeeded() {
-        return pending == null && member.health().isReady();
+        return pending == null && !doubted && member.health().isReady();
     }
 
     @Override
@@ -79,6 +87,7 @@ public final class Freshness extends Duty {
 
     @Override
     protected void turn() {
+        if (doubted) pending = null;
         if (pending == null || member.applying().durableIndex() < pending.index()) return;
         confirmedNanos = pending.nanos();
         confirmed = true;

@@ -253,6 +253,11 @@ public final class ChangeAudit extends Duty implements EntryObserver {
         mark("stop");
     }
 
+    /** Declares that the entries so far may not be the cluster's. Nothing tells where the two histories have parted. */
+    public void diverged() {
+        mark("diverged");
+    }
+
     private void mark(String op) {
         log.add(after, index, 0, identity(op).with("dropped", log.dropped()).with("known", known()));
         after = index;
