@@ -25,7 +25,12 @@ class PeerGuardIT {
         String ask(String route) throws IOException {
             String[] words = route.split(" ", -1);
             var ids = Map.of(
-                    "X-Etcd-Cluster-ID", Long.toHexString(cluster), "X-Binnacle-Member", Long.toHexString(member));
+                    "X-Etcd-Cluster-ID",
+                    Long.toHexString(cluster),
+                    "X-Binnacle-Member",
+                    Long.toHexString(member),
+                    "X-Binnacle-Secret",
+                    "0123456789abcdef");
             Exchange answer = Http1.exchange(port, words[0], words[1], ids, new byte[0]);
             return answer.status() + " " + answer.text();
         }
@@ -43,7 +48,10 @@ class PeerGuardIT {
 
             for (String route : ROUTES) assertThat(foreigner.ask(route)).startsWith("412 cluster ID mismatch");
             assertThat(stranger.ask(OFFER)).startsWith("403 only a member");
-            assertThat(member.ask(OFFER)).startsWith("200 ");
+            assertThat(member.ask(OFFER))
+                    .as("in a member's name")
+                    .startsWith("403 ")
+                    .contains("must confirm");
             assertThat(member.ask(PART)).as("a part of no transfer").startsWith("410 ");
 
             cluster.client(0).requireLogins("a");

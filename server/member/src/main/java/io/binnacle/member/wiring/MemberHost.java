@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param scale reads its StatefulSet
  * @param listening how it waits for former peers if it is alone
  * @param jitter spreads the watchers' progress notifications
- * @param secrets salts passwords
+ * @param secrets salts passwords, and makes the secret by which peers know this process
  * @param audit takes its audit records; null if it keeps none
  */
 public record MemberHost(

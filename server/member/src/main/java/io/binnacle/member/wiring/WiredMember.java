@@ -161,7 +161,7 @@ public final class WiredMember {
             this.guard = new AmnesiaGuard(member, world, guardFile, host.peerCalls(), host.listening());
             boolean checksAlarm =
                     settings.duties().keysCheckNanos() > 0 || settings.duties().compactionsCheckNanos() > 0;
-            this.repair = new SelfRepair(member, world, gatedCalls(), guardFile, checksAlarm);
+            this.repair = new SelfRepair(member, world, gatedCalls(), guardFile, checksAlarm, host.secrets());
             this.peerGuard = new PeerGuard(member, settings.auth().certificatesNeeded());
             Pod pod = settings.setup().cluster().pod();
             this.podGuard = pod == null ? null : new PodGuard(member, pod, world.disk(), host.peerCalls(), guard);

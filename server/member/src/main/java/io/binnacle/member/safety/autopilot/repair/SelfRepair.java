@@ -16,6 +16,7 @@ import io.binnacle.member.state.health.Reopening;
 import io.binnacle.rpc.HttpRoutes;
 import java.io.IOException;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * A member's part in repairs: its own, and those of its peers. Thread-safe.
@@ -43,13 +44,19 @@ public final class SelfRepair {
      *
      * @param checksAlarm whether etcd's own hash checks are on
      */
-    public SelfRepair(LocalMember member, MemberWorld world, PeerCalls calls, GuardFile file, boolean checksAlarm)
+    public SelfRepair(
+            LocalMember member,
+            MemberWorld world,
+            PeerCalls calls,
+            GuardFile file,
+            boolean checksAlarm,
+            RandomGenerator secrets)
             throws IOException {
         this.member = member;
         this.unreadable = DatabaseMark.unreadable(world.disk(), member.setup());
         this.audit = new HashAudit(member, calls, world, file);
         if (member.raft().admission().isBlank()) file.agreed(); // it begins with the same keys as its peers, or none
-        this.donor = new DatabaseDonor(member, world.offload());
+        this.donor = new DatabaseDonor(member, world.offload(), calls, secrets);
         Health health = member.health();
         if (!member.autopilot().allows(Action.FENCE)) {
             this.agents = List.of();
@@ -63,7 +70,7 @@ public final class SelfRepair {
             if (!file.isUnsaved()) unreadable.clear();
         }
         health.fence(!file.damage().isEmpty());
-        Fetches fetches = new Fetches(member, world, calls, audit.periodNanos());
+        Fetches fetches = new Fetches(member, world, donor.asking(), audit.periodNanos());
         RepairPilot pilot = new RepairPilot(member, file, audit, fetches, checksAlarm);
         this.agents = List.of(audit, pilot, donor);
     }
