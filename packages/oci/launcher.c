@@ -16,16 +16,6 @@ static const char *variable(const char *name) {
     return value ? value : "";
 }
 
-/* Gives a variable its default unless its flag is among the arguments, because setting both is an error. */
-static void default_for(char **arguments, const char *flag, const char *name, const char *value) {
-    size_t length = strlen(flag);
-    for (; *arguments; arguments++) {
-        const char *word = *arguments + strspn(*arguments, "-");
-        if (word != *arguments && strncmp(word, flag, length) == 0 && (!word[length] || word[length] == '=')) return;
-    }
-    if (!*variable(name)) setenv(name, value, 1);
-}
-
 /* As in bin/binnacle. */
 static int needs_console(const char *word) {
     static const char *const commands[] = {"audit", "console", "get", "put-back", "export", "import", NULL};
@@ -58,11 +48,7 @@ int main(int count, char **arguments) {
         return CANNOT_RUN;
     }
     if (strcmp(PROGRAM, "etcdbrctl") == 0 || strstr(PROGRAM, "console")) setenv("MALLOC_ARENA_MAX", "2", 0);
-    if (strcmp(PROGRAM, "etcd") == 0) {
-        setenv("_BINNACLE_IMAGE", "/", 1); /* see ImageLayouts */
-        default_for(arguments, "listen-client-urls", "ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:2379");
-        default_for(arguments, "advertise-client-urls", "ETCD_ADVERTISE_CLIENT_URLS", "http://localhost:2379");
-    }
+    if (strcmp(PROGRAM, "etcd") == 0) setenv("_BINNACLE_IMAGE", "/", 1); /* see ImageLayouts */
 
     char *added = strdup(variable("BINNACLE_JAVA_OPTS"));
     char **line = added ? calloc(FIXED_WORDS + strlen(added) + count, sizeof *line) : NULL;

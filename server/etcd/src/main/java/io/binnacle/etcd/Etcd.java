@@ -215,6 +215,7 @@ public final class Etcd {
                     .addKeyValue("instead", now)
                     .log("the flag was renamed in etcd 3.6"));
             List<Path> searched = image.isPresent() ? image.orElseThrow().locateData(flags) : List.of();
+            image.ifPresent(layouts -> layouts.chooseClientUrls(flags));
             ServerConfig config = ServerConfig.of(flags);
             TakeoverGuard.check(environment, config, searched);
             if (flags.ofFile()) sayLoaded(file, flags, environment);

@@ -95,6 +95,29 @@ final class ImageLayoutsTest {
         assertThat(found.walDir()).isEqualTo(log);
     }
 
+    @Test
+    void aTakeoverListensWhereTheFormerImageDid() throws Exception {
+        assertThat(listened("off")).containsExactly("http://0.0.0.0:2379");
+        assertThat(listened("on")).containsExactly("http://localhost:2379");
+        assertThat(listened("on", "--listen-client-urls=http://127.0.0.1:4001"))
+                .containsExactly("http://127.0.0.1:4001");
+        make("bitnami/etcd/data/member");
+        assertThat(listened("on")).containsExactly("http://0.0.0.0:2379");
+    }
+
+    private List<String> listened(String takeover, String... flags) throws Exception {
+        Map<String, String> environment = Map.of(
+                "_BINNACLE_IMAGE",
+                root.toString(),
+                "BINNACLE_TAKEOVER",
+                takeover,
+                "ETCD_INITIAL_CLUSTER_STATE",
+                "existing");
+        return Etcd.configure(Flags.parse(List.of(flags)), environment, unused -> {})
+                .network()
+                .listenClientUrls();
+    }
+
     private Path make(String directory) throws Exception {
         return Files.createDirectories(root.resolve(directory));
     }

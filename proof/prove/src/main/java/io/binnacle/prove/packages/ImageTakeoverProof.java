@@ -89,7 +89,8 @@ record ImageTakeoverProof(Podman podman, Path directory, Built release, Path etc
         Container member = new Container(podman, "etcd");
         member.awaitMember(0);
         Claim.equal("the store after " + from + " " + flag, state(member), state);
-        Claim.contains("the default address", member.log(), "http://0.0.0.0:2379");
+        String address = from.equals("bitnamis") ? "0.0.0.0" : "localhost";
+        Claim.contains("the default address", member.log(), "\"listen-client-urls\":[\"http://" + address + ":2379\"]");
         member.stopMember();
         old.startMember();
         Claim.equal("the store back in " + from, state(old), state);

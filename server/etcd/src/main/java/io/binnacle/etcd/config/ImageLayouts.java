@@ -29,6 +29,8 @@ public record ImageLayouts(Path root, Path workingDirectory, Map<String, String>
 
     private static final Logger LOG = LoggerFactory.getLogger(ImageLayouts.class);
     private static final String DATA_DIR = "data-dir";
+    private static final String LISTENED = "listen-client-urls";
+    private static final String ADVERTISED = "advertise-client-urls";
     private static final String BITNAMI_VOLUME = "bitnami/etcd";
     private static final String BITNAMI_HOME = "opt/bitnami/etcd";
 
@@ -79,6 +81,21 @@ public record ImageLayouts(Path root, Path workingDirectory, Map<String, String>
                 .orElse(workingDirectory);
         locateLog(flags, chosen.equals(bitnami) ? root.resolve(BITNAMI_HOME) : storeBase);
         return places.stream().distinct().toList();
+    }
+
+    /**
+     * Lets clients reach the container on all its addresses, as Bitnami's image does. A takeover from etcd's image
+     * stays on localhost, or it would publish a store that only its host could reach. Call after {@link #locateData}.
+     */
+    public void chooseClientUrls(Flags flags) {
+        if (flags.ofFile()) return;
+        if (!flags.isSet(ADVERTISED)) flags.replace(ADVERTISED, List.of("http://localhost:2379"));
+        Path data = Path.of(flags.text(DATA_DIR, ""));
+        boolean bitnamis = isMeantForBitnami()
+                || data.startsWith(root.resolve(BITNAMI_VOLUME))
+                || data.startsWith(root.resolve(BITNAMI_HOME));
+        if (flags.isSet(LISTENED) || (TakeoverGuard.isOn(environment) && !bitnamis)) return;
+        flags.replace(LISTENED, List.of("http://0.0.0.0:2379"));
     }
 
     /** The other bases count only if the store's has no log, since an absolute path or a mount reveals no base. */

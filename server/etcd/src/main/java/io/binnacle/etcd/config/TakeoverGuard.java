@@ -25,6 +25,10 @@ public final class TakeoverGuard {
 
     private TakeoverGuard() {}
 
+    static boolean isOn(Map<String, String> environment) {
+        return "on".equals(environment.get(VARIABLE));
+    }
+
     /**
      * Lets a member pass if it has data, or joins a cluster that exists.
      *
@@ -35,7 +39,7 @@ public final class TakeoverGuard {
             throws ConfigError {
         String setting = environment.getOrDefault(VARIABLE, "");
         if (setting.isEmpty() || setting.equals("off")) return;
-        if (!setting.equals("on")) {
+        if (!isOn(environment)) {
             throw new ConfigError(VARIABLE + " must be on or off (set to " + GoQuote.quote(setting) + ")");
         }
         DirectoryFlags directories = config.directories();

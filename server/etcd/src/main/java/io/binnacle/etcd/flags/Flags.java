@@ -189,6 +189,11 @@ public final class Flags {
         values.put(name, text);
     }
 
+    /** Sets a flag that takes a list, whatever it was. */
+    public void replace(String name, List<String> texts) {
+        values.put(name, texts);
+    }
+
     /** Whether these settings came from a configuration file. */
     public boolean ofFile() {
         return ofFile;
