@@ -95,8 +95,8 @@ rbac:
   create: true # a Role that lets the pods read their StatefulSet
 pdb:
   create: true
-networkPolicy:
-  # enabled: true lets only members reach the peer port
+networkPolicy: # lets only members reach the peer port
+  # enabled: true or false. Without it, a new release gets the policy, and an upgrade adds none
   allowExternal: true # if false, clients need the label RELEASE-etcd-client: "true"
   # allowExternalEgress: true lets the pods dial anywhere, also where traffic is denied by default. With false, they
   # reach only DNS, the members and extraEgress, which must have the API server. Without it, egress stays as it is

@@ -41,12 +41,6 @@
     {{- fail (print "auth.client.caFilename alone demands no certificate of clients, unlike in Bitnami's chart: "
           "set auth.client.enableAuthentication to true, or remove caFilename") }}
   {{- end }}
-  {{- with and (not (hasKey .Values.networkPolicy "enabled")) .Values.networkPolicy }}
-    {{- if or (not .allowExternal) (not (dig "allowExternalEgress" true .)) .extraIngress .extraEgress
-          (and $takeover (lookup "networking.k8s.io/v1" "NetworkPolicy" $.Release.Namespace $name)) }}
-      {{- fail "this chart has no NetworkPolicy by default: set networkPolicy.enabled to true or false" }}
-    {{- end }}
-  {{- end }}
 {{- end }}
 
 {{- if and (not .Values.persistence.enabled) (eq (int .Values.replicaCount) 2) (ne (int $installed.replicas) 2) }}

@@ -9,10 +9,12 @@ spec:
   maxUnavailable: {{ eq (int .Values.replicaCount) 2 | ternary 0 1 }} # two members need both votes
   selector: {matchLabels: {{ $members }}}
 {{- end }}
-{{- if .Values.networkPolicy.enabled }}
-{{- /* Policies add up, so a rule for egress would lift an operator's denial. Unasked, egress stays as it is. */}}
+{{- if dig "enabled" true .Values.networkPolicy }}
 {{- $name := include "binnacle.fullname" . }}
 {{- $installed := (lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace $name).spec | default dict }}
+{{- /* Policies add up, so a new rule could lift an operator's denial. Unasked, an upgrade adds no policy, and egress
+       stays as it is. */}}
+{{- if or .Values.networkPolicy.enabled $installed (not (include "binnacle.installed" .)) }}
 {{- $asked := kindIs "bool" .Values.networkPolicy.allowExternalEgress }}
 {{- $egress := or $asked (has "Egress" ($installed.policyTypes | default list)) }}
 {{- $open := ternary .Values.networkPolicy.allowExternalEgress (has (dict) ($installed.egress | default list)) $asked }}
@@ -53,4 +55,5 @@ spec:
     {{- range .Values.networkPolicy.extraIngress }}
     - {{ toJson . }}
     {{- end }}
+{{- end }}
 {{- end }}
