@@ -117,9 +117,11 @@ class Member(Server):
         database.write_bytes(database.read_bytes().replace(old, new))
 
     def forge_database(self, old: bytes, new: bytes) -> None:
-        """Like alter_database, but as bad memory would: the pages' checksums match."""
-        database = self.data / "member/snap/db"
-        database.write_bytes(forged(database.read_bytes(), old, new))
+        """Like alter_database, but as bad memory would: the pages' checksums match. An idle member may be running."""
+        with (self.data / "member/snap/db").open("r+b") as database:
+            altered = forged(database.read(), old, new)
+            database.seek(0)
+            database.write(altered)
 
     def delay_syncs(self, seconds: float) -> None:
         written = Path(f"{self.name}.next")

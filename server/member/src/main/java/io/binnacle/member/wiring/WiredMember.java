@@ -49,6 +49,7 @@ import io.binnacle.member.safety.hashes.HashHttp;
 import io.binnacle.member.safety.hashes.HashMonitor;
 import io.binnacle.member.safety.standby.Freshness;
 import io.binnacle.member.safety.standby.RequestLimits;
+import io.binnacle.member.safety.standby.RollbackWatch;
 import io.binnacle.member.safety.standby.StandbyWatch;
 import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.serving.audit.AuditLog;
@@ -74,6 +75,7 @@ import io.binnacle.member.state.credentials.Passwords;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.watch.WatchHub;
+import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.RpcMethod;
@@ -159,7 +161,7 @@ public final class WiredMember {
             this.guard = new AmnesiaGuard(member, world, guardFile, host.peerCalls(), host.listening());
             boolean checksAlarm =
                     settings.duties().keysCheckNanos() > 0 || settings.duties().compactionsCheckNanos() > 0;
-            this.repair = new SelfRepair(member, world, gatedCalls(), guardFile, checksAlarm);
+            this.repair = new SelfRepair(member, world, gatedCalls(), guardFile, checksAlarm, host.secrets());
             this.peerGuard = new PeerGuard(member, settings.auth().certificatesNeeded());
             Pod pod = settings.setup().cluster().pod();
             this.podGuard = pod == null ? null : new PodGuard(member, pod, world.disk(), host.peerCalls(), guard);
@@ -231,6 +233,7 @@ public final class WiredMember {
         all.add(new MaintenanceLog(member));
         all.add(new StepDown(member));
         all.add(leaseHandover);
+        if (standby != null) all.add(new RollbackWatch(member, freshness, gatedCalls(), offload, this::diverged));
         if (audit != null || standby != null) all.add(freshness);
         if (standby != null) all.add(standby);
         all.addAll(VersionMonitor.duties(member, others, wanted.downgradeCheckNanos()));
@@ -244,6 +247,11 @@ public final class WiredMember {
         if (changesMembers()) all.add(membership);
         if (member.autopilot().allows(Action.UPDATE_ADDRESS)) all.add(new AddressUpdate(member, gatedCalls()));
         return all;
+    }
+
+    private void diverged(String verdict) {
+        if (audit != null) audit.diverged();
+        throw guard.diverged(verdict);
     }
 
     private boolean setsPassword() {
@@ -288,6 +296,11 @@ public final class WiredMember {
     /** Whether a peer must show a certificate to ask for a place. */
     public boolean peersNeedCertificates() {
         return peerGuard.needsCertificate();
+    }
+
+    /** Whether the sender of a request to a client port may read all keys. */
+    public boolean mayReadKeys(HttpExchange exchange) {
+        return member.health().isReady() && services.mayAdminister(exchange) == null;
     }
 
     /** Creates the member's own pages of the client port, by their paths. */
