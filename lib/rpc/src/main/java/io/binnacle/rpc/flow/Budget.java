@@ -2,8 +2,10 @@ package io.binnacle.rpc.flow;
 
 import io.binnacle.base.Check;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ public final class Budget {
 
     // Guarded by this.
     private final SequencedSet<Share> queue = new LinkedHashSet<>();
+    private final Map<Object, Share> shares = new HashMap<>();
     private long commonBytes;
     private long reserveBytes;
     private long wantedBytes;
@@ -43,6 +46,13 @@ public final class Budget {
         Check.that(bytesMax > 0, "a budget must be positive");
         this.reserveBytesMax = bytesMax / RESERVE_PARTS;
         this.commonBytesMax = bytesMax - reserveBytesMax;
+    }
+
+    /** An empty permit. Those with equal keys have one share, until all are {@linkplain Permit#close closed}. */
+    public synchronized Permit permit(Object key) {
+        Share share = shares.computeIfAbsent(key, unused -> new Share());
+        share.permits++;
+        return new Permit(share, key);
     }
 
     /** What all permits hold. They may {@linkplain Permit#add grow} beyond the budget. */
@@ -103,14 +113,15 @@ public final class Budget {
     }
 
     /** One connection's part of the budget. */
-    public final class Share {
+    final class Share {
         // Guarded by the budget.
         private final SequencedSet<Permit> waiting = new LinkedHashSet<>(0);
         private long commonBytes;
         private long reserveBytes;
+        private int permits; // those with a key
         private boolean closed;
 
-        public long bytes() {
+        long bytes() {
             synchronized (Budget.this) {
                 return commonBytes + reserveBytes;
             }
@@ -136,7 +147,7 @@ public final class Budget {
         }
 
         /** Gives back all that its permits hold or want. They do nothing from then on. */
-        public void close() {
+        void close() {
             List<Runnable> granted;
             synchronized (Budget.this) {
                 closed = true;
@@ -148,22 +159,24 @@ public final class Budget {
         }
 
         /** The bytes of one call. It starts empty. */
-        public Permit permit() {
-            return new Permit(this);
+        Permit permit() {
+            return new Permit(this, this);
         }
     }
 
     /** The bytes that one call may hold. */
     public final class Permit {
         private final Share share;
+        private final Object key;
         // Guarded by the budget.
         private long bytes;
         private long reserveBytes;
         private long wantedBytes;
         private @Nullable Runnable granted; // null unless it waits
 
-        private Permit(Share share) {
+        private Permit(Share share, Object key) {
             this.share = share;
+            this.key = key;
         }
 
         /**
@@ -231,7 +244,7 @@ public final class Budget {
         }
 
         /** Stops waiting, and gives back all but so many of its bytes. A grant that is on its way is void. */
-        public void withdraw(long keptBytes) {
+        void withdraw(long keptBytes) {
             List<Runnable> others;
             synchronized (Budget.this) {
                 if (share.closed) return;
@@ -240,6 +253,14 @@ public final class Budget {
                 others = advance();
             }
             others.forEach(Runnable::run);
+        }
+
+        /** Withdraws a permit that was made for a key. Call once. */
+        public void close() {
+            withdraw(0);
+            synchronized (Budget.this) {
+                if (--share.permits == 0) shares.remove(key);
+            }
         }
     }
 }

@@ -2,7 +2,7 @@ package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Check;
 import io.binnacle.base.HeapShares;
-import io.binnacle.proxy.grpc.MemberBudget.Permit;
+import io.binnacle.rpc.flow.Budget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ final class Admission implements AutoCloseable {
     }
 
     private Permit ask(Member at) {
-        return at.requests().acquire(payer.get(), requestBytes);
+        return new Permit(at.requests(), payer.get(), requestBytes);
     }
 
     boolean hasChosen() {
@@ -94,9 +94,9 @@ final class Admission implements AutoCloseable {
             return true;
         }
         releaseResponse();
-        MemberBudget budget = Check.present(member).responses();
+        Budget budget = Check.present(member).responses();
         String asker = payer.get();
-        for (response = budget.acquire(asker, bytes); !response.isGranted(); caller.pause()) {
+        for (response = new Permit(budget, asker, bytes); !response.isGranted(); caller.pause()) {
             if (!prepaid && until != CallContext.FOREVER && System.nanoTime() - until >= 0) {
                 call.cancel();
                 prepaid = true;
@@ -105,7 +105,7 @@ final class Admission implements AutoCloseable {
             if (Objects.equals(asker, now)) continue;
             asker = now; // those who have joined a feed must not wait for its first client
             response.close();
-            response = budget.acquire(asker, bytes);
+            response = new Permit(budget, asker, bytes);
         }
         return !prepaid;
     }

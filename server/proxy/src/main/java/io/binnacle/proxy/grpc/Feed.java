@@ -6,7 +6,6 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
 import io.binnacle.base.Threads;
-import io.binnacle.proxy.grpc.MemberBudget.Permit;
 import io.binnacle.rpc.Status;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,7 +1,6 @@
 package io.binnacle.proxy.grpc;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.proxy.grpc.MemberBudget.Permit;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Status;
 import java.util.ArrayDeque;

@@ -12,6 +12,7 @@ import io.binnacle.client.Channel;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.rpc.Status;
+import io.binnacle.rpc.flow.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,7 @@ public final class Upstream implements AutoCloseable {
     }
 
     private Member newMember(Endpoint endpoint) {
-        return new Member(endpoint, new MemberBudget(budgetBytes), new MemberBudget(budgetBytes));
+        return new Member(endpoint, new Budget(budgetBytes), new Budget(budgetBytes));
     }
 
     /**

@@ -6,7 +6,6 @@ import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
-import io.binnacle.proxy.grpc.MemberBudget.Permit;
 import io.binnacle.rpc.Status;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,6 @@ import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.rpc.flow.Budget;
 import io.binnacle.rpc.flow.Buffers;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,22 +27,8 @@ public final class WriteAdmission {
     private final AtomicLong waitingBytes = new AtomicLong();
 
     // Guarded by this.
-    private final Map<Sender, Writer> writers = new HashMap<>();
     private Budget backlog = new Budget(HeapShares.PROCESS.backlogBytes());
     private long term;
-
-    /** A connection, in one term. */
-    private record Sender(String address, long term) {}
-
-    /** Its share, for as long as it has writes under way. */
-    private static final class Writer {
-        final Budget.Share share;
-        int writes;
-
-        Writer(Budget.Share share) {
-            this.share = share;
-        }
-    }
 
     public WriteAdmission(LocalMember member, SpaceGuard space) {
         this.member = member;
@@ -61,27 +46,17 @@ public final class WriteAdmission {
             if (hasWaitedInVain(call)) call.finish(RefusalStatus.of(Refusal.TIMEOUT));
             if (!call.ended()) lane(call).enter(call, write, costBytes, propose);
         };
-        if (permit(call).acquire(bytes, () -> call.loop().execute(enter))) enter.run();
+        Budget.Permit permit = backlog().permit(call.remoteAddress());
+        call.onEnd(succeeded -> permit.close());
+        if (permit.acquire(bytes, () -> call.loop().execute(enter))) enter.run();
     }
 
     /** Each term has a budget of its own, since writes that went to a dead leader end only when they time out. */
-    private synchronized Budget.Permit permit(HeldCall call) {
+    private synchronized Budget backlog() {
         long current = member.raft().leadership().term();
         if (current != term) backlog = new Budget(HeapShares.PROCESS.backlogBytes());
         term = current;
-        Sender sender = new Sender(call.remoteAddress(), term);
-        Writer writer = writers.computeIfAbsent(sender, unused -> new Writer(backlog.new Share()));
-        writer.writes++;
-        Budget.Permit permit = writer.share.permit();
-        call.onEnd(succeeded -> {
-            ended(sender, writer);
-            permit.withdraw(0);
-        });
-        return permit;
-    }
-
-    private synchronized void ended(Sender sender, Writer writer) {
-        if (--writer.writes == 0) writers.remove(sender);
+        return backlog;
     }
 
     private WriteLane lane(HeldCall call) {
