@@ -20,8 +20,8 @@ import io.netty.handler.codec.http2.Http2Stream;
  *   <li>A request that has its permit gets a window for all of it.
  *   <li>While one waits, the windows of all streams are narrow, so that the others stay in the client. The socket is
  *       still read, since it also carries renewals of leases.
- *   <li>The client hears of that after at most one window of the connection, so this bounds its overdraft. One that has
- *       needed more than the protocol's default gets wide windows, as long as the overdraft could cover them all.
+ *   <li>The client hears of that after at most one window of the connection, so this bounds its overdraft. The windows
+ *       grow to what it has had under way at once, as long as the overdraft could cover those of all connections.
  * </ul>
  *
  * Owned by the connection's loop.
@@ -32,8 +32,6 @@ final class ReceiveWindows {
     private static final int CONNECTION_BYTES = 1 << 20;
     /** The most that this becomes, as in etcd. */
     private static final int WIDE_BYTES_MAX = 16 << 20;
-    /** At least this many connections can have wide windows. */
-    private static final int WIDE_CONNECTIONS_MIN = 8;
     /** A small request still fits, with its prefix. */
     private static final int NARROW_BYTES = Buffers.SMALL_BYTES - 1 + Deframer.PREFIX_BYTES;
 
@@ -41,7 +39,7 @@ final class ReceiveWindows {
     private final Buffers.Account account;
     private boolean opened;
     private int waiting;
-    /** The connection's window if it is wide, and otherwise 0. */
+    /** Twice the streams' window once that has grown, and otherwise 0. It is taken from the overdraft. */
     private int wideBytes;
 
     private int announcedBytes = DEFAULT_WINDOW_SIZE;
@@ -83,9 +81,8 @@ final class ReceiveWindows {
     private void announce() {
         ChannelHandlerContext ctx = connection.context();
         if (!ctx.channel().isActive()) return;
-        if (wideBytes == 0 && waiting == 0 && account.requestBytes() > DEFAULT_WINDOW_SIZE) becomeWide();
-        // Netty refills a window when half of it is used, so only half is certain to be free.
-        int bytes = waiting > 0 ? NARROW_BYTES : Math.max(DEFAULT_WINDOW_SIZE, wideBytes / 2);
+        if (waiting == 0) grow(account.requestBytes());
+        int bytes = waiting > 0 ? NARROW_BYTES : streamBytes();
         if (bytes == announcedBytes) return;
         announcedBytes = bytes;
         Http2Settings settings = new Http2Settings().initialWindowSize(bytes);
@@ -93,13 +90,23 @@ final class ReceiveWindows {
         connection.touch();
     }
 
-    private void becomeWide() {
+    /** Netty refills the connection's window when half of it is used, so only half is certain to be free. */
+    private int streamBytes() {
+        return Math.max(DEFAULT_WINDOW_SIZE, wideBytes / 2);
+    }
+
+    /** It leaves as much again, for the connections that need less. */
+    private void grow(long neededBytes) {
+        if (neededBytes <= streamBytes()) return;
+        int bytes = (int) Math.min(4 * Long.highestOneBit(neededBytes - 1), WIDE_BYTES_MAX);
+        int more = bytes - wideBytes;
         Allowance windows = account.buffers().windows();
-        int bytes = (int) Math.min(windows.max() / WIDE_CONNECTIONS_MIN, WIDE_BYTES_MAX);
-        if (bytes <= CONNECTION_BYTES || !windows.tryTake(bytes)) return;
+        if (more == 0 || !windows.tryTake((long) more + bytes)) return;
+        windows.give(bytes);
+        connection.context().channel().closeFuture().addListener(unused -> windows.give(more));
+        int shared = bytes - Math.max(wideBytes, CONNECTION_BYTES);
+        if (shared > 0) widen(connection.connection().connectionStream(), shared);
         wideBytes = bytes;
-        widen(connection.connection().connectionStream(), bytes - CONNECTION_BYTES);
-        connection.context().channel().closeFuture().addListener(unused -> windows.give(bytes));
     }
 
     /** Lets the client send the rest of a request that has its permit, even if the windows are narrowed meanwhile. */

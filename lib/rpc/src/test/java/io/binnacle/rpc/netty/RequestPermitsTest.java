@@ -151,19 +151,24 @@ class RequestPermitsTest {
     }
 
     @Test
-    void aConnectionThatHasSentALargeRequestMaySendTheLongestWithoutAsking() throws IOException {
+    void aConnectionThatHasSentALargeRequestMaySendAnotherWithoutAsking() throws IOException {
         RawClient client = server.client();
         beginMebibyte(client, 1, 0);
-        assertThat(awaitFirstWindow(client)).isGreaterThanOrEqualTo(3 << 19);
-        assertThat(memory.clients.windows().used()).isEqualTo(3 << 20);
+        assertThat(awaitFirstWindow(client)).isEqualTo(2 << 20);
+        assertThat(memory.clients.windows().used()).isEqualTo(4 << 20);
     }
 
     @Test
-    void wideWindowsAreGivenOnlyAsFarAsTheOverdraftCoversThem() throws IOException {
-        memory.clients.windows().take(memory.clients.windows().max());
-        RawClient client = server.client();
-        beginMebibyte(client, 1, 0);
-        assertThat(settle(client)).noneMatch(frame -> frame.type() == RawClient.SETTINGS);
+    void windowsGrowOnlyAsFarAsTheOverdraftCoversThemAndThoseOfSmallerRequestsLast() throws IOException {
+        memory.clients.windows().take(memory.clients.windows().max() - (7 << 20));
+        RawClient large = server.client();
+        beginMebibyte(large, 1, 0);
+        assertThat(settle(large)).noneMatch(frame -> frame.type() == RawClient.SETTINGS);
+
+        RawClient smaller = server.client();
+        smaller.begin(1, PUT);
+        smaller.send(RawClient.DATA, 0, 1, new byte[] {0, 0, 0x03, 0, 0});
+        assertThat(awaitFirstWindow(smaller)).isEqualTo(256 << 10);
     }
 
     @Test

@@ -54,7 +54,7 @@ class UploadTest {
         server.serve(InteropService.methods().toArray(RpcMethod[]::new));
         TcpRelay far = server.own(new TcpRelay(server.port()).withRoundTrip(Duration.ofMillis(ROUND_TRIP_MILLIS)));
         TestServiceBlockingStub stub = TestServiceGrpc.newBlockingStub(server.channel(far.port()));
-        stub.unaryCall(request(100_000));
+        stub.unaryCall(request(1 << 20));
         assertThat(roundTrips(() -> stub.unaryCall(request(1 << 20)))).isLessThan(2);
     }
 
@@ -66,7 +66,8 @@ class UploadTest {
         assertThat(more.stream()).isZero();
         assertThat(ByteBuffer.wrap(more.payload()).getInt()).isGreaterThan(900_000);
 
-        for (int stream = 3; stream < 20; stream += 2) client.call(stream, "/test.Test/Never", 10_000);
+        client.begin(3, "/test.Test/Never");
+        client.send(RawClient.DATA, 0, 3, new byte[] {0, 0, 0x30, 0, 0});
         more = client.next(RawClient.WINDOW_UPDATE);
         assertThat(more.stream()).isZero();
         assertThat(ByteBuffer.wrap(more.payload()).getInt())
