@@ -23,6 +23,6 @@ kind: PrometheusRule
 {{ include "binnacle.metadata" (list $ (print "-" .)) }}
     {{- with $.Values.metrics.prometheusRule.additionalLabels }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
-  {{- $.Files.Get (print "rules/" . ".rules.yaml") | replace `job="` (print `job="` $job) | nindent 2 }}
+  {{- $.Files.Get (print "rules/" . ".rules.yaml") | replace `job="` (print `job="` $job) | replace `job=~"` (print `job=~"` $job) | nindent 2 }}
 {{- end }}
 {{- end }}

@@ -22,14 +22,21 @@ final class Cures {
 
     /** Compacts at a revision that every healthy member has, and gives the space back. */
     static List<String> reclaim(ClusterStatus status) {
+        return List.of("etcdctl compaction --physical " + sharedRevision(status), "etcdctl defrag --cluster");
+    }
+
+    /** Without a revision, each member would hash its latest, and those differ under writes. */
+    static String compare(ClusterStatus status) {
+        return "etcdctl endpoint hashkv --cluster --rev=" + sharedRevision(status);
+    }
+
+    private static String sharedRevision(ClusterStatus status) {
         long revision = Long.MAX_VALUE;
         for (MemberStatus member : status.withoutStandbys()) {
             long own = member.sample() == null ? 0 : member.sample().revision();
             if (own > 0 && member.state() == State.HEALTHY) revision = Math.min(revision, own);
         }
-        return List.of(
-                "etcdctl compaction --physical " + (revision == Long.MAX_VALUE ? "REVISION" : Long.toString(revision)),
-                "etcdctl defrag --cluster");
+        return revision == Long.MAX_VALUE ? "REVISION" : Long.toString(revision);
     }
 
     static String list(Space.Prefix prefix) {

@@ -41,7 +41,9 @@ final class Diagnosis {
         diagnosis.leaders();
         status.alarms().forEach(diagnosis::alarm);
         diagnosis.findings.addAll(status.gaps());
+        diagnosis.hashes();
         status.withoutStandbys().forEach(diagnosis::state);
+        status.members().forEach(diagnosis::faults);
         status.withoutStandbys().forEach(diagnosis::lagAndQuota);
         status.withoutStandbys().forEach(diagnosis::index);
         status.withoutStandbys().forEach(diagnosis::volume);
@@ -113,10 +115,57 @@ final class Diagnosis {
                         "alarm",
                         text + ": writes are refused. Compare the hashes, then stop and replace the member that differs"
                                 + " from the majority. The alarm may name another",
-                        "etcdctl endpoint hashkv --cluster",
+                        Cures.compare(status),
                         "binnacle member replace NAME",
                         DISARM);
             default -> add(ClusterHealth.DEGRADED, "alarm", text, DISARM);
+        }
+    }
+
+    /** Both sides see a difference, and only the outvoted member knows whose it is. */
+    private void hashes() {
+        List<String> witnesses = new ArrayList<>();
+        boolean explained = false;
+        for (MemberStatus member : status.withoutStandbys()) {
+            MemberMetrics vitals = member.vitals();
+            if (vitals == null) continue;
+            explained |= vitals.outvoted() || vitals.damaged();
+            if (vitals.hashMismatch()) witnesses.add(member.label());
+            if (vitals.outvoted() && !vitals.damaged()) findings.add(outvoted(member));
+        }
+        if (explained || witnesses.isEmpty()) return;
+        add(
+                ClusterHealth.DEGRADED,
+                "hashes",
+                "the members' data differed in the last comparison by " + String.join(", ", witnesses)
+                        + ". If that lasts, stop and replace the member that differs from the majority",
+                Cures.compare(status),
+                "binnacle member replace NAME");
+    }
+
+    static HealthFinding outvoted(MemberStatus member) {
+        return new HealthFinding(
+                ClusterHealth.CRITICAL,
+                "hashes",
+                member.label() + " has other data than the majority, and serves it. Unless its log says that it"
+                        + " repairs itself, stop and replace it",
+                Cures.replace(member));
+    }
+
+    private void faults(MemberStatus member) {
+        MemberMetrics vitals = member.vitals();
+        if (vitals == null) return;
+        if (vitals.unexpectedErrors()) {
+            add(
+                    ClusterHealth.DEGRADED,
+                    "errors",
+                    member.label() + " has met an unexpected error in the last hour. Read its log, and report the bug");
+        }
+        for (String file : vitals.staleAuthorities()) {
+            add(
+                    ClusterHealth.DEGRADED,
+                    "certificate",
+                    member.label() + " cannot use the CA file " + file + ", and will not start with it. Put it right");
         }
     }
 

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param damagedCopyBytes the size of the old database that a repair has kept; 0 for none
  * @param logSyncs since the member started
  * @param damaged whether it knows that its database is damaged
- * @param hashMismatch whether its last comparison of hashes found a difference that no member will mend
+ * @param hashMismatch whether its last comparison of hashes found a difference
+ * @param outvoted whether it knows that a majority has other data
+ * @param unexpectedErrors whether it has met one in the last hour
  * @param descriptorsPercent how many of its file descriptors are in use
  * @param indexPercent how much of the memory for its keys and leases is in use; 0 for etcd, which has no limit
  * @param connectedPeers the ids of the members that it is connected to
@@ -29,6 +31,8 @@ public record MemberMetrics(
         boolean diskStalled,
         boolean damaged,
         boolean hashMismatch,
+        boolean outvoted,
+        boolean unexpectedErrors,
         long descriptorsPercent,
         long indexPercent,
         Set<Long> connectedPeers,

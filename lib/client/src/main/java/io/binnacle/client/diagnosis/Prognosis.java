@@ -166,16 +166,6 @@ final class Prognosis {
     }
 
     private void vitals(MemberStatus member, MemberMetrics vitals) {
-        if (vitals.hashMismatch()) {
-            add(
-                    DEGRADED,
-                    "damage",
-                    member.label()
-                            + " has found that the members' data differ. Compare the hashes, then stop and replace the"
-                            + " member that differs from the majority",
-                    "etcdctl endpoint hashkv --cluster",
-                    "binnacle member replace NAME");
-        }
         if (vitals.damagedCopyBytes() > 0) {
             add(
                     NOTE,
@@ -193,12 +183,6 @@ final class Prognosis {
                     member.label() + " uses " + vitals.descriptorsPercent() + "% of its file descriptors. Find the"
                             + " client that leaks connections, or raise the limit on its host",
                     "prlimit --pid=PID --nofile=NUMBER");
-        }
-        for (String file : vitals.staleAuthorities()) {
-            add(
-                    DEGRADED,
-                    "certificate",
-                    member.label() + " cannot use the CA file " + file + ", and will not start with it. Put it right");
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What is said about standbys. One changes the cluster's verdict only while it holds up an etcd member. */
+/** What is said about standbys. One changes the cluster's verdict if its data is wrong, or it holds up etcd. */
 record StandbyRules(ClusterStatus status) {
     /** A new log starts with two files of 64 MB. */
     private static final long NEW_LOG_BYTES = 128_000_000;
@@ -103,7 +103,14 @@ record StandbyRules(ClusterStatus status) {
         } else {
             text = lag(own) + ". " + transferFailure(own) + hashes(member, own.hashes()) + members(own);
         }
-        return new HealthFinding(ClusterHealth.HEALTHY, "standby", "standby " + member.label() + " " + text);
+        ClusterHealth verdict = differs(member) ? ClusterHealth.DEGRADED : ClusterHealth.HEALTHY;
+        return new HealthFinding(verdict, "standby", "standby " + member.label() + " " + text);
+    }
+
+    private static boolean differs(MemberStatus member) {
+        MemberMetrics vitals = member.vitals();
+        return (member.standby() != null && member.standby().hashes().differingRevision() != 0)
+                || (vitals != null && (vitals.hashMismatch() || vitals.outvoted() || vitals.damaged()));
     }
 
     private static String lag(StandbyStatus own) {
@@ -122,10 +129,7 @@ record StandbyRules(ClusterStatus status) {
     }
 
     private static String hashes(MemberStatus member, StandbyStatus.Hashes hashes) {
-        MemberMetrics vitals = member.vitals();
-        if (hashes.differingRevision() != 0 || (vitals != null && (vitals.hashMismatch() || vitals.damaged()))) {
-            return "Its keys DIFFER from a voter's: read its log, and do not rely on it";
-        }
+        if (differs(member)) return "Its keys DIFFER from a voter's: read its log, and do not rely on it";
         if (hashes.agreed() == 0) return "Its hashes are compared after two compactions";
         return "Its hashes have agreed with the leader's since " + hashes.since();
     }

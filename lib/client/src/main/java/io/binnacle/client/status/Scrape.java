@@ -78,7 +78,8 @@ public final class Scrape {
         return series.containsKey("binnacle_standby_lag_seconds");
     }
 
-    MemberReport sample() {
+    /** What the status call would say too. */
+    public MemberReport sample() {
         boolean binnacle = series.keySet().stream().anyMatch(name -> name.startsWith("binnacle_"));
         return new MemberReport(
                 binnacle ? Server.BINNACLE : Server.ETCD,
@@ -96,7 +97,8 @@ public final class Scrape {
                 null);
     }
 
-    MemberMetrics vitals() {
+    /** What only the metrics say. */
+    public MemberMetrics vitals() {
         long descriptors = gauge("process_max_fds");
         return new MemberMetrics(
                 read,
@@ -105,6 +107,8 @@ public final class Scrape {
                 gauge("binnacle_disk_stalled") == 1,
                 gauge("binnacle_damaged") == 1,
                 gauge("binnacle_hash_mismatch") == 1,
+                gauge("binnacle_hash_outvoted") == 1,
+                gauge("binnacle_unexpected_errors_recent") == 1,
                 descriptors <= 0 ? 0 : gauge("process_open_fds") * 100 / descriptors,
                 indexPercent(),
                 ids("etcd_network_active_peers", "Remote"),

@@ -33,6 +33,8 @@ class CheckupTest {
         Instant time = NOW;
         MemberMetrics.Timing syncs = new MemberMetrics.Timing(1000, 1);
         boolean stalled;
+        boolean mismatch;
+        boolean outvoted;
         long keptBytes;
         long indexPercent;
         boolean memoryFull;
@@ -69,6 +71,8 @@ class CheckupTest {
                     syncs,
                     stalled,
                     false,
+                    mismatch,
+                    outvoted,
                     false,
                     1,
                     indexPercent,
@@ -118,6 +122,18 @@ class CheckupTest {
         m3.volume = new MemberMetrics.Volume(3000 * MB, 1_000_000 * MB);
 
         assertThat(findings()).containsExactly("DEGRADED volume [binnacle leftovers --data-dir=DIRECTORY]");
+    }
+
+    @Test
+    void aDifferenceIsReportedOnceAndNamesTheMemberThatKnowsItIsOutvoted() {
+        m1.mismatch = true;
+        m3.mismatch = true;
+        assertThat(findings())
+                .containsExactly(
+                        "DEGRADED hashes [etcdctl endpoint hashkv --cluster --rev=71, binnacle member replace NAME]");
+
+        m3.outvoted = true;
+        assertThat(findings()).containsExactly("CRITICAL hashes [binnacle member replace m3]");
     }
 
     @Test

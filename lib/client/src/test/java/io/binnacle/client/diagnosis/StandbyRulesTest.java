@@ -35,6 +35,8 @@ class StandbyRulesTest {
                 false,
                 false,
                 false,
+                false,
+                false,
                 0,
                 own == null ? 0 : indexPercent,
                 Set.of(),

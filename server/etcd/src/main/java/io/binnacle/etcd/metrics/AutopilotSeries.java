@@ -7,6 +7,7 @@ import io.binnacle.member.safety.autopilot.space.MemoryUse;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.actions.Autopilot;
 import io.binnacle.member.state.commands.MemberCounts;
+import io.binnacle.member.state.health.Health;
 import io.binnacle.member.wiring.WiredMember;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -19,8 +20,24 @@ public final class AutopilotSeries {
 
     private AutopilotSeries() {}
 
+    static void state(Series series, Health health) {
+        series.family(out -> waiting(out, health.waitsFor()));
+        series.gauge(
+                "binnacle_serving",
+                "Whether the member takes clients. 1 if it does, 0 otherwise.",
+                () -> health.state().mayServe() ? 1 : 0);
+        series.gauge(
+                "binnacle_disk_stalled",
+                "Whether a write or sync has not ended for three election timeouts.",
+                () -> health.isDiskStalled() ? 1 : 0);
+        series.gauge(
+                "binnacle_damaged",
+                "Whether the member refuses clients because its database is damaged. 1 if it does, 0 otherwise.",
+                () -> health.state().isDamaged() ? 1 : 0);
+    }
+
     static void health(Series series, WiredMember wired) {
-        series.family(out -> waiting(out, wired.member().health().waitsFor()));
+        state(series, wired.member().health());
         series.gauge(
                 "binnacle_hash_compared_timestamp_seconds",
                 "When a comparison of the members' keys last came to a result. 0 if none has since the start.",
@@ -30,13 +47,13 @@ public final class AutopilotSeries {
                 "The size of the damaged database that a repair has kept. 0 if there is none.",
                 wired.repair()::keptBytes);
         series.gauge(
-                "binnacle_damaged",
-                "Whether the member refuses clients because its database is damaged. 1 if it does, 0 otherwise.",
-                () -> wired.member().health().state().isDamaged() ? 1 : 0);
-        series.gauge(
                 "binnacle_hash_mismatch",
                 "Whether the member's last comparison found a member with other keys. 1 if it did, 0 otherwise.",
                 () -> wired.repair().seesMismatch() ? 1 : 0);
+        series.gauge(
+                "binnacle_hash_outvoted",
+                "Whether a majority has other data than this member. 1 if it has, 0 otherwise.",
+                () -> wired.repair().isOutvoted() ? 1 : 0);
         series.gauge(
                 "binnacle_memory_used_ratio",
                 "The part of the memory for keys and leases that is taken. Puts are refused above 0.875.",

@@ -194,10 +194,6 @@ public final class Metrics {
                 "binnacle_disk_slow",
                 "Whether syncs are so slow that the log is written on a thread of its own.",
                 () -> member.agents().logIsAside() ? 1 : 0);
-        series.gauge(
-                "binnacle_disk_stalled",
-                "Whether a write or sync has not ended for three election timeouts.",
-                () -> member.health().isDiskStalled() ? 1 : 0);
         series.counter(
                 "binnacle_disk_leader_transfers_total",
                 "Transfers of leadership that this member began because of its disk.",

@@ -20,6 +20,8 @@ public final class UnexpectedErrors implements Consumer<Throwable>, Series.Famil
 
     private static final Logger LOG = LoggerFactory.getLogger(UnexpectedErrors.class);
     private static final String NAME = "binnacle_unexpected_errors_total";
+    private static final String RECENT = "binnacle_unexpected_errors_recent";
+    private static final long RECENT_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int LINES_MAX = 10; // per minute
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int FRAMES_MAX = 30; // a stack overflow has thousands, mostly identical
@@ -27,6 +29,7 @@ public final class UnexpectedErrors implements Consumer<Throwable>, Series.Famil
 
     private final Clock clock;
     private final LongAdder count = new LongAdder();
+    private volatile long recentUntilNanos;
     private long minuteStartNanos; // guarded by this, as are the next two
     private int lines;
     private long untold;
@@ -34,6 +37,7 @@ public final class UnexpectedErrors implements Consumer<Throwable>, Series.Famil
     public UnexpectedErrors(Clock clock) {
         this.clock = clock;
         this.minuteStartNanos = clock.nanoTime();
+        this.recentUntilNanos = minuteStartNanos;
     }
 
     @Override
@@ -44,11 +48,14 @@ public final class UnexpectedErrors implements Consumer<Throwable>, Series.Famil
                 "counter",
                 "Unexpected errors that aborted a request or an event loop task. See the log for details.");
         Series.line(out, NAME, "", (double) count.sum());
+        Series.head(out, RECENT, "gauge", "Whether there was such an error in the last hour.");
+        Series.line(out, RECENT, "", clock.nanoTime() - recentUntilNanos < 0 ? 1 : 0);
     }
 
     @Override
     public void accept(Throwable thrown) {
         count.increment();
+        recentUntilNanos = clock.nanoTime() + RECENT_NANOS;
         long leftOut = leftOut();
         if (leftOut < 0) return;
         boolean ofRequest = thrown instanceof RequestFailure;

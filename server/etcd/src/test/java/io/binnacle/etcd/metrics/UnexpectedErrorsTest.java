@@ -47,6 +47,16 @@ class UnexpectedErrorsTest {
     }
 
     @Test
+    void anErrorIsRecentForAnHour() {
+        assertThat(series()).contains("binnacle_unexpected_errors_recent 0\n");
+        errors.accept(new IllegalStateException("broken"));
+        time.advance(TimeUnit.MINUTES.toNanos(59));
+        assertThat(series()).contains("binnacle_unexpected_errors_recent 1\n");
+        time.advance(TimeUnit.MINUTES.toNanos(1));
+        assertThat(series()).contains("binnacle_unexpected_errors_recent 0\n");
+    }
+
+    @Test
     void aFloodIsCountedWholeAndToldInAFewLinesAMinute() {
         for (int at = 0; at < 1000; at++) errors.accept(new RequestFailure("/x", new IllegalStateException("broken")));
         assertThat(lines.list).hasSize(10);

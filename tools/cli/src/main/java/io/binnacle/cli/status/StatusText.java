@@ -32,7 +32,8 @@ final class StatusText {
         if (!status.certificates().isEmpty()) text.append(certificates(status));
         text.append(actions(status));
         for (HealthFinding finding : status.findings()) {
-            String label = NOTES.contains(finding.check()) ? "" : ReportText.of(finding.verdict()) + ": ";
+            boolean note = finding.verdict() == ClusterHealth.HEALTHY && NOTES.contains(finding.check());
+            String label = note ? "" : ReportText.of(finding.verdict()) + ": ";
             text.append(label + printable(finding.text()) + "\n");
         }
         return text.toString();

@@ -58,6 +58,8 @@ class MemberReplacementTest {
                     false,
                     false,
                     false,
+                    false,
+                    false,
                     0,
                     0,
                     connected,

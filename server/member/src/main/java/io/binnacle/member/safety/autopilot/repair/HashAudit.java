@@ -125,7 +125,7 @@ final class HashAudit extends Duty {
     private @Nullable AuditPass pass;
 
     private boolean blamed;
-    private int outvoted;
+    private volatile int outvoted; // written by the core thread alone
     private long restsUntilNanos;
     private String obstacle = "";
     private volatile long comparedMillis;
@@ -163,7 +163,7 @@ final class HashAudit extends Duty {
         }
     }
 
-    /** In how many rounds the member was outvoted since it last was not. Unclear rounds do not count. */
+    /** In how many rounds the member was outvoted since it last was not. Unclear rounds do not count. Thread-safe. */
     int outvoted() {
         return outvoted;
     }

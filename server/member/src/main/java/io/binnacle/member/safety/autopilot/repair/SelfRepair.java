@@ -88,9 +88,15 @@ public final class SelfRepair {
         return audit.keptBytes();
     }
 
-    /** Whether the last comparison found a member with other keys than this one. */
+    /** Whether a majority had other data in the last comparison that came to a result. */
+    public boolean isOutvoted() {
+        return audit.outvoted() > 0;
+    }
+
+    /** Whether the last comparison found a member with other keys than this one, which is still a member. */
     public boolean seesMismatch() {
-        return !audit.verdict().dissenters().isEmpty();
+        return audit.verdict().dissenters().stream()
+                .anyMatch(id -> member.membership().member(id) != null);
     }
 
     /**
