@@ -5,7 +5,9 @@ import io.binnacle.member.state.commands.Alarms;
 import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Leases;
 import io.binnacle.member.state.commands.Membership;
+import io.binnacle.member.state.commands.RecordsHash;
 import io.binnacle.mvcc.MvccView;
+import java.util.OptionalInt;
 
 /**
  * The state visible to readers after a batch of entries. Immutable; the key-value view must be held while it is read.
@@ -21,7 +23,13 @@ import io.binnacle.mvcc.MvccView;
  * @param replica the live state, which the apply agent keeps changing and which may therefore be newer; a different
  *     object only after a snapshot is installed
  */
-public record Published(MvccView kv, AuthView auth, long appliedIndex, long appliedTerm, Replica replica) {
+public record Published(
+        MvccView kv, AuthView auth, long appliedIndex, long appliedTerm, Replica replica, RecordsHash records) {
+
+    /** The hash of users, roles, leases and members after an entry; empty unless that was applied, and lately. */
+    public OptionalInt recordsHash(long index) {
+        return index <= appliedIndex ? records.at(index) : OptionalInt.empty();
+    }
 
     /** The members, as of this state or a newer one. */
     public Membership.State membership() {

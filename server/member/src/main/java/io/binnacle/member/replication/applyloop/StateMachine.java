@@ -15,6 +15,7 @@ import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.ConfChanges;
 import io.binnacle.member.state.commands.EntryObserver;
 import io.binnacle.member.state.commands.Quota;
+import io.binnacle.member.state.commands.RecordsHash;
 import io.binnacle.member.state.commands.UnreadableEntry;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.MvccStore;
@@ -58,6 +59,7 @@ public final class StateMachine {
     private MvccStore store;
     private Applier applier;
     private ConfChanges confChanges;
+    private RecordsHash records;
     private long appliedIndex;
     private long appliedTerm;
 
@@ -97,6 +99,7 @@ public final class StateMachine {
         appliedIndex = index;
         appliedTerm = term;
         appliedBefore = backend.appliedIndex();
+        records = new RecordsHash(next.auth(), next.leases(), next.membership(), Math.max(index, appliedBefore));
     }
 
     /**
@@ -148,7 +151,7 @@ public final class StateMachine {
 
     /** Captures the current state for readers. The caller must release its key-value view. */
     Published capture() {
-        return new Published(store.view(), replica.auth().view(), appliedIndex, appliedTerm, replica);
+        return new Published(store.view(), replica.auth().view(), appliedIndex, appliedTerm, replica, records);
     }
 
     /** Returns the membership changes applied since the last call. */
@@ -196,6 +199,7 @@ public final class StateMachine {
             for (EntryObserver each : observers) each.begins(entry.index());
         }
         if (first) backend.entryApplied(entry.index(), entry.term());
+        records.applied(entry.index());
     }
 
     private ConfChange applyChange(Entry entry) {

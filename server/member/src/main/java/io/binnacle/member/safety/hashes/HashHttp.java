@@ -43,6 +43,9 @@ public final class HashHttp {
     /** See {@link #AUDIT}. */
     public static final String OWN = "own";
 
+    /** In an audit, the index of an entry. In the response, the hash of users, roles, leases and members after it. */
+    static final String RECORDS = "X-Binnacle-Records";
+
     /** Names the member that sends a request or a response. */
     public static final String MEMBER = "X-Binnacle-Member";
 
@@ -116,20 +119,36 @@ public final class HashHttp {
     }
 
     private void audit(HttpExchange exchange, long revision, Function<BooleanSupplier, @Nullable HashAnswer> hashing) {
+        Runnable caughtUp = () -> {
+            addRecords(exchange); // now, since the member may have forgotten that entry after a long scan
+            scan(exchange, revision, wanted -> {
+                boolean before = member.database().origin().isSecondHand();
+                HashAnswer answer = hashing.apply(wanted);
+                String origin = before || member.database().origin().isSecondHand() ? "second-hand" : OWN;
+                exchange.loop()
+                        .execute(() ->
+                                exchange.addToAnswer(Metadata.of(AUDIT, origin, MEMBER, Member.hex(member.id()))));
+                return answer;
+            });
+        };
         member.raft()
                 .readBarrier(
-                        () -> exchange.loop()
-                                .execute(() -> scan(exchange, revision, wanted -> {
-                                    boolean before = member.database().origin().isSecondHand();
-                                    HashAnswer answer = hashing.apply(wanted);
-                                    String origin =
-                                            before || member.database().origin().isSecondHand() ? "second-hand" : OWN;
-                                    exchange.loop()
-                                            .execute(() -> exchange.addToAnswer(
-                                                    Metadata.of(AUDIT, origin, MEMBER, Member.hex(member.id()))));
-                                    return answer;
-                                })),
+                        () -> exchange.loop().execute(caughtUp),
                         why -> exchange.loop().execute(() -> PeerHttp.error(exchange, 503, why.text())));
+    }
+
+    private void addRecords(HttpExchange exchange) {
+        Long index = records(exchange.headers());
+        if (index == null) return;
+        member.published()
+                .recordsHash(index)
+                .ifPresent(hash -> exchange.addToAnswer(Metadata.of(RECORDS, Integer.toUnsignedString(hash))));
+    }
+
+    /** The number in {@link #RECORDS}; null if there is none. */
+    static @Nullable Long records(Metadata headers) {
+        String text = headers.get(RECORDS);
+        return text != null && text.matches("\\d{1,18}") ? Long.valueOf(text) : null;
     }
 
     private void scan(HttpExchange exchange, long revision, Function<BooleanSupplier, @Nullable HashAnswer> hashing) {

@@ -18,6 +18,7 @@ import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.Metadata;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -42,9 +43,13 @@ public final class HashPoll {
         return new HashPoll(member, calls, PeerHttp.JSON, 0);
     }
 
-    /** Has each Binnacle peer catch up and then read all its keys, which take about this many bytes. */
-    public static HashPoll audit(LocalMember member, PeerCalls calls, long databaseBytes) {
-        return new HashPoll(member, calls, Metadata.of(HashHttp.AUDIT, "true"), databaseBytes);
+    /**
+     * Has each Binnacle peer catch up and then read all its keys, which take about this many bytes. It adds the hash of
+     * its other records after the entry with this index.
+     */
+    public static HashPoll audit(LocalMember member, PeerCalls calls, long databaseBytes, long index) {
+        Metadata headers = Metadata.of(HashHttp.AUDIT, "true", HashHttp.RECORDS, Long.toString(index));
+        return new HashPoll(member, calls, headers, databaseBytes);
     }
 
     /** How long a peer may take to hash a database of this size. */
@@ -110,7 +115,12 @@ public final class HashPoll {
                     json.wholeOrZero("compact_revision"),
                     origin == null ? revision : json.wholeOrZero("hash_revision")); // etcd 3.5 does not name it
             Source audited = HashHttp.OWN.equals(origin) ? Source.BINNACLE : Source.SECOND_HAND;
-            return new PeerHash(peer, new Reply.Got<>(keys), origin == null ? Source.ETCD : audited);
+            Long records = HashHttp.records(answer.headers());
+            return new PeerHash(
+                    peer,
+                    new Reply.Got<>(keys),
+                    origin == null ? Source.ETCD : audited,
+                    records == null ? OptionalInt.empty() : OptionalInt.of(records.intValue()));
         } catch (BadJson malformed) {
             return unusable(peer, "malformed response: " + malformed.getMessage());
         }

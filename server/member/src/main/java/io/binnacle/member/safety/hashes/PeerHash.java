@@ -2,10 +2,20 @@ package io.binnacle.member.safety.hashes;
 
 import io.binnacle.member.replication.cluster.Reply;
 import io.binnacle.member.state.commands.Member;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** What a peer has answered to a {@link HashPoll}. */
-public record PeerHash(Member peer, Reply<KeysHash> reply, Source source) {
+/**
+ * What a peer has answered to a {@link HashPoll}.
+ *
+ * @param records its hash of users, roles, leases and members; empty from etcd and earlier releases
+ */
+public record PeerHash(Member peer, Reply<KeysHash> reply, Source source, OptionalInt records) {
+
+    /** An answer about keys alone. */
+    public PeerHash(Member peer, Reply<KeysHash> reply, Source source) {
+        this(peer, reply, source, OptionalInt.empty());
+    }
 
     /** Its hash; null if it has given none. */
     public @Nullable KeysHash keys() {

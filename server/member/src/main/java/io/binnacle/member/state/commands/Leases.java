@@ -65,6 +65,9 @@ public final class Leases implements LeaseBook {
     private final AtomicLong heapBytes = new AtomicLong();
     private final AtomicLong briefBytes = new AtomicLong();
 
+    /** The sum of the leases' terms in the {@link RecordsHash}. Apply agent only. */
+    private long hash;
+
     private volatile boolean primary;
     /** The term in which this member has begun a hand-over by itself; 0 for none. Core thread only. */
     private long handOverTerm;
@@ -132,6 +135,11 @@ public final class Leases implements LeaseBook {
     private void add(Lease lease) {
         byId.put(lease.id(), lease);
         count(lease, LEASE_BYTES);
+        hash += RecordsHash.of(lease);
+    }
+
+    long hash() {
+        return hash;
     }
 
     private void count(Lease lease, long bytes) {
@@ -141,6 +149,7 @@ public final class Leases implements LeaseBook {
 
     /** Ends a lease. The caller must delete its keys first, in the same entry. */
     void end(Lease lease) {
+        hash -= RecordsHash.of(lease);
         count(lease, -LEASE_BYTES - (lease.hasSkipList() ? SKIP_LIST_BYTES : 0));
         large.remove(lease);
         byId.remove(lease.id());

@@ -27,6 +27,7 @@ import io.binnacle.member.safety.hashes.HashPoll;
 import io.binnacle.member.safety.hashes.HashVote;
 import io.binnacle.member.safety.hashes.KeysHash;
 import io.binnacle.member.safety.hashes.PeerHash;
+import io.binnacle.member.safety.hashes.RecordsVote;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.member.state.health.Reopening;
@@ -129,7 +130,7 @@ final class DatabaseFetch {
         headers = headers.and(Metadata.of(DatabaseDonor.TRANSFER, Long.toString(offer.transfer())));
         String lack = lackOfRoom(member, world, offer.lengthBytes());
         if (!lack.isEmpty()) throw new IOException(lack);
-        HashPoll.audit(member, calls, offer.lengthBytes())
+        HashPoll.audit(member, calls, offer.lengthBytes(), offer.index())
                 .ask(offer.members(), offer.revision(), peers -> offload(peers, answers -> download(offer, answers)));
     }
 
@@ -137,6 +138,8 @@ final class DatabaseFetch {
         HashVote vote = new HashVote(offer.members(), peers);
         KeysHash wanted = peers.stream()
                 .filter(peer -> peer.peer().id() == donor.id())
+                .filter(peer -> new RecordsVote(offer.members(), peers)
+                        .trusts(peer, member.id(), member.published().recordsHash(offer.index())))
                 .flatMap(peer -> Stream.ofNullable(peer.keys()))
                 .filter(keys -> keys.revision() == offer.revision() && vote.confirms(keys))
                 .findFirst()

@@ -18,6 +18,7 @@ import io.binnacle.member.safety.hashes.HashVerdict.Kind;
 import io.binnacle.member.safety.hashes.HashVote;
 import io.binnacle.member.safety.hashes.KeysHash;
 import io.binnacle.member.safety.hashes.PeerHash;
+import io.binnacle.member.safety.hashes.RecordsVote;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.mvcc.HashSlice;
 import io.binnacle.mvcc.MvccStore;
@@ -25,6 +26,7 @@ import io.binnacle.mvcc.MvccView;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,7 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this member's keys with those of its peers, in rounds.
+ * Compares this member's keys with those of its peers, in rounds. Each round also covers users, roles, leases and
+ * members, in a {@link RecordsVote}.
  *
  * <ol>
  *   <li>It finds out which peers run etcd, and hashes its own keys.
@@ -88,6 +91,8 @@ final class HashAudit extends Duty {
         volatile Map<Long, PeerRole> roles = Map.of();
         volatile boolean unanimous;
         volatile long scanNanos;
+        volatile OptionalInt records = OptionalInt.empty();
+        volatile boolean recordsDiffer;
 
         /** The revision at which the next slice begins, or the greatest one if the round covers the whole store. */
         volatile long reached = Long.MAX_VALUE;
@@ -244,8 +249,14 @@ final class HashAudit extends Duty {
         if (bytes > WHOLE_BYTES_MAX && !begun.suspect && etcd.isEmpty()) {
             compareSlice(begun, ours, then);
         } else {
-            compareWhole(begun, HashPoll.audit(member, calls, bytes), ours, etcd, then);
+            compareWhole(begun, poll(begun, bytes), ours, etcd, then);
         }
+    }
+
+    private HashPoll poll(Round begun, long bytes) {
+        Published now = member.published();
+        begun.records = now.recordsHash(now.appliedIndex());
+        return HashPoll.audit(member, calls, bytes, now.appliedIndex());
     }
 
     private void compareWhole(
@@ -287,7 +298,7 @@ final class HashAudit extends Duty {
         }
         KeysHash keys = KeysHash.of(slice.hash());
         long asked = member.clock().nanoTime();
-        HashPoll.audit(member, calls, 0).askSlice(ours, keys.revision(), begun.from, peers -> {
+        poll(begun, 0).askSlice(ours, keys.revision(), begun.from, peers -> {
             begun.scanned(member.clock().nanoTime() - asked);
             judgeLater(begun, keys, peers, then);
         });
@@ -316,8 +327,11 @@ final class HashAudit extends Duty {
                 now.kv().revision(),
                 now.kv().compactRevision());
         HashVote vote = new HashVote(now.membership().members(), peers);
-        begun.unanimous = vote.allAgree(own, peer -> begun.asksEtcd || !begun.isEtcd(peer));
-        return vote.judge(own);
+        HashVerdict records =
+                new RecordsVote(vote.members(), peers).judge(member.id(), begun.records, own.secondHand());
+        begun.recordsDiffer = !records.dissenters().isEmpty();
+        begun.unanimous = !begun.recordsDiffer && vote.allAgree(own, peer -> begun.asksEtcd || !begun.isEtcd(peer));
+        return RecordsVote.combine(vote.judge(own), records, begun.suspect);
     }
 
     private void end(HashVerdict found) throws IOException {
@@ -338,7 +352,7 @@ final class HashAudit extends Duty {
         if (found.kind() != Kind.UNCLEAR) outvoted = found.kind() == Kind.OUTVOTED ? outvoted + 1 : 0;
         addToPass(found, ended);
         if (found.kind() == Kind.OUTVOTED) obstacle = obstacle(ended);
-        if (!found.dissenters().isEmpty()) log(found);
+        if (!found.dissenters().isEmpty()) log(found, ended);
         repeatIn(waitNanos(found, ended));
     }
 
@@ -385,7 +399,7 @@ final class HashAudit extends Duty {
         return Math.max(unclear && !sparedEtcd ? PAUSE_NANOS : periodNanos, SHARE * restNanos);
     }
 
-    private void log(HashVerdict found) {
+    private void log(HashVerdict found, Round ended) {
         String what = switch (found.kind()) {
             case OUTVOTED ->
                 "the majority has other keys than this member"
@@ -396,6 +410,7 @@ final class HashAudit extends Duty {
         (found.isSound() ? LOG.atWarn() : LOG.atError())
                 .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("revision", found.revision())
+                .addKeyValue("users-roles-leases-or-members-differ", ended.recordsDiffer)
                 .addKeyValue(
                         "differing-members",
                         found.dissenters().stream().map(Member::hex).toList())
