@@ -15,7 +15,10 @@ final class TakeoverCommand {
                 .describes("""
                     Checks whether Binnacle can replace the members of a running cluster one by one. With --data-dir,
                     checks the directory of a stopped member instead. Changes nothing. Prints a line for each blocker,
-                    and exits with 1 if there is any.\
+                    and exits with 1 if there is any.
+
+                    For a cluster, it says which members are still etcd, and compares the voters' keys at one revision.
+                    Each reads its whole store for that, and an etcd member completes no write meanwhile.\
                     """)
                 .flags(
                         Flag.string("data-dir", "check this data directory, not a cluster")

@@ -12,15 +12,19 @@ import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.PatchReleases;
 import io.binnacle.base.Release;
 import io.binnacle.base.StandbyNames;
+import io.binnacle.client.diagnosis.HashCheck;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.client.status.HashComparison;
+import io.binnacle.client.status.Surveyor;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +40,8 @@ public final class CheckTakeover {
 
     private static final Pattern VERSION = Pattern.compile("3\\.(\\d{1,9})\\.(\\d{1,9})(?:[.+-].*)?");
 
-    /** A member and either its status or the reason the status is unavailable. */
-    record Asked(Member member, @Nullable StatusResponse status, String failure) {
+    /** A member and either its status, with the URL that gave it, or the reason the status is unavailable. */
+    record Asked(Member member, @Nullable StatusResponse status, String failure, String url) {
         String name() {
             return member.getName().isEmpty() ? "member " + Long.toHexString(member.getID()) : member.getName();
         }
@@ -46,11 +50,12 @@ public final class CheckTakeover {
     private CheckTakeover() {}
 
     /** Runs the check, for a command that has {@link ConnectionFlags}. */
-    public static void run(Invocation call) throws CommandFailure {
+    public static void run(Invocation call) throws CommandFailure, InterruptedException {
         long nanos = call.flags().nanos("command-timeout");
         List<Asked> members = new ArrayList<>();
         List<AlarmMember> alarms;
         List<String> roles;
+        Surveyor surveyor;
         try (Session session = Session.open(call)) {
             MemberListRequest list =
                     MemberListRequest.newBuilder().setLinearizable(true).build();
@@ -61,25 +66,53 @@ public final class CheckTakeover {
                     .getAlarmsList();
             for (Member member : all) members.add(ask(session, member, nanos));
             roles = roleObstacles(call, session.client(), nanos);
+            surveyor = new Surveyor(session.config(), ConnectionFlags::transport, call.console(), nanos);
         } catch (RpcFailure failed) {
             throw failed.exit(Exits.ERROR);
         }
         List<String> obstacles = obstacles(members, alarms);
         obstacles.addAll(roles);
+        HashCheck hashes = hashes(surveyor, members);
+        if (hashes.differs()) obstacles.add(hashes.text() + ": see binnacle doctor");
         obstacles.forEach(obstacle -> call.out().line("blocker: " + obstacle));
+        if (obstacles.isEmpty()) call.out().line("this cluster can be taken over member by member");
+        programs(surveyor, members).forEach(call.out()::line);
+        if (!hashes.differs() && members.size() > 1) call.out().line(hashes.text());
         if (!obstacles.isEmpty()) throw CommandFailure.silent(Exits.ERROR);
-        TreeSet<String> versions = new TreeSet<>();
-        for (Asked each : members) {
-            if (each.status() != null) versions.add(each.status().getVersion());
-        }
-        call.out()
-                .line("this cluster can be taken over member by member: " + members.size()
-                        + (members.size() == 1 ? " member" : " members") + " of etcd " + String.join(", ", versions));
         if (members.size() < 3) {
             call.out()
                     .line("it will be unavailable while a member is replaced; staying available takes at least "
                             + "three members");
         }
+    }
+
+    private static HashCheck hashes(Surveyor surveyor, List<Asked> members) throws CommandFailure {
+        List<Asked> voters =
+                members.stream().filter(each -> !each.member().getIsLearner()).toList();
+        List<HashComparison.Voter> answering = voters.stream()
+                .filter(each -> each.status() != null)
+                .map(each -> new HashComparison.Voter(each.name(), each.url()))
+                .toList();
+        return HashComparison.of(surveyor, answering, voters.size());
+    }
+
+    /** A line for each program that members run. Binnacle's status is that of etcd, so only its metrics tell. */
+    private static List<String> programs(Surveyor surveyor, List<Asked> members)
+            throws CommandFailure, InterruptedException {
+        Map<String, List<String>> names = new TreeMap<>();
+        for (Asked each : members) {
+            if (each.status() == null) continue;
+            String version = each.status().getVersion();
+            String program = switch (surveyor.server(each.url())) {
+                case BINNACLE -> "already Binnacle";
+                case ETCD -> "still etcd " + version;
+                case UNKNOWN -> "etcd " + version + " or Binnacle, since /metrics does not answer";
+            };
+            names.computeIfAbsent(program, _ -> new ArrayList<>()).add(each.name());
+        }
+        return names.entrySet().stream()
+                .map(each -> each.getKey() + ": " + String.join(", ", each.getValue()))
+                .toList();
     }
 
     private static List<String> roleObstacles(Invocation call, Client client, long nanos) {
@@ -110,12 +143,13 @@ public final class CheckTakeover {
         String failure = "it has no client URL";
         for (String url : member.getClientURLsList()) {
             try (Client client = session.connect(url)) {
-                return new Asked(member, client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos), "");
+                return new Asked(
+                        member, client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos), "", url);
             } catch (RpcFailure unreachable) {
                 failure = url + ": " + unreachable.text();
             }
         }
-        return new Asked(member, null, failure);
+        return new Asked(member, null, failure, "");
     }
 
     /** The problems that must be fixed first, one line each. */

@@ -22,7 +22,7 @@ class CheckTakeoverTest {
             Member.newBuilder().setID(0x1a).setName("infra1").build();
 
     private static List<String> obstacles(StatusResponse.Builder status) {
-        return CheckTakeover.obstacles(List.of(new Asked(MEMBER, status.build(), "")), List.of());
+        return CheckTakeover.obstacles(List.of(new Asked(MEMBER, status.build(), "", "")), List.of());
     }
 
     @ParameterizedTest
@@ -62,8 +62,8 @@ class CheckTakeoverTest {
 
     @Test
     void whoeverIsMissingOrHalfwayStandsInTheWay() {
-        Asked unstarted = new Asked(Member.newBuilder().setID(0x2b).build(), null, "it has no client URL");
-        Asked silent = new Asked(MEMBER, null, "http://127.0.0.1:1: connection refused");
+        Asked unstarted = new Asked(Member.newBuilder().setID(0x2b).build(), null, "it has no client URL", "");
+        Asked silent = new Asked(MEMBER, null, "http://127.0.0.1:1: connection refused", "");
         AlarmMember alarm = AlarmMember.newBuilder()
                 .setMemberID(0x1a)
                 .setAlarm(AlarmType.NOSPACE)

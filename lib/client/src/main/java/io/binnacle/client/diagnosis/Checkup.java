@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param earlier an earlier status of the same cluster, which gives rates; null if there is none
  * @param prefixes largest first; empty if they are unknown
  * @param backup null if backups were not checked
+ * @param hashes null if no comparison was tried
  */
 public record Checkup(
         ClusterStatus status,
         @Nullable ClusterStatus earlier,
         List<Space.Prefix> prefixes,
-        @Nullable BackupStatus backup) {
+        @Nullable BackupStatus backup,
+        @Nullable HashCheck hashes) {
     /** With fewer recent syncs than this, the mean since the member started is the better estimate. */
     private static final int RECENT_SYNCS_MIN = 3;
 
@@ -30,9 +32,25 @@ public record Checkup(
         prefixes = List.copyOf(prefixes);
     }
 
+    /** One that has made no member read all its keys. */
+    public Checkup(
+            ClusterStatus status,
+            @Nullable ClusterStatus earlier,
+            List<Space.Prefix> prefixes,
+            @Nullable BackupStatus backup) {
+        this(status, earlier, prefixes, backup, null);
+    }
+
+    public Checkup with(HashCheck compared) {
+        return new Checkup(status, earlier, prefixes, backup, compared);
+    }
+
     /** What is wrong or about to be, worst first. It includes the findings of the status. */
     public List<HealthFinding> findings() {
-        return Stream.concat(status.findings().stream(), Prognosis.of(this).stream())
+        boolean saysMore = hashes != null && hashes.differs();
+        Stream<HealthFinding> known = status.findings().stream()
+                .filter(each -> !(saysMore && each.check().equals("hashes")));
+        return Stream.concat(known, Prognosis.of(this).stream())
                 .sorted(HealthFinding.WORST_FIRST)
                 .toList();
     }

@@ -42,6 +42,7 @@ final class Prognosis {
 
     static List<HealthFinding> of(Checkup checkup) {
         Prognosis prognosis = new Prognosis(checkup);
+        if (checkup.hashes() != null) prognosis.hashes(checkup.hashes());
         prognosis.tolerance();
         checkup.trend().ifPresent(prognosis::trend);
         checkup.fullest().map(MemberStatus::sample).ifPresent(prognosis::contents);
@@ -55,6 +56,18 @@ final class Prognosis {
         prognosis.versions();
         if (checkup.backup() != null) prognosis.backup(checkup.backup());
         return prognosis.findings;
+    }
+
+    private void hashes(HashCheck hashes) {
+        if (!hashes.differs()) return;
+        List<String> cure = status.members().stream()
+                .filter(each -> hashes.outvoted().contains(each.label()))
+                .map(Cures::replace)
+                .toList();
+        String advice = cure.isEmpty()
+                ? ". Start any voter that is down, and look again. If that decides nothing, restore a backup"
+                : ". Unless its log says that it repairs itself, stop and replace each member that differs";
+        findings.add(new HealthFinding(ClusterHealth.CRITICAL, "hashes", hashes.text() + advice, cure));
     }
 
     private void tolerance() {

@@ -8,6 +8,7 @@ import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
 import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.HashCheck;
 import io.binnacle.client.diagnosis.HealthFinding;
 import io.binnacle.client.diagnosis.MemberMetrics;
 import io.binnacle.client.diagnosis.MemberReport;
@@ -52,6 +53,17 @@ public final class StatusJson {
                         .field("refused", prefix.refused())
                         .close('}'));
         json.close(']');
+        HashCheck hashes = checkup.hashes();
+        if (hashes == null || hashes.sides().isEmpty()) {
+            json.field("hashes", null);
+        } else {
+            json.name("hashes")
+                    .open('{')
+                    .field("revision", hashes.revision())
+                    .field("differ", hashes.differs())
+                    .field("outvoted", hashes.outvoted())
+                    .close('}');
+        }
         BackupStatus backup = checkup.backup();
         if (backup == null) return json.field("backup", null).close('}').toString();
         return json.name("backup")

@@ -7,6 +7,7 @@ import io.binnacle.client.HttpPage;
 import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
 import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.HashCheck;
 import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.etcd.Client;
@@ -75,6 +76,15 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
         }
     }
 
+    /** Has each voter that serves read all its keys, and compares their hashes. */
+    public HashCheck hashes(ClusterStatus status) throws CommandFailure {
+        List<HashComparison.Voter> serving = status.members().stream()
+                .filter(MemberStatus::commits)
+                .map(each -> new HashComparison.Voter(each.label(), each.endpoint()))
+                .toList();
+        return HashComparison.of(this, serving, status.voters());
+    }
+
     /**
      * The largest prefixes as a member counts them, or else an estimate from a follower's keys. Empty if no member
      * lets its keys be read.
@@ -117,6 +127,18 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
             }
         }
         return new BackupStatus(String.join(",", addresses), null, String.join(", ", problems));
+    }
+
+    /** Which program answers at an endpoint, by its metrics. */
+    public MemberReport.Server server(String endpoint) throws CommandFailure, InterruptedException {
+        try {
+            Scrape scrape = Scrape.of(HttpPage.get(transport(endpoint), "/metrics", nanos));
+            return scrape == null
+                    ? MemberReport.Server.UNKNOWN
+                    : scrape.sample().server();
+        } catch (IOException unserved) {
+            return MemberReport.Server.UNKNOWN; // it may serve HTTP on another port
+        }
     }
 
     /** A client of one member, which has neither connected nor logged in. */

@@ -137,6 +137,21 @@ class CheckupTest {
     }
 
     @Test
+    void theDoctorsOwnComparisonBlamesAMemberOnlyAgainstAMajorityOfAllVoters() {
+        m1.mismatch = true;
+        Checkup checkup = new Checkup(status(), null, prefixes, null);
+        List<List<String>> sides = List.of(List.of("m1"), List.of("m2", "m3"));
+
+        assertThat(checkup.with(new HashCheck(7, sides, 3, "")).findings())
+                .extracting(each -> each.verdict() + " " + each.cure())
+                .containsExactly("CRITICAL [binnacle member replace m1]");
+        assertThat(checkup.with(new HashCheck(7, sides, 5, "")).findings())
+                .extracting(each -> each.verdict() + " " + each.cure())
+                .containsExactly("CRITICAL []");
+        assertThat(checkup.with(HashCheck.failed("no root")).findings()).isEqualTo(checkup.findings());
+    }
+
+    @Test
     void podsThatCannotBeReplacedByThemselvesAreReportedOnce() {
         m1.joinsNeedRoot = true;
         m2.joinsNeedRoot = true;

@@ -26,14 +26,18 @@ public final class DoctorCommand {
                     nothing. It needs no quorum. One endpoint is enough: the other members are asked at their client
                     URLs. A member that does not connect within --dial-timeout counts as down.
 
+                    It also compares the voters' keys at one revision. Each reads its whole store for that, one after
+                    the other, and an etcd member completes no write meanwhile.
+
                     Exit codes:
                       0  healthy, though there may be notes
                       1  unknown: no voter could be checked, or a flag is wrong
                       2  degraded: the cluster serves, and something needs attention
-                      3  critical: no quorum, an alarm, or two leaders\
+                      3  critical: no quorum, an alarm, keys that differ, or two leaders\
                     """)
                 .flags(
                         Flag.of(FlagType.DURATION, "observe", "2s", "how long to measure growth and disks"),
+                        Flag.of(FlagType.BOOL, "compare-hashes", "true", "compare the voters' keys"),
                         Flag.of(FlagType.STRINGS, "backup-metrics", "", "where each etcdbrctl serves its metrics"))
                 .exactly(0)
                 .runs(DoctorCommand::run);
@@ -46,6 +50,7 @@ public final class DoctorCommand {
             Surveyor surveyor = patient.hasty();
             List<String> writers = call.flags().strings("backup-metrics");
             Checkup checkup = surveyor.checkup(observe, writers.isEmpty() ? null : surveyor.backup(writers));
+            if (call.flags().bool("compare-hashes")) checkup = checkup.with(surveyor.hashes(checkup.status()));
             List<HealthFinding> findings = new PastedFlags(call).inCures(checkup.findings());
             call.out().print(json ? StatusJson.of(checkup, findings) + "\n" : DoctorText.of(checkup, findings));
             return checkup.verdict();

@@ -81,6 +81,7 @@ final class DoctorText {
         }
         line("log syncs", syncs);
         line("lag", lags);
+        if (checkup.hashes() != null) line("hashes", List.of(checkup.hashes().text()));
         line("versions", List.copyOf(versions));
         line(
                 "certificates",

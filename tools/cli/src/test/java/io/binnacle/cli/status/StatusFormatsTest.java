@@ -135,7 +135,7 @@ class StatusFormatsTest {
             """);
         assertThat(StatusJson.of(checkup, checkup.findings())).endsWith("""
             "trend":null,"prefixes":[{"name":"/a/","keys":2,"bytes":200,"refused":false}],\
-            "backup":{"source":"c:1","ageSeconds":180,"problem":""}}\
+            "hashes":null,"backup":{"source":"c:1","ageSeconds":180,"problem":""}}\
             """);
     }
 

@@ -81,7 +81,6 @@ record HashCrossCheck(@Nullable LiveHash hash, List<String> differing) {
     void requireNotOutvoted(MemberConnection member) throws Outvoted {
         if (differing.size() < 2) return;
         throw new Outvoted("the data of " + member.url() + " differs from that of " + String.join(" and ", differing)
-                + ", so its snapshot is not stored; compare `etcdctl endpoint hashkv --cluster` and replace"
-                + " the member");
+                + ", so its snapshot is not stored; run `binnacle doctor`, and replace the member");
     }
 }
