@@ -19,6 +19,8 @@ spec:
         - --cert=/pki/healthcheck-client.crt
         - --key=/pki/healthcheck-client.key
         - --store-folder=/backups
+        # On loopback, as kubeadm has it for the member. Give the host's address to scrape it from elsewhere.
+        - --metrics-address=127.0.0.1:2391
       resources:
         requests: {cpu: 50m, memory: 256Mi}
       volumeMounts:

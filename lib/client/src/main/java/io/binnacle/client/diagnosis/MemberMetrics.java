@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param unexpectedErrors whether it has met one in the last hour
  * @param descriptorsPercent how many of its file descriptors are in use
  * @param indexPercent how much of the memory for its keys and leases is in use; 0 for etcd, which has no limit
+ * @param residentBytes the memory that its process holds, with the cached pages of its database; 0 if it does not say
  * @param connectedPeers the ids of the members that it is connected to
  * @param receivers the ids of the members that it is sending its database to
  * @param staleAuthorities the CA files that it cannot read any more
@@ -35,6 +36,7 @@ public record MemberMetrics(
         boolean unexpectedErrors,
         long descriptorsPercent,
         long indexPercent,
+        long residentBytes,
         Set<Long> connectedPeers,
         Set<Long> receivers,
         List<String> staleAuthorities,

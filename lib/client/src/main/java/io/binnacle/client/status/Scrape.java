@@ -111,6 +111,7 @@ public final class Scrape {
                 gauge("binnacle_unexpected_errors_recent") == 1,
                 descriptors <= 0 ? 0 : gauge("process_open_fds") * 100 / descriptors,
                 indexPercent(),
+                gauge("process_resident_memory_bytes"),
                 ids("etcd_network_active_peers", "Remote"),
                 ids("etcd_network_snapshot_send_inflights_total", "To"),
                 raised("binnacle_ca_file_stale", "file").toList(),

@@ -95,6 +95,10 @@ public final class StatusJson {
         for (MemberStatus member : status.members()) {
             member(json, status, member);
             if (checkup != null) checkup.syncSeconds(member).ifPresent(seconds -> json.field("syncSeconds", seconds));
+            MemberMetrics vitals = member.vitals();
+            if (checkup != null && vitals != null) {
+                json.field("residentBytes", vitals.residentBytes() == 0 ? null : vitals.residentBytes());
+            }
             json.close('}');
         }
         json.close(']').name("alarms").open('[');

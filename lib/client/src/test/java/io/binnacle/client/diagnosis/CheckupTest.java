@@ -76,6 +76,7 @@ class CheckupTest {
                     false,
                     1,
                     indexPercent,
+                    0,
                     peers,
                     Set.of(),
                     List.of(),

@@ -39,6 +39,7 @@ class StandbyRulesTest {
                 false,
                 0,
                 own == null ? 0 : indexPercent,
+                0,
                 Set.of(),
                 own == null ? receivers : Set.of(),
                 List.of(),

@@ -64,7 +64,9 @@ class PackagedNamesTest {
     void everyPanelNamesMetricsThatThereAre() throws Exception {
         JsonNode dashboard = SharedFolder.json(PACKAGES.resolve("grafana/etcd.json"));
         Set<String> known = known();
-        List<String> expressions = dashboard.get("panels").findValuesAsText("expr");
+        List<String> expressions = dashboard.get("panels").findValuesAsText("expr").stream()
+                .filter(expression -> !expression.contains("$backup_job")) // etcdbrctl's tests check those
+                .toList();
 
         assertThat(expressions)
                 .hasSizeGreaterThan(30)

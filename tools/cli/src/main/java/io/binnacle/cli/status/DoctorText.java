@@ -9,6 +9,7 @@ import io.binnacle.client.diagnosis.Checkup;
 import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.HealthFinding;
+import io.binnacle.client.diagnosis.MemberMetrics;
 import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.diagnosis.QuotaTrend;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** A checkup for people: one sentence, the findings with their cures, and a line for each thing that was checked. */
 final class DoctorText {
@@ -79,6 +81,7 @@ final class DoctorText {
             status.lag(member).ifPresent(entries -> lags.add(member.label() + " " + entries));
             if (member.sample() != null) versions.add(member.sample().build());
         }
+        line("memory", status.members().stream().flatMap(DoctorText::memory).toList());
         line("log syncs", syncs);
         line("lag", lags);
         if (checkup.hashes() != null) line("hashes", List.of(checkup.hashes().text()));
@@ -90,6 +93,16 @@ final class DoctorText {
                         .map(first -> "the first to expire is " + first.subject() + ", at " + first.notAfter())
                         .toList());
         line("backup", List.of(backup()));
+    }
+
+    /** Only Binnacle has a limit for its keys and leases. */
+    private static Stream<String> memory(MemberStatus member) {
+        MemberMetrics vitals = member.vitals();
+        MemberReport sample = member.sample();
+        if (vitals == null || sample == null || vitals.residentBytes() == 0) return Stream.empty();
+        boolean limited = sample.server() == MemberReport.Server.BINNACLE;
+        return Stream.of(member.label() + " " + HumanBytes.format(vitals.residentBytes())
+                + (limited ? " (index " + vitals.indexPercent() + "% full)" : ""));
     }
 
     private static String trend(QuotaTrend trend) {

@@ -62,6 +62,7 @@ class MemberReplacementTest {
                     false,
                     0,
                     0,
+                    0,
                     connected,
                     Set.of(),
                     List.of(),

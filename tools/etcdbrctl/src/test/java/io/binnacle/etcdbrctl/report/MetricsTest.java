@@ -68,6 +68,15 @@ class MetricsTest {
     }
 
     @Test
+    void everySeriesOfTheDashboardIsServed() throws IOException {
+        String dashboard = Files.readString(SharedFolder.repository().resolve("packages/grafana/etcd.json"));
+
+        assertThat(Pattern.compile("etcdbr_\\w+").matcher(dashboard).results())
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(lines(metrics)).anyMatch(line -> line.matches(name.group() + "[ {].*")));
+    }
+
+    @Test
     void theBackupAgesWhileTheWriterIsSilentButNotOnAFollower() {
         metrics.writing(true);
         now.set(Instant.ofEpochSecond(1100));
