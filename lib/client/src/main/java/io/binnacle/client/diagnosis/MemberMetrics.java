@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param damagedCopyBytes the size of the old database that a repair has kept; 0 for none
  * @param logSyncs since the member started
  * @param damaged whether it knows that its database is damaged
- * @param hashMismatch whether its last comparison of hashes found a difference that no member will mend
+ * @param hashMismatch whether its last comparison of hashes found a difference
+ * @param outvoted whether it knows that a majority has other data
+ * @param unexpectedErrors whether it has met one in the last hour
  * @param descriptorsPercent how many of its file descriptors are in use
  * @param indexPercent how much of the memory for its keys and leases is in use; 0 for etcd, which has no limit
+ * @param residentBytes the memory that its process holds, with the cached pages of its database; 0 if it does not say
  * @param connectedPeers the ids of the members that it is connected to
  * @param receivers the ids of the members that it is sending its database to
  * @param staleAuthorities the CA files that it cannot read any more
@@ -29,8 +32,11 @@ public record MemberMetrics(
         boolean diskStalled,
         boolean damaged,
         boolean hashMismatch,
+        boolean outvoted,
+        boolean unexpectedErrors,
         long descriptorsPercent,
         long indexPercent,
+        long residentBytes,
         Set<Long> connectedPeers,
         Set<Long> receivers,
         List<String> staleAuthorities,

@@ -33,6 +33,8 @@ class CheckupTest {
         Instant time = NOW;
         MemberMetrics.Timing syncs = new MemberMetrics.Timing(1000, 1);
         boolean stalled;
+        boolean mismatch;
+        boolean outvoted;
         long keptBytes;
         MemberMetrics.Pages pages = new MemberMetrics.Pages(false, 0);
         long indexPercent;
@@ -70,9 +72,12 @@ class CheckupTest {
                     syncs,
                     stalled,
                     false,
+                    mismatch,
+                    outvoted,
                     false,
                     1,
                     indexPercent,
+                    0,
                     peers,
                     Set.of(),
                     List.of(),
@@ -120,6 +125,33 @@ class CheckupTest {
         m3.volume = new MemberMetrics.Volume(3000 * MB, 1_000_000 * MB);
 
         assertThat(findings()).containsExactly("DEGRADED volume [binnacle leftovers --data-dir=DIRECTORY]");
+    }
+
+    @Test
+    void aDifferenceIsReportedOnceAndNamesTheMemberThatKnowsItIsOutvoted() {
+        m1.mismatch = true;
+        m3.mismatch = true;
+        assertThat(findings())
+                .containsExactly(
+                        "DEGRADED hashes [etcdctl endpoint hashkv --cluster --rev=71, binnacle member replace NAME]");
+
+        m3.outvoted = true;
+        assertThat(findings()).containsExactly("CRITICAL hashes [binnacle member replace m3]");
+    }
+
+    @Test
+    void theDoctorsOwnComparisonBlamesAMemberOnlyAgainstAMajorityOfAllVoters() {
+        m1.mismatch = true;
+        Checkup checkup = new Checkup(status(), null, prefixes, null);
+        List<List<String>> sides = List.of(List.of("m1"), List.of("m2", "m3"));
+
+        assertThat(checkup.with(new HashCheck(7, sides, 3, "")).findings())
+                .extracting(each -> each.verdict() + " " + each.cure())
+                .containsExactly("CRITICAL [binnacle member replace m1]");
+        assertThat(checkup.with(new HashCheck(7, sides, 5, "")).findings())
+                .extracting(each -> each.verdict() + " " + each.cure())
+                .containsExactly("CRITICAL []");
+        assertThat(checkup.with(HashCheck.failed("no root")).findings()).isEqualTo(checkup.findings());
     }
 
     @Test
