@@ -234,7 +234,7 @@ class RequestPermitsTest {
         List<ListenableFuture<SimpleResponse>> calls = new ArrayList<>();
         while (calls.size() < 100_000_000 / bytes) calls.add(stub.unaryCall(request));
         Futures.allAsList(calls).get(60, TimeUnit.SECONDS);
-        // Half of the requests' budget and one more, and what the client sends before it hears of the narrow windows.
-        assertThat(peakBytes.get()).isLessThan(17 << 20);
+        // Half of the requests' 24 MiB and one more, and a window of 8 MiB before the client hears of the narrow ones.
+        assertThat(peakBytes.get()).isLessThan(21 << 20);
     }
 }

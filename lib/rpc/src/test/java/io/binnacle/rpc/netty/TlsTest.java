@@ -7,9 +7,12 @@ import io.binnacle.base.Skip;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.rpc.TlsSettings;
+import io.binnacle.rpc.flow.Buffers;
+import io.binnacle.rpc.flow.RequestBuffer;
 import io.binnacle.tls.Authorities;
 import io.binnacle.tls.Der;
 import io.binnacle.tls.HostNames;
@@ -320,13 +323,18 @@ class TlsTest {
     }
 
     @Test
-    void manyLargeBodiesNarrowTheWindowsOfTheirConnectionUntilTheyHaveEnded() throws Exception {
-        serve(settings(false, null, List.of()));
+    void aBodyThatWaitsForMemoryNarrowsTheWindowsOfItsConnectionUntilItHasEnded() throws Exception {
+        Buffers clients = server.loops.memory().clients;
+        new RequestBuffer(clients.new Ticker().open(() -> {})).reserve(Integer.MAX_VALUE, new ManualLoop(), () -> {});
+        serve(settings(false, null, List.of()), exchange -> {
+            exchange.onClosed(exchange::release);
+            exchange.reserve(1 << 30, () -> {});
+        });
         try (RawClient client = RawClient.open(offering("h2"))) {
-            for (int stream = 1; stream < 40; stream += 2) beginPost(client, stream);
-            assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, 8, 5);
+            beginPost(client, 1);
+            assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, 8, 4);
 
-            for (int stream = 1; stream < 40; stream += 2) client.cancel(stream);
+            client.cancel(1);
             assertThat(client.next(RawClient.SETTINGS).payload()).containsExactly(0, 4, 0, 0, -1, -1);
         }
     }

@@ -47,7 +47,9 @@ class UnfinishedInputTest {
 
         channel.writeInbound(Unpooled.copiedBuffer(" HTTP/1.1\r\n", StandardCharsets.US_ASCII));
         assertThat(chosen).containsExactly(ProtocolSniffer.Protocol.HTTP1);
-        assertThat(channel.<ByteBuf>readInbound().readableBytes()).isEqualTo(bytes + 11);
+        ByteBuf head = channel.readInbound();
+        assertThat(head.readableBytes()).isEqualTo(bytes + 11);
+        head.release();
         assertThat(memory.heap().used()).isZero();
     }
 
@@ -66,7 +68,9 @@ class UnfinishedInputTest {
         assertThat(memory.heap().used()).isEqualTo(second.length - 1);
 
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[1]));
-        assertThat(channel.<ByteBuf>readInbound()).isEqualTo(Unpooled.wrappedBuffer(second));
+        ByteBuf rest = channel.readInbound();
+        assertThat(rest).isEqualTo(Unpooled.wrappedBuffer(second));
+        rest.release();
         assertThat(memory.heap().used()).isZero();
     }
 

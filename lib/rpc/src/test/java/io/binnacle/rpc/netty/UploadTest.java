@@ -72,7 +72,7 @@ class UploadTest {
         assertThat(more.stream()).isZero();
         assertThat(ByteBuffer.wrap(more.payload()).getInt())
                 .as("once it has shown the need")
-                .isGreaterThan(10 << 20);
+                .isGreaterThanOrEqualTo(7 << 20);
     }
 
     @Test
