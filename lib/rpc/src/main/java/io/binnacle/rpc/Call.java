@@ -79,7 +79,7 @@ public interface Call {
         return true;
     }
 
-    /** Stops counting the request against the server's memory, because the service counts it from now on. */
+    /** Stops counting the request against the server's memory: the service has let go of it, or counts it itself. */
     default void releaseRequest() {}
 
     /** Requests this many more messages from the client. Any data beyond them stays within the flow control window. */

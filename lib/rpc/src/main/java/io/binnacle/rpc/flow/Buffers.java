@@ -1,5 +1,6 @@
 package io.binnacle.rpc.flow;
 
+import org.jspecify.annotations.Nullable;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Check;
 import java.util.Comparator;
@@ -85,9 +86,18 @@ public final class Buffers {
     public final class Ticker {
         private final AtomicLong ticks = new AtomicLong();
 
-        /** Call four times a second. */
+        private @Nullable ResponseBuffer admitted; // owned by the loop
+
+        /** A message that is admitted at once is sent at once, or never. So the next one ends its credit. */
+        void admitted(@Nullable ResponseBuffer next) {
+            if (admitted != null && !admitted.equals(next)) admitted.sent();
+            admitted = next;
+        }
+
+        /** Call on the loop, four times a second. */
         public void tick() {
             ticks.incrementAndGet();
+            admitted(null);
             requests.retry();
             responses.retry();
             closeStopped(requests, each -> each.requests);
@@ -110,7 +120,7 @@ public final class Buffers {
     public final class Account {
         final Budget.Share requests = Buffers.this.requests.new Share();
         final Budget.Share responses = Buffers.this.responses.new Share();
-        private final Ticker ticker;
+        final Ticker ticker;
         private final Runnable close;
         private final AtomicLong unaskedBytes = new AtomicLong();
         /** The bytes that wait for the client to send them, and to take them. */

@@ -25,7 +25,7 @@ public final class ResponseBuffer extends Buffer {
     private long heldBytes;
     private long creditBytes;
     private long backlogBytes;
-    private Runnable again = () -> {};
+    private @Nullable Runnable again;
     private Loop.@Nullable Timer expiry;
 
     public ResponseBuffer(Buffers.Account account) {
@@ -35,14 +35,21 @@ public final class ResponseBuffer extends Buffer {
     /** See {@link io.binnacle.rpc.Call#admits}. */
     public boolean admits(long bytes, Loop loop, Runnable again) {
         if (heldBytes + bytes < SMALL_BYTES || bytes <= creditBytes) return true;
+        if (!waits()) {
+            endCredit(); // or two that wait could each hold what the other needs
+            if (acquire(bytes, loop, () -> resume(loop))) {
+                account.ticker.admitted(this);
+                return true;
+            }
+        }
         this.again = again;
-        if (waits()) return false;
-        endCredit(); // or two that wait could each hold what the other needs
-        return acquire(bytes, loop, () -> resume(loop));
+        return false;
     }
 
     private void resume(Loop loop) {
-        again.run();
+        Runnable sender = again;
+        again = null;
+        if (sender != null) sender.run();
         if (creditBytes > 0 && expiry == null) expiry = loop.schedule(this::endCredit, CREDIT_NANOS);
     }
 

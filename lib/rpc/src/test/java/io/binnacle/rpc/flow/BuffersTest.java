@@ -158,6 +158,15 @@ class BuffersTest {
     }
 
     @Test
+    void aMessageThatIsAdmittedAndNeverSentKeepsNothing() {
+        for (int call = 0; call < 10; call++) {
+            assertThat(new ResponseBuffer(open()).admits(1_000_000, loop, () -> {})).isTrue();
+        }
+        ticker.tick();
+        assertThat(buffers.usedBytes()).isZero();
+    }
+
+    @Test
     void aCallThatEndsWhileItWaitsIsToldOnce() {
         ResponseBuffer holder = respond(open(), 2_000_000);
         ResponseBuffer ending = new ResponseBuffer(open());

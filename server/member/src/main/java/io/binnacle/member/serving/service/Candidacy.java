@@ -166,6 +166,7 @@ final class Candidacy {
     void watch(WatchCreateRequest create, Consumer<WatchResponse> events, Runnable compacted, Consumer<String> lost) {
         WatchRequest request =
                 WatchRequest.newBuilder().setCreateRequest(create).build();
+        call.releaseRequest(); // the wait is for another client, which may need that memory
         watch = calls.stream(
                 call,
                 "etcdserverpb.Watch/Watch",
