@@ -127,7 +127,7 @@ public final class RollbackWatch extends Duty {
         }
 
         private void ask(Member voter) {
-            HashPoll.audit(member, calls, member.database().backend().sizeBytes())
+            HashPoll.audit(member, calls, member.database().backend().sizeBytes(), 0)
                     .ask(List.of(voter), 0, await(answers -> {
                         KeysHash theirs =
                                 answers.isEmpty() ? null : answers.getFirst().keys();
