@@ -53,6 +53,7 @@ class ArrowsTest {
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
     private static final String[] DETERMINISTIC = {
+        "io.binnacle.rpc.flow..",
         "io.binnacle.raft..",
         "io.binnacle.mvcc..",
         "io.binnacle.member.state.commands..",
@@ -253,7 +254,7 @@ class ArrowsTest {
 
     @Test
     void theGrpcProxyKnowsMessagesPortsAndTheClientAlone() {
-        usesOnly("proxy.grpc..", "proxy.grpc..", "base.json..", "api..", "base..", "client", "rpc");
+        usesOnly("proxy.grpc..", "proxy.grpc..", "base.json..", "api..", "base..", "client", "rpc", "rpc.flow");
     }
 
     @Test
