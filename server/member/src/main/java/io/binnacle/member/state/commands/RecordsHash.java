@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.authpb.Role;
 import io.binnacle.api.authpb.User;
+import java.util.HashSet;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>passwords, which each member of etcd 3.4 salted by itself, and the revision of users and roles;
+ *   <li>how often a role lists a right, since etcd's order decides whether a grant replaces a permission or adds one;
  *   <li>a lease's remaining time, which is stored only with a flag, and differences among short times to live;
  *   <li>names, client URLs and removed members, which etcd 3.5 keeps in its v2 store.
  * </ul>
@@ -100,12 +103,23 @@ public final class RecordsHash {
         for (var entry : view.roles().entrySet()) {
             Role role = entry.getValue();
             long name = mix(mix('r', entry.getKey()), role.getName());
-            sum += name;
-            for (Permission each : role.getKeyPermissionList()) {
-                sum += mix(mix(mix(name, each.getKey()), each.getRangeEnd()), each.getPermTypeValue());
-            }
+            sum += name + ofRights(name, role);
         }
         return sum;
+    }
+
+    private static long ofRights(long name, Role role) {
+        Set<Long> rights = new HashSet<>();
+        for (Permission each : role.getKeyPermissionList()) {
+            long range = mix(mix(name, each.getKey()), each.getRangeEnd());
+            if (each.getPermType() == Permission.Type.READWRITE) {
+                rights.add(mix(range, Permission.Type.READ_VALUE));
+                rights.add(mix(range, Permission.Type.WRITE_VALUE));
+            } else {
+                rights.add(mix(range, each.getPermTypeValue()));
+            }
+        }
+        return rights.stream().mapToLong(Long::longValue).sum();
     }
 
     private static long of(Membership.State state) {

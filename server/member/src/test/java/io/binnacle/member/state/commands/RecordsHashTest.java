@@ -73,6 +73,23 @@ class RecordsHashTest {
         assertThat(hash("YWJj", 2, "b", "c")).isEqualTo(hash("eHl6", 75, "c", "b"));
     }
 
+    @Test
+    void aRightCountsOnceHoweverOftenItsRoleListsIt() {
+        var other = grant("c", Permission.Type.READ);
+        var read = grant("b", Permission.Type.READ);
+        var both = grant("b", Permission.Type.READWRITE);
+
+        assertThat(hash(other, read, read)).isEqualTo(hash(other, read));
+        assertThat(hash(other, read, both)).isEqualTo(hash(other, both)).isNotEqualTo(hash(other, read));
+    }
+
+    private static int hash(AuthRoleGrantPermissionRequest... grants) {
+        AppliedState state = new AppliedState();
+        state.auth.addRole("root");
+        for (var each : grants) state.auth.grantPermission(each);
+        return begin(state).at(0).orElseThrow();
+    }
+
     private static int hash(String password, long ttlSeconds, String first, String second) {
         AppliedState state = new AppliedState();
         state.auth.addUser(root(password));
