@@ -21,8 +21,9 @@ final class DamageWatch extends Duty {
         repeatIn(0);
     }
 
+    /** Only a voter gives its database, so a standby or a learner is no help. */
     static boolean isAlone(LocalMember member) {
-        return member.membership().members().size() == 1;
+        return member.membership().isLastVoter(member.id());
     }
 
     @Override
