@@ -22,7 +22,7 @@ final class FirstPairs {
     private final PriorityQueue<Candidate> lastFirst;
     private boolean more;
 
-    /** A pair that may be selected. {@code value} is empty unless the order depends on it. */
+    /** A pair that may be selected. {@code value} is its value's start if the order depends on that. */
     record Candidate(Bytes key, KeyRevision revision, Bytes value) {
         private long bytes() {
             return (long) PAIR_BYTES + key.length() + value.length();

@@ -23,6 +23,9 @@ final class RangeRead implements AutoCloseable {
     private static final int TARGET_MOD = 3;
     private static final int TARGET_VALUE = 4;
 
+    /** A sort holds this much of each value, and reads the rest again where two begin alike. */
+    private static final int SORTED_BYTES_MAX = 256;
+
     /** In place of a number of live keys: the read has to count them. */
     static final long UNCOUNTED = -1;
 
@@ -167,8 +170,19 @@ final class RangeRead implements AutoCloseable {
 
     private FirstPairs.Candidate candidate(Pairs walked) {
         KeyRevision revision = walked.revision().copy();
-        Bytes value = request.sortTarget() == TARGET_VALUE ? KeyValue.value(state.load(revision)) : Bytes.EMPTY;
-        return new FirstPairs.Candidate(walked.key(), revision, value);
+        Bytes value = request.sortTarget() == TARGET_VALUE ? value(revision) : Bytes.EMPTY;
+        Bytes start = value.slice(0, Math.min(value.length(), SORTED_BYTES_MAX));
+        return new FirstPairs.Candidate(walked.key(), revision, start.compact());
+    }
+
+    private Bytes value(KeyRevision revision) {
+        return KeyValue.value(state.load(revision));
+    }
+
+    private int compareValues(FirstPairs.Candidate one, FirstPairs.Candidate other) {
+        int order = one.value().compareTo(other.value());
+        if (order != 0 || one.value().length() < SORTED_BYTES_MAX) return order;
+        return value(one.revision()).compareTo(value(other.revision()));
     }
 
     /** The requested order, with ties broken by key. */
@@ -179,7 +193,7 @@ final class RangeRead implements AutoCloseable {
             case TARGET_CREATE ->
                 Comparator.comparingLong(pair -> pair.revision().create());
             case TARGET_MOD -> Comparator.comparingLong(pair -> pair.revision().main());
-            case TARGET_VALUE -> Comparator.comparing(FirstPairs.Candidate::value);
+            case TARGET_VALUE -> this::compareValues;
             default -> Comparator.comparing(FirstPairs.Candidate::key);
         };
         if (request.sortOrder() == RequestCheck.ORDER_DESCEND) order = order.reversed();

@@ -28,8 +28,8 @@ class LongAnswerTest {
 
     private static final int KEYS = 100;
     private static final int VALUE_BYTES = 10_000;
-    /** Enough for a third of the values. */
-    private static final int SORT_BYTES_MAX = KEYS * VALUE_BYTES / 3;
+    /** Enough for most of the keys, or for three values. */
+    private static final int SORT_BYTES_MAX = 30_000;
 
     private static final Bytes ALL = Bytes.of(new byte[1]);
 
@@ -149,6 +149,22 @@ class LongAnswerTest {
             assertThat(least.getMore()).isTrue();
             assertThat(KvExecutor.range(view, sorted(0))).isEqualTo(new Outcome.Refused(KvRefusal.NO_SORT_MEMORY));
         }
+    }
+
+    @Test
+    void aSortByValueHoldsNoWholeValuesAndOrdersThoseThatBeginAlike() throws Exception {
+        for (int key = 0; key < 20; key++) {
+            byte[] value = new byte[VALUE_BYTES];
+            value[VALUE_BYTES - 1] = (byte) (20 - key);
+            executor.put(new Put(key(key), Bytes.of(value), 0, false, false, false));
+        }
+        publish();
+
+        RangeResponse least = RangeResponse.parseFrom(rest(body(KvExecutor.range(view, sorted(21)))));
+        assertThat(least.getKvsList())
+                .extracting(pair -> pair.getKey().toStringUtf8())
+                .startsWith("k019", "k018")
+                .endsWith("k001", "k000", "k099");
     }
 
     private static Range sorted(long limit) {
