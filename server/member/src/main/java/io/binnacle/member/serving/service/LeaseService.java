@@ -79,6 +79,7 @@ public final class LeaseService {
     }
 
     private void timeToLive(Call call, LeaseTimeToLiveRequest request) {
+        if (call.ended()) return;
         Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
         AuthView auth = services.member().published().auth();
@@ -113,10 +114,16 @@ public final class LeaseService {
                 return;
             }
         }
-        services.reply(call, 0, Services.encode(response));
+        replyOrRepeat(call, Services.encode(response), () -> timeToLive(call, request));
+    }
+
+    /** A list that finds no memory is dropped, and made again later. */
+    private void replyOrRepeat(Call call, Bytes body, Runnable again) {
+        if (call.admits(body.length(), again)) services.reply(call, 0, body);
     }
 
     private void leases(Call call, Bytes message) {
+        if (call.ended()) return;
         Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
         List<Listed> all = new ArrayList<>();
@@ -134,7 +141,7 @@ public final class LeaseService {
             response.varintField(LeaseStatus.ID_FIELD_NUMBER, lease.id());
             response.end(begun);
         }
-        services.reply(call, 0, response.take());
+        replyOrRepeat(call, response.take(), () -> leases(call, message));
     }
 
     /** Holds an expiry still while the list is sorted, since other threads renew. */
