@@ -10,6 +10,7 @@ import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Status;
 import io.binnacle.rpc.flow.Buffers;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
 final class Relay implements CallReceiver {
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
+
+    /** These wait for another client's call, which must not wait for their permits. */
+    private static final Set<String> QUEUEING = Set.of("/v3lockpb.Lock/Lock", "/v3electionpb.Election/Campaign");
 
     /** Produces the response to a request. */
     @FunctionalInterface
@@ -49,6 +53,7 @@ final class Relay implements CallReceiver {
         boolean small = request.length() < Buffers.SMALL_BYTES;
         // The request may be copied for a namespace, and a window of the response arrives unasked.
         long bytes = 2 * HeapShares.arrayBytes(request.length()) + PACED_WINDOW_BYTES;
+        if (small && QUEUEING.contains(call.path())) bytes = 0;
         Admission admission = new Admission(call::remoteAddress, bytes, () -> {
             if (!small) call.loop().execute(call::releaseRequest);
         });
