@@ -1,6 +1,5 @@
 package io.binnacle.rpc.flow;
 
-import org.jspecify.annotations.Nullable;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Check;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The heap that a server keeps for its clients. Requests and responses have half each. A request may wait for its
@@ -25,7 +25,8 @@ public final class Buffers {
     /** A smaller message fits the memory that each call has to itself. It is not counted, and never waits. */
     public static final int SMALL_BYTES = 2048;
 
-    static final int STOP_TICKS = 8;
+    /** Five seconds. TCP tells of a reader's progress only in steps of some 64 KiB. */
+    static final int STOP_TICKS = 20;
 
     final Budget requests;
     final Budget responses;
@@ -162,9 +163,9 @@ public final class Buffers {
             return toTakeBytes;
         }
 
-        /** Call when the client has sent something. That is progress only while the rest of a request is awaited. */
+        /** Call when the client has sent something. That is progress only while it has nothing to take. */
         public void received() {
-            if (toSendBytes > 0) progressed();
+            if (toSendBytes > 0 && toTakeBytes == 0) progressed();
         }
 
         /** Sets whether the server reads the connection. While it does not, the client cannot be asked to send. */
@@ -174,7 +175,19 @@ public final class Buffers {
             if (toTakeBytes == 0) progressed();
         }
 
-        /** Call when the client has taken a part of a response. */
+        long tick() {
+            return ticker.ticks.get();
+        }
+
+        /**
+         * Call when a response has moved that has waited since this tick. One that began after the last progress says
+         * nothing of those before it, or a client could keep a paused stream for ever by using another.
+         */
+        void moved(long sinceTick) {
+            if (sinceTick <= progressTick) progressed();
+        }
+
+        /** Call when the connection's socket has taken a part of what was queued for it. */
         public void progressed() {
             long now = toTakeBytes > 0 || (listening && toSendBytes > 0) ? ticker.ticks.get() : Long.MAX_VALUE;
             if (now != progressTick) progressTick = now;
@@ -185,7 +198,7 @@ public final class Buffers {
             toSendBytes += moreToSend;
             toTakeBytes += moreToTake;
             Check.that(toSendBytes >= 0 && toTakeBytes >= 0, "a client owes less than nothing");
-            if (begins || moreToSend + moreToTake < 0) progressed();
+            if (begins || (moreToSend + moreToTake < 0 && toTakeBytes == 0)) progressed();
         }
 
         private boolean hasStopped() {

@@ -14,7 +14,7 @@ public final class RequestBuffer extends Buffer {
     private long heldBytes;
     private long reservedBytes;
     private long awaitedBytes;
-    private boolean served;
+    private boolean serversTurn;
 
     public RequestBuffer(Buffers.Account account) {
         super(account, account.requests);
@@ -43,6 +43,12 @@ public final class RequestBuffer extends Buffer {
         if (uncovered) account.overdrew(bytes);
     }
 
+    /** Sets whether the service leaves what has arrived unread, so that nothing is awaited from the client. */
+    public void unread(boolean now) {
+        serversTurn = now;
+        count();
+    }
+
     /** Whether it waits for its permit, and has a part of the overdraft meanwhile. */
     public boolean overdraws() {
         return waits() && heldBytes >= SMALL_BYTES;
@@ -50,7 +56,7 @@ public final class RequestBuffer extends Buffer {
 
     /** Tells that the request is whole, and has this length. It is the server's turn from now on. */
     public void serve(int lengthBytes) {
-        served = true;
+        serversTurn = true;
         credit(lengthBytes < SMALL_BYTES ? 0 : HeapShares.arrayBytes(lengthBytes));
     }
 
@@ -62,7 +68,7 @@ public final class RequestBuffer extends Buffer {
 
     private void count() {
         long bytes = Math.max(reservedBytes, heldBytes < SMALL_BYTES ? 0 : heldBytes);
-        long awaited = served || waits() ? 0 : bytes;
+        long awaited = serversTurn || waits() ? 0 : bytes;
         if (awaited != awaitedBytes) account.awaits(awaited - awaitedBytes, 0);
         awaitedBytes = awaited;
         count(bytes);

@@ -25,6 +25,7 @@ public final class ResponseBuffer extends Buffer {
     private long heldBytes;
     private long creditBytes;
     private long backlogBytes;
+    private long backlogTick; // when the backlog began
     private @Nullable Runnable again;
     private Loop.@Nullable Timer expiry;
 
@@ -70,9 +71,14 @@ public final class ResponseBuffer extends Buffer {
 
     /** A negative amount has been taken by the client. */
     public void queue(long more) {
+        if (more < 0) moved();
         queuedBytes += more;
         count();
-        if (more < 0) account.progressed();
+    }
+
+    /** Call when the client has been sent a part of this queue. */
+    public void moved() {
+        if (backlogBytes > 0) account.moved(backlogTick);
     }
 
     /** Sets how much of the current message has yet to be produced, and what its producer holds meanwhile. */
@@ -93,6 +99,7 @@ public final class ResponseBuffer extends Buffer {
         long uncovered = Math.max(0, growth - creditBytes);
         heldBytes = bytes;
         long backlog = bytes < SMALL_BYTES ? 0 : queuedBytes;
+        if (backlogBytes == 0 && backlog > 0) backlogTick = account.tick();
         if (backlog != backlogBytes) account.awaits(0, backlog - backlogBytes);
         backlogBytes = backlog;
         credit(Math.max(0, creditBytes - growth));

@@ -42,6 +42,11 @@ final class CallOutput {
         return queued.admits(bytes, call.loop(), again);
     }
 
+    /** See {@link ResponseBuffer#moved}. */
+    void moved() {
+        queued.moved();
+    }
+
     /** Call when the call has ended. */
     void cancel() {
         queued.cancel();

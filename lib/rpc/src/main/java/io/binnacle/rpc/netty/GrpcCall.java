@@ -156,6 +156,11 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     }
 
     @Override
+    public void dataSent() {
+        output.moved();
+    }
+
+    @Override
     public void streamClosed() {
         if (!ended) cancel(CANCELLED);
         output.close();
@@ -263,6 +268,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     @Override
     public void holds(int bytes) {
+        if (method.method().kind().clientStreams()) input.unread(inbound.heldBytes() > 0);
         input.hold(bytes);
     }
 

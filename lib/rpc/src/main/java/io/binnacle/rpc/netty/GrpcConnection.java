@@ -84,6 +84,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         this.undecoded = new PartialInput(gate.account());
         this.windows = new ReceiveWindows(this, gate.account());
         this.lastReadNanos = loop.nanoTime();
+        ((ServerFrames) codec.encoder().frameWriter()).dataSent = this::dataSent;
         codec.decoder().frameListener(new GrpcFrames(this));
         connection().addListener(new Http2ConnectionAdapter() {
             @Override
@@ -255,8 +256,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private void refuseMore() {
         if (lastStreamSaid) return;
         lastStreamSaid = true;
-        // any other code closes at once
-        goAway(connection().remote().lastStreamCreated(), Http2Error.NO_ERROR, "too_many_resets");
+        // Any other code closes at once. So would a frame for a stream above the last one, which may be on its way.
+        goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR, "too_many_resets");
         closeIfDrained();
     }
 
@@ -294,7 +295,9 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     /** Called when a request's headers have arrived. */
     void start(Http2Stream stream, Http2Headers headers, boolean end) throws Http2Exception {
-        if (limits.tooManyResets() || !limits.admits(connection().numActiveStreams())) {
+        if (lastStreamSaid
+                || limits.tooManyResets()
+                || !limits.admits(connection().numActiveStreams())) {
             reset(stream, Http2Error.REFUSED_STREAM); // clients may retry this
             return;
         }
@@ -362,6 +365,13 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         ChannelFuture written = writeHeaders(stream, answer, true);
         if (!clientDone) resetOnceWritten(stream, written);
         touch();
+    }
+
+    private void dataSent(int streamId) {
+        if (account().backlogBytes() == 0) return;
+        Http2Stream stream = connection().stream(streamId);
+        ServedStream call = stream == null ? null : call(stream);
+        if (call != null) call.dataSent();
     }
 
     private void streamClosed(Http2Stream stream) {

@@ -153,6 +153,11 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
     }
 
     @Override
+    public void dataSent() {
+        output.moved();
+    }
+
+    @Override
     public void streamClosed() {
         if (body instanceof WholeBody whole) whole.drop();
         giveBack();
@@ -209,6 +214,7 @@ final class Http2Exchange extends ServedExchange implements ServedStream {
     @Override
     public void pauseBody(boolean pause) {
         paused = pause;
+        input.unread(pause);
         if (!pause) loop.execute(this::deliver);
     }
 

@@ -29,7 +29,7 @@ final class PartialInput {
         this.account = account;
         this.input = new RequestBuffer(account);
         this.other = new RequestBuffer(account);
-        other.serve(0); // it outlasts the request, so it says nothing about the client
+        other.unread(true); // it outlasts the request, so it says nothing about the client
     }
 
     /**

@@ -28,4 +28,7 @@ interface ServedStream {
 
     /** Fails the stream from the server side. */
     void fail(Status why);
+
+    /** Called when a frame of its data has passed the client's windows. */
+    void dataSent();
 }

@@ -16,6 +16,7 @@ import io.netty.handler.codec.http2.Http2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /**
  * Netty's frame writer, but short frames go into a {@link FrameBatch}, and settings have the order that Go gRPC servers
@@ -46,6 +47,8 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
     private final KeepAlive keepAlive;
     private final CallLimits limits;
     private final Http2Connection connection;
+    /** Hears the stream of each frame of data. */
+    IntConsumer dataSent = stream -> {};
 
     ServerFrames(
             Http2HeadersEncoder fields,
@@ -82,6 +85,7 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
             boolean endStream,
             ChannelPromise promise) {
         keepAlive.sent();
+        dataSent.accept(streamId);
         if (padding != 0 || !batch.takes(data.readableBytes())) {
             return super.writeData(ctx, streamId, data, padding, endStream, promise);
         }

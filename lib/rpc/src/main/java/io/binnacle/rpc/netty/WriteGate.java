@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class WriteGate extends ChannelDuplexHandler {
 
     private static final int WRITABILITY = 1; // this handler's writability flag on the channel
-    private static final int DATA_BYTES_MIN = 1024; // less may be a ping's answer, which passes a shut window
     private static final long LOOK_MILLIS = 500;
 
     private final ServerMemory memory;
@@ -92,7 +91,6 @@ final class WriteGate extends ChannelDuplexHandler {
         int length = bytes.readableBytes();
         if (!givenUp() && queue.isEmpty() && given + length <= direct.pieceBytes()) {
             given += length;
-            if (length >= DATA_BYTES_MIN) account.progressed();
             if (slow) direct.inSockets(length);
             ctx.write(bytes, promise);
             return;
@@ -167,6 +165,7 @@ final class WriteGate extends ChannelDuplexHandler {
         direct.inSockets(-given);
         given = 0;
         slow = false;
+        if (open) account.progressed();
         if (!open || givenUp() || queue.isEmpty()) return;
         give(ctx);
         flush(ctx);
@@ -189,7 +188,6 @@ final class WriteGate extends ChannelDuplexHandler {
             given += length;
         }
         count();
-        account.progressed();
         if (full && queuedBytes <= RpcConfig.SOCKET_BYTES_LOW) writable(ctx, true);
     }
 

@@ -78,6 +78,34 @@ class BuffersTest {
     }
 
     @Test
+    void aPausedStreamHasStoppedWhateverItsClientDoesOnOthers() {
+        Buffers.Account busy = unread(2_000_000);
+        unread(2_000_000);
+        for (int tick = 0; tick <= Buffers.STOP_TICKS; tick++) {
+            ticker.tick();
+            RequestBuffer request = new RequestBuffer(busy);
+            request.reserve(5000, loop, () -> {});
+            busy.received();
+            request.cancel();
+            respond(busy, 5000).queue(-5000);
+        }
+        assertThat(busy.isClosing()).isTrue();
+    }
+
+    @Test
+    void inputThatTheServiceLeavesUnreadIsNotAwaitedFromTheClient() {
+        RequestBuffer renewals = new RequestBuffer(open());
+        renewals.unread(true);
+        renewals.hold(20_000);
+        RequestBuffer put = new RequestBuffer(renewals.account);
+        put.reserve(2_000_000, loop, () -> {});
+        put.serve(2_000_000);
+        assertThat(new RequestBuffer(open()).reserve(2_000_000, loop, () -> {})).isFalse();
+        outwait();
+        assertThat(put.account.isClosing()).isFalse();
+    }
+
+    @Test
     void theTicksOfAnotherLoopAreNoSilenceOfAClient() {
         Buffers.Account onAPausedLoop = buffers.new Ticker().open(() -> {});
         respond(onAPausedLoop, 2_000_000);
@@ -160,7 +188,8 @@ class BuffersTest {
     @Test
     void aMessageThatIsAdmittedAndNeverSentKeepsNothing() {
         for (int call = 0; call < 10; call++) {
-            assertThat(new ResponseBuffer(open()).admits(1_000_000, loop, () -> {})).isTrue();
+            assertThat(new ResponseBuffer(open()).admits(1_000_000, loop, () -> {}))
+                    .isTrue();
         }
         ticker.tick();
         assertThat(buffers.usedBytes()).isZero();

@@ -2,6 +2,7 @@ package io.binnacle.rpc.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.Seed;
 import io.binnacle.rpc.ManualLoop;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * <ol>
  *   <li>No client is closed that keeps sending and reading, however slowly. All its calls are answered.
  *   <li>A client whose messages are smaller than the crowd's never waits.
- *   <li>Everything is given back.
+ *   <li>Everything is given back, also by a client that has stopped in some calls and goes on making small ones.
  * </ol>
  */
 class RandomFlowTest {
@@ -97,7 +98,8 @@ class RandomFlowTest {
 
         /** The crowd leaves seven times its smallest message of the reserve, which is an eighth of the buffers. */
         private Exchange lightCall(Client light) {
-            int bytesMax = (int) Math.min(smallestBytes * 7L, buffers.bytesMax() / 8) / Budget.HEADROOM;
+            int bytesMax = (int) Math.min(smallestBytes * 7L, buffers.bytesMax() / 8) / Budget.HEADROOM
+                    - (int) HeapShares.arrayBytes(0);
             return new Exchange(light, step, random.nextInt(1, bytesMax), random.nextInt(1, bytesMax));
         }
     }
@@ -117,7 +119,7 @@ class RandomFlowTest {
         }
 
         void step() {
-            if (world.random.nextInt(500) == 0) pausedSteps = world.random.nextInt(100);
+            if (world.random.nextInt(1000) == 0) pausedSteps = world.random.nextInt(200);
             if (pausedSteps-- > 0) return;
             loop.jump(STEP_NANOS);
             clients.forEach(Client::step);
@@ -163,8 +165,17 @@ class RandomFlowTest {
             return stopStep == Integer.MAX_VALUE && !calls.isEmpty();
         }
 
+        /** Takes a response on another stream, as for a lease or a get. */
+        private void chatter() {
+            ResponseBuffer other = new ResponseBuffer(account);
+            int bytes = world.random.nextInt(1, 3000);
+            other.queue(bytes);
+            other.queue(-bytes);
+        }
+
         void step() {
             for (Exchange each : List.copyOf(calls)) each.serve();
+            if (world.step >= stopStep && account.backlogBytes() > 0) chatter();
             if (world.step >= stopStep || calls.isEmpty()) return;
             if (impatient && world.random.nextInt(20) == 0) {
                 calls.get(world.random.nextInt(calls.size())).end();

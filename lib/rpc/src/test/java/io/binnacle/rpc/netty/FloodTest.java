@@ -92,6 +92,21 @@ class FloodTest {
         assertSentAway(client);
     }
 
+    @Test
+    void theCancellationOfACallThatHasCrossedTheGoAwayLeavesTheOpenCallsAlone() throws IOException {
+        RawClient client = server.serve(NEVER, TestServer.ECHO).client();
+        client.begin(1, "/test.Test/Echo");
+        for (int stream = 3; stream < 500; stream += 2) {
+            client.call(stream, "/test.Test/Never", 3);
+            client.cancel(stream);
+        }
+        assertSentAway(client);
+        client.call(501, "/test.Test/Never", 3);
+        client.cancel(501);
+
+        client.complete(1, 3);
+    }
+
     private static void assertSentAway(RawClient client) throws IOException {
         byte[] away = client.next(RawClient.GOAWAY).payload();
         assertThat(new String(away, 8, away.length - 8, StandardCharsets.US_ASCII))

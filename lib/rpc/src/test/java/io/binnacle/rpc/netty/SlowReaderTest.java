@@ -30,8 +30,8 @@ class SlowReaderTest {
             server.serve(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.of(new byte[RESPONSE_BYTES])));
             Socket slow = ask(server);
             Socket stopped = ask(server);
-            for (int read = 0; read < 40 || (evictions.isEmpty() && read < 300); read++) {
-                assertThat(slow.getInputStream().readNBytes(20_000)).hasSize(20_000);
+            for (int read = 0; read < 70 || (evictions.isEmpty() && read < 300); read++) {
+                assertThat(slow.getInputStream().readNBytes(10_000)).hasSize(10_000);
                 Thread.sleep(100); // the client's pace
             }
             assertThat(evictions)

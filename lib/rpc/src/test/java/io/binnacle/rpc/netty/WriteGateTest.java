@@ -126,8 +126,8 @@ class WriteGateTest {
     void aNearlyFullOverdraftClosesTheClientsThatHaveStoppedAndNoneThatReads() {
         SlowChannel stopped = holding(4, 1_000_000);
         SlowChannel reading = holding(5, 1_000_000);
-        for (int tick = 0; tick < 10; tick++) {
-            reading.takes(PIECE);
+        for (int tick = 0; tick < 25; tick++) {
+            reading.takes(PIECE / 2);
             ticker.tick();
         }
         assertThat(reading.staysOpen()).isTrue();

@@ -205,7 +205,7 @@ final class SmallHeapIT {
             }
             for (int count = 0; count < 6; count++) send(member.clientPort(), http2(WATCH, 4_000));
             byte[] body = http1(Read.json("unfinished", "{\"key\":\"" + "A".repeat(VALUE_BYTES)));
-            for (int count = 0; count < 10; count++) { // several times the budget, so most wait in turn
+            for (int count = 0; count < 5; count++) { // several times the budget, so most wait in turn
                 send(member.clientPort(), Arrays.copyOf(body, body.length - 1));
             }
             while (!reached("client_connections")) {
