@@ -8,6 +8,7 @@ import io.binnacle.prove.cases.ToolCases;
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.ctl.CtlScenario;
 import io.binnacle.prove.extremes.ExtremesProof;
+import io.binnacle.prove.flips.FlipProof;
 import io.binnacle.prove.frames.FramesProof;
 import io.binnacle.prove.fuzz.FuzzProof;
 import io.binnacle.prove.golden.DamageCase;
@@ -57,6 +58,7 @@ public enum Proof {
     TOOLS(1, 1),
     GOLDEN(1, 1),
     DAMAGE(1, 1),
+    FLIPS(100, 1),
     KILL(200, 10),
     DEFRAG(50, 5),
     SWAP(40, 1),
@@ -170,6 +172,7 @@ public enum Proof {
                 case PRESSURE -> new PressureProof(server, newer.server(), directory, seed).run();
                 case GOLDEN -> golden(newer, server, directory);
                 case DAMAGE -> damage(newer, server, directory);
+                case FLIPS -> FlipProof.run(server, directory, seed);
                 case KILL -> new KillProof(server, directory, seed).run(count);
                 case DEFRAG -> new DefragKillProof(server, newer, directory, seed).run(count);
                 case SWAP ->

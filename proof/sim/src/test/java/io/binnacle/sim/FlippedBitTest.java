@@ -21,14 +21,18 @@ import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.actions.Mode;
 import io.binnacle.member.state.health.DamagedPage;
 import io.binnacle.sim.client.Answer;
 import io.binnacle.sim.client.Backup;
 import io.binnacle.sim.world.Host;
+import io.binnacle.wal.WalConfig;
+import io.binnacle.wal.WalException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +42,15 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** One bit flips in a database file. Every answer is then right or an error, and a member with peers recovers. */
+/**
+ * One bit flips in a member's directory. Every answer is then right or an error, and a member with peers recovers from
+ * a damaged database.
+ */
 @SuppressWarnings("NullAway.Init") // each run starts its own cluster
 class FlippedBitTest {
 
     private static final int KEYS = 12;
+    private static final int SNAPSHOT_COUNT = 20;
     private static final int PAGE_BYTES = 4096;
     /** Longer than the rest between two passes of the scrub, and the pass. */
     private static final long SCRUB_NANOS = 700 * SECOND;
@@ -68,26 +76,59 @@ class FlippedBitTest {
         SplittableRandom random = new SplittableRandom(seed);
         start(seed, alone ? 1 : 3, random);
         List<Object> right = answers().stream().map(Optional::orElseThrow).toList();
-        long bytes = script.member(victim).database().backend().sizeBytes();
+        // The other files share their half equally, or the small ones would never be hit.
+        List<Path> others = filesInUse(Host.DATA);
+        assertThat(others).contains(Host.GUARD).anyMatch(file -> file.toString().endsWith(".snap"));
+        Path file = random.nextBoolean() ? Host.DATABASE : others.get(random.nextInt(others.size()));
+        long position = file.equals(Host.DATABASE) ? inPages(random) : random.nextInt(usedBytes(file));
         if (!running) victim.kill(false);
-        // Half of the bits lie where most pages have their header, their elements and their checksum.
-        long position = random.nextLong(bytes / PAGE_BYTES) * PAGE_BYTES
-                + random.nextInt(random.nextBoolean() ? 96 : PAGE_BYTES);
-        victim.disk().flipBit(Host.DATABASE, position, random.nextInt(8));
+        victim.disk().flipBit(file, position, random.nextInt(8));
         if (!running) script.start(victim);
         script.run(random.nextLong(2 * SECOND));
 
-        String where = "seed " + seed + ", byte " + position;
+        String where = "seed " + seed + ", byte " + position + " of " + file;
+        String kind = file.getFileName().toString().replaceFirst(".*\\.(wal|snap)$", "$1") + " ";
         var _ = compare(right, where);
         script.restart(victim, false); // reads what only a start reads
         if (script.deaths.containsKey(victim)) {
-            assertThat(alone).as("%s: %s", where, script.deaths.get(victim)).isTrue();
-            assertThat(DamagedPage.caused(script.deaths.get(victim))).as(where).isTrue();
-            return "refused";
+            Throwable death = script.deaths.get(victim);
+            boolean named = file.equals(Host.DATABASE)
+                    ? alone && DamagedPage.caused(death)
+                    : file.startsWith(Host.LOG) && (death instanceof WalException || death instanceof StartError);
+            assertThat(named).as("%s: %s", where, death).isTrue();
+            return kind + "refused";
         }
         script.until(where + " serves", () -> script.isReady(victim) && !DamagedCluster.isFenced(victim));
         assertThat(compare(right, where)).as("%s: all answers at last", where).isTrue();
-        return DamagedCluster.isReplaced(victim) ? "repaired" : "harmless";
+        return kind + (DamagedCluster.isReplaced(victim) ? "repaired" : "harmless");
+    }
+
+    /** Half of the positions lie where most pages have their header, their elements and their checksum. */
+    private long inPages(SplittableRandom random) {
+        long pages = script.member(victim).database().backend().sizeBytes() / PAGE_BYTES;
+        return random.nextLong(pages) * PAGE_BYTES + random.nextInt(random.nextBoolean() ? 96 : PAGE_BYTES);
+    }
+
+    /** All files but the database that hold more than zeros. */
+    private List<Path> filesInUse(Path directory) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (String name : victim.disk().list(directory)) {
+            Path path = directory.resolve(name);
+            if (victim.disk().isDirectory(path)) {
+                files.addAll(filesInUse(path));
+            } else if (!path.equals(Host.DATABASE) && usedBytes(path) > 0) {
+                files.add(path);
+            }
+        }
+        return files;
+    }
+
+    /** The length of a file without the preallocated zeros at its end. */
+    private int usedBytes(Path file) throws IOException {
+        byte[] bytes = victim.image().read(file, Integer.MAX_VALUE).toByteArray();
+        int end = bytes.length;
+        while (end > 0 && bytes[end - 1] == 0) end--;
+        return end;
     }
 
     /** Returns whether every question was answered. */
@@ -157,9 +198,10 @@ class FlippedBitTest {
 
     /** Fills a store with history, overflow pages, a lease, a role and a compaction. */
     private void start(long seed, int members, SplittableRandom random) {
-        script = new Script(seed, members, 10_000, host -> {
+        script = new Script(seed, members, SNAPSHOT_COUNT, host -> {
             host.autopilot = new AutopilotSettings(Mode.SELF, SECOND);
             host.raisesAlarms(false);
+            host.logConfig = new WalConfig(32 << 10, 4 << 10); // several segments
         });
         Host leader = script.leader();
         addRole("reader");
@@ -173,7 +215,7 @@ class FlippedBitTest {
         }
         script.api.delete(leader, "k2", "");
         script.put(leader, "k0", "last");
-        script.run(SECOND); // the files have it all
+        script.run(5 * SECOND); // the files have it all, guard.json too
         victim = script.hosts.get(random.nextInt(members));
         script.world.corrupt(); // a member that repairs itself refuses with DATA_LOSS
         victim.rotten = true;
