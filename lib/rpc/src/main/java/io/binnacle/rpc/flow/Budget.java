@@ -36,7 +36,7 @@ public final class Budget {
     private final Map<Object, Share> shares = new HashMap<>();
     private long commonBytes;
     private long reserveBytes;
-    private long wantedBytes;
+    private long waivedBytes;
     /** Whether it is the turn of a connection that holds nothing, so that all others must wait for it. */
     private boolean blocked;
 
@@ -65,16 +65,16 @@ public final class Budget {
         return excessBytes;
     }
 
-    /** What all waiting messages ask for. */
-    public synchronized long wantedBytes() {
-        return wantedBytes;
-    }
-
     /** The least that a waiting connection holds, or {@link Long#MAX_VALUE} if none waits. */
     synchronized long poorestBytes() {
         long least = Long.MAX_VALUE;
         for (Share each : queue) least = Math.min(least, each.bytes());
         return least;
+    }
+
+    /** Sets how many of the permitted bytes keep nobody waiting, from the next {@link #retry} on. */
+    synchronized void waive(long bytes) {
+        waivedBytes = bytes;
     }
 
     /** Offers the reserve again to those who found it full. This visits each of them, so call it seldom. */
@@ -130,7 +130,7 @@ public final class Budget {
         /** A message of any size fits once most of the common part is free. */
         private boolean fits(long bytes) {
             return commonBytes + Math.min(bytes, commonBytesMax - reserveBytesMax)
-                    <= commonBytesMax - Budget.this.commonBytes;
+                    <= commonBytesMax + waivedBytes - Budget.this.commonBytes;
         }
 
         private void book(long moreCommon, long moreReserve) {
@@ -195,7 +195,6 @@ public final class Budget {
                 }
                 granted = then;
                 wantedBytes = more;
-                Budget.this.wantedBytes += more;
                 share.waiting.add(this);
                 queue.add(share);
                 blocked |= share.commonBytes == 0;
@@ -216,7 +215,6 @@ public final class Budget {
         }
 
         private void leaveQueue() {
-            Budget.this.wantedBytes -= wantedBytes;
             wantedBytes = 0;
             granted = null;
             share.waiting.remove(this);

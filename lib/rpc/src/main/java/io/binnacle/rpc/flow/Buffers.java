@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Bytes that could not ask first, such as request heads and HTTP/2's first windows, are an <em>overdraft</em>. It
  * delays nobody, and has a limit of the same size.
  *
- * <p>A client has <em>stopped</em> if bytes have waited for it for {@link #STOP_TICKS}, and none of them has moved. It
- * is closed if a connection that holds less is waiting, or if its overdraft gets others refused. Thread-safe.
+ * <p>A client has <em>stopped</em> if bytes have waited for it for {@link #STOP_TICKS}, and none of them has moved. What
+ * it holds then counts as overdraft too. It is closed only if that has no room for it while a connection that holds
+ * less is waiting, or if the overdraft gets others refused. Thread-safe.
  */
 public final class Buffers {
 
@@ -65,20 +66,19 @@ public final class Buffers {
         return overdraftBytes() > bytesMax / 4 * 3;
     }
 
-    private void closeStopped(Budget budget, Function<Account, Budget.Share> share) {
-        long wantedBytes = budget.wantedBytes();
-        if (wantedBytes == 0) return;
+    private void judgeStopped(List<Account> stopped, Budget budget, Function<Account, Budget.Share> share) {
         record Holder(Account account, long bytes) {}
-        long poorestBytes = budget.poorestBytes();
-        List<Holder> stopped = accounts.stream()
-                .filter(Account::hasStopped)
+        List<Holder> holders = stopped.stream()
                 .map(each -> new Holder(each, share.apply(each).bytes()))
-                .filter(each -> each.bytes > poorestBytes)
                 .sorted(Comparator.comparingLong(Holder::bytes).reversed())
                 .toList();
-        for (Holder each : stopped) {
-            if (wantedBytes <= 0) return;
-            wantedBytes -= each.bytes;
+        long heldBytes = holders.stream().mapToLong(Holder::bytes).sum();
+        budget.waive(Math.min(heldBytes, bytesMax / 2));
+        budget.retry();
+        long poorestBytes = budget.poorestBytes();
+        for (Holder each : holders) {
+            if (heldBytes <= bytesMax / 2 || each.bytes <= poorestBytes) return;
+            heldBytes -= each.bytes;
             each.account.evict();
         }
     }
@@ -99,14 +99,11 @@ public final class Buffers {
         public void tick() {
             ticks.incrementAndGet();
             admitted(null);
-            requests.retry();
-            responses.retry();
-            closeStopped(requests, each -> each.requests);
-            closeStopped(responses, each -> each.responses);
-            if (!isStrained()) return;
-            for (Account each : accounts) {
-                if (each.unaskedBytes.get() > 0 && each.hasStopped()) each.evict();
-            }
+            List<Account> stopped =
+                    accounts.stream().filter(Account::hasStopped).toList();
+            judgeStopped(stopped, requests, each -> each.requests);
+            judgeStopped(stopped, responses, each -> each.responses);
+            if (isStrained()) stopped.forEach(Account::evict);
         }
 
         /** {@code close} runs at most once, on any loop. It must have the connection closed, and then the account. */

@@ -90,7 +90,7 @@ class BudgetTest {
         closing.close();
         assertThat(granted).containsExactly("holder", "next");
         assertThat(budget.usedBytes()).isEqualTo(2500);
-        assertThat(budget.wantedBytes()).isZero();
+        assertThat(budget.poorestBytes()).as("nobody waits").isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Who is closed, and what a call counts with. Each direction has 3 MB in its common part, and a reserve of 1 MB. */
+/**
+ * Who is closed, and what a call counts with. Each direction has 3 MB in its common part, and a reserve of 1 MB.
+ * Clients that have stopped may hold 4 MB beside that.
+ */
 class BuffersTest {
 
     private final Buffers buffers = new Buffers(8_000_000);
@@ -34,30 +37,35 @@ class BuffersTest {
     }
 
     @Test
-    void aClientThatHasStoppedStaysUntilAnotherWaitsAndOnlyAsManyAreClosedAsItNeeds() {
-        List<Buffers.Account> stopped = List.of(unread(900_000), unread(1_000_000), unread(800_000));
+    void clientsThatHaveStoppedKeepNobodyWaitingAndOnlyThoseAreClosedThatTheOverdraftCannotTake() {
+        List<Buffers.Account> stopped = new ArrayList<>(List.of(unread(900_000), unread(1_100_000), unread(1_000_000)));
         outwait();
+        stopped.add(unread(800_000));
+        stopped.add(unread(700_000));
+        outwait();
+        assertThat(buffers.usedBytes()).isEqualTo(4_500_000);
         assertThat(stopped).noneMatch(Buffers.Account::isClosing);
 
-        Buffers.Account waiting = unread(500_000);
+        unread(2_000_000);
+        unread(2_000_000);
         ticker.tick();
-        assertThat(stopped).extracting(Buffers.Account::isClosing).containsExactly(false, true, false);
-        assertThat(waiting.isClosing()).isFalse();
+        assertThat(stopped).extracting(Buffers.Account::isClosing).containsExactly(false, true, false, false, false);
     }
 
     @Test
     void aClientThatWaitsForItsOwnBacklogClosesNeitherItselfNorASmallerOne() {
         Buffers.Account paused = unread(300_000);
         Buffers.Account greedy = open();
-        for (int at = 0; at < 10; at++) respond(greedy, 500_000);
+        respond(greedy, 4_500_000);
+        respond(greedy, 2_000_000);
         outwait();
-        assertThat(buffers.responses.wantedBytes()).isPositive();
+        assertThat(buffers.responses.poorestBytes()).as("somebody waits").isLessThan(Long.MAX_VALUE);
         assertThat(List.of(paused, greedy)).noneMatch(Buffers.Account::isClosing);
     }
 
     @Test
     void aClientThatTakesOneByteInEachPeriodIsNotClosed() {
-        ResponseBuffer slow = respond(open(), 2_000_000);
+        ResponseBuffer slow = respond(open(), 6_000_000);
         unread(2_000_000);
         for (int tick = 1; tick < 100; tick++) {
             if (tick % Buffers.STOP_TICKS == 0) slow.queue(-1);
@@ -69,17 +77,17 @@ class BuffersTest {
     @Test
     void aClientHasNotStoppedWhileItsResponseIsStillBeingPrepared() {
         ResponseBuffer preparing = new ResponseBuffer(open());
-        preparing.admits(2_000_000, loop, () -> {});
-        preparing.produce(5_000_000, 1_500_000);
+        preparing.admits(6_000_000, loop, () -> {});
+        preparing.produce(9_000_000, 5_500_000);
         unread(2_000_000);
         outwait();
-        assertThat(buffers.responses.wantedBytes()).isPositive();
+        assertThat(buffers.responses.poorestBytes()).as("somebody waits").isLessThan(Long.MAX_VALUE);
         assertThat(preparing.account.isClosing()).isFalse();
     }
 
     @Test
     void aPausedStreamHasStoppedWhateverItsClientDoesOnOthers() {
-        Buffers.Account busy = unread(2_000_000);
+        Buffers.Account busy = unread(6_000_000);
         unread(2_000_000);
         for (int tick = 0; tick <= Buffers.STOP_TICKS; tick++) {
             ticker.tick();
@@ -99,7 +107,7 @@ class BuffersTest {
         renewals.hold(20_000);
         RequestBuffer put = new RequestBuffer(renewals.account);
         put.reserve(2_000_000, loop, () -> {});
-        put.serve(2_000_000);
+        put.serve(6_000_000);
         assertThat(new RequestBuffer(open()).reserve(2_000_000, loop, () -> {})).isFalse();
         outwait();
         assertThat(put.account.isClosing()).isFalse();
@@ -108,26 +116,27 @@ class BuffersTest {
     @Test
     void theTicksOfAnotherLoopAreNoSilenceOfAClient() {
         Buffers.Account onAPausedLoop = buffers.new Ticker().open(() -> {});
-        respond(onAPausedLoop, 2_000_000);
+        respond(onAPausedLoop, 6_000_000);
         unread(2_000_000);
         outwait();
         assertThat(onAPausedLoop.isClosing()).isFalse();
     }
 
     @Test
-    void aSilentSenderIsClosedButNotOneWhoseRequestIsServedOrNotRead() {
-        List<RequestBuffer> requests = new ArrayList<>();
-        while (requests.size() < 30) {
-            requests.add(new RequestBuffer(open()));
-            requests.getLast().reserve(400_000, loop, () -> {});
-        }
-        requests.get(0).serve(400_000);
-        requests.get(1).account.listens(false);
+    void aSilentSenderIsClosedButNotWhileItIsNotReadNorOneThatWaits() {
+        RequestBuffer request = new RequestBuffer(open());
+        request.reserve(6_000_000, loop, () -> {});
+        RequestBuffer waiting = new RequestBuffer(open());
+        waiting.reserve(2_000_000, loop, () -> {});
+        waiting.hold(60_000);
+        request.account.listens(false);
         outwait();
-        assertThat(requests.subList(0, 3))
-                .extracting(each -> each.account.isClosing())
-                .containsExactly(false, false, true);
-        assertThat(requests.getLast().account.isClosing()).as("one that waits").isFalse();
+        assertThat(request.account.isClosing()).isFalse();
+
+        request.account.listens(true);
+        outwait();
+        assertThat(request.account.isClosing()).isTrue();
+        assertThat(waiting.account.isClosing()).isFalse();
     }
 
     @Test
@@ -135,7 +144,7 @@ class BuffersTest {
         Buffers.Account deaf = unread(10_000);
         RequestBuffer request = new RequestBuffer(deaf);
         request.reserve(2_000_000, loop, () -> {});
-        request.serve(2_000_000);
+        request.serve(6_000_000);
         assertThat(new RequestBuffer(open()).reserve(2_000_000, loop, () -> {})).isFalse();
         outwait();
         assertThat(deaf.isClosing()).isTrue();

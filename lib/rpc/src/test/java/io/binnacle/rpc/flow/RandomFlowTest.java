@@ -65,7 +65,8 @@ class RandomFlowTest {
                 assertThat(step++).as("seed %d: steps", seed).isLessThan(STEPS_MAX);
                 if (light.calls.isEmpty()) light.calls.add(lightCall(light));
                 hosts.forEach(Host::step);
-                long heldMax = buffers.bytesMax() + 2 * (2L << 20); // each half may admit one that is too long
+                // Each half may admit one message that is too long, and as much again beside clients that have stopped.
+                long heldMax = 2 * (buffers.bytesMax() + (2L << 20));
                 assertThat(buffers.requests.usedBytes() + buffers.responses.usedBytes())
                         .as("seed %d: permitted bytes", seed)
                         .isLessThanOrEqualTo(heldMax);
@@ -78,8 +79,9 @@ class RandomFlowTest {
             light.close();
             hosts.forEach(host -> host.loop.pass(5000));
             assertThat(buffers.usedBytes()).as("seed %d: bytes left", seed).isZero();
-            assertThat(buffers.requests.wantedBytes() + buffers.responses.wantedBytes())
-                    .isZero();
+            assertThat(List.of(buffers.requests, buffers.responses))
+                    .as("seed %d: nobody waits", seed)
+                    .allMatch(each -> each.poorestBytes() == Long.MAX_VALUE);
         }
 
         private Client crowdClient() {

@@ -138,7 +138,7 @@ class RequestPermitsTest {
     }
 
     @Test
-    void aSenderThatHasStoppedIsClosedOnceAnotherWaits() throws IOException {
+    void aSenderThatHasStoppedKeepsNoOtherWaitingAndStaysWhileThereIsOverdraft() throws IOException {
         new RequestBuffer(others).reserve(15 << 20, new ManualLoop(), () -> {});
         RawClient silent = server.client();
         beginMebibyte(silent, 1, 1);
@@ -147,7 +147,7 @@ class RequestPermitsTest {
         RawClient waiting = server.client();
         beginMebibyte(waiting, 1, 1);
         assertThat(awaitWindow(waiting, 1)).isGreaterThanOrEqualTo(1 << 20);
-        assertThat(silent.next()).isNull();
+        silent.expectEcho(3, 1);
     }
 
     @Test
