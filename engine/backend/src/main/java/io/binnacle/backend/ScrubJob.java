@@ -33,13 +33,18 @@ final class ScrubJob {
 
     private final BoltFile file;
     private final Clock clock;
+    private final long quotaBytes;
     private final long openedNanos;
     private @Nullable Scrub pass;
     private long dueNanos;
 
-    ScrubJob(BoltFile file, Clock clock) {
+    /** Whether a pass has ended, so that the pages without a checksum are those that had no room for one. */
+    private boolean passedOnce;
+
+    ScrubJob(BoltFile file, Clock clock, long quotaBytes) {
         this.file = file;
         this.clock = clock;
+        this.quotaBytes = quotaBytes;
         this.openedNanos = clock.nanoTime();
         this.dueNanos = openedNanos + REST_NANOS;
     }
@@ -57,20 +62,23 @@ final class ScrubJob {
     boolean step() {
         if (pass == null || pass.hasEnded()) pass = file.scrub();
         long began = clock.nanoTime();
-        boolean rewrites = file.unsummedBytes() > 0;
+        // Checksums can double a store, and must not bring it near its quota.
+        boolean mayGrow = quotaBytes < 0 || file.liveBytes() < quotaBytes / 2;
+        boolean rewrites = file.unsummedBytes() > 0 && (mayGrow || !passedOnce);
         // An old view would keep every page that is replaced, and the file would grow by as much.
-        boolean committed = !(rewrites && file.readerLag() > DefragmentJob.HARMLESS_LAG) && advance(pass);
+        boolean committed = !(rewrites && file.readerLag() > DefragmentJob.HARMLESS_LAG) && advance(pass, mayGrow);
+        passedOnce |= pass.hasEnded();
         long pauseNanos = pass.hasEnded() ? REST_NANOS : rewrites ? REWRITE_PAUSE_NANOS : CHECK_PAUSE_NANOS;
         dueNanos = began + Math.max(pauseNanos, SHARE * (clock.nanoTime() - began));
         return committed;
     }
 
-    private boolean advance(Scrub open) {
+    private boolean advance(Scrub open, boolean mayGrow) {
         BoltWriter writer = file.beginBesideReaders();
         try {
             Committer.prepare(writer);
             int pages = Math.clamp(file.liveBytes() / file.pageSize() / STEP_PAGES, STEP_PAGES_MIN, STEP_PAGES);
-            if (!writer.scrub(open, pages)) return false;
+            if (!writer.scrub(open, pages, mayGrow)) return false;
             writer.commit();
             return true;
         } finally {

@@ -177,12 +177,13 @@ public final class BoltWriter {
      * Runs the next step of a pass; call it before any other change in this transaction.
      *
      * @param pagesMax after how many pages the step ends
-     * @return whether it met pages without a checksum, which get one if this transaction commits
+     * @param mayGrow whether to include the pages that are too full for a checksum, each of which takes a further page
+     * @return whether it chose pages without a checksum, which get one if this transaction commits
      */
-    public boolean scrub(Scrub pass, int pagesMax) {
+    public boolean scrub(Scrub pass, int pagesMax, boolean mayGrow) {
         checkOpen();
         Check.that(!changed, "scrub must precede any change in a transaction");
-        changed = rewrite(pass.step(base, pagesMax)) > 0;
+        changed = rewrite(pass.step(base, pagesMax, mayGrow)) > 0;
         return changed;
     }
 
