@@ -65,7 +65,10 @@ final class LeaseClient extends LeaseHolder {
         });
     }
 
-    /** A member that has not heard of the revocation, such as a leader that is cut off, must not report a renewal. */
+    /**
+     * A member that has not heard of the revocation, such as a leader that is cut off, must not report a renewal. That
+     * holds through Binnacle members, as all hosts here are, but not through an etcd follower.
+     */
     private void renewLate(Host host, long id) {
         world.after(1, () -> {
             long sent = world.now();

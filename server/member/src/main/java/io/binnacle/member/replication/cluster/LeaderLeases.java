@@ -132,7 +132,7 @@ public final class LeaderLeases {
     }
 
     /** Only the leader can report a lease as missing, since other members may not have applied its grant yet. */
-    private static Leases.Renewal renewNow(LocalMember member, long id) {
+    static Leases.Renewal renewNow(LocalMember member, long id) {
         Leases.Renewal renewal =
                 member.published().leases().renew(id, member.clock().nanoTime());
         return renewal instanceof Leases.Renewal.Unknown && !member.raft().leadsSurely()

@@ -56,8 +56,15 @@ final class LeaseHttp {
                 () -> PeerHttp.error(exchange, 413, "request body too large"));
     }
 
+    /**
+     * etcd forwards a stream's renewals one at a time, so a round trip to a quorum for each would let leases expire.
+     */
     private void renewWhenKnown(HttpExchange exchange, long id) {
-        LeaderLeases.whenKnown(member, exchange.loop(), id, () -> renew(exchange, id), () -> notPrimary(exchange));
+        if (member.raft().leadsSurely() && LeaderLeases.isKnown(member, id)) {
+            renewed(exchange, id, LeaderLeases.renewNow(member, id));
+        } else {
+            LeaderLeases.whenKnown(member, exchange.loop(), id, () -> renew(exchange, id), () -> notPrimary(exchange));
+        }
     }
 
     private void renew(HttpExchange exchange, long id) {
