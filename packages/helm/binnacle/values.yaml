@@ -96,7 +96,7 @@ rbac:
 pdb:
   create: true
 networkPolicy: # lets only members reach the peer port
-  # enabled: true or false. Without it, a new release gets the policy, and an upgrade adds none
+  # enabled: true or false. Without it, "helm install" adds the policy. An upgrade, Argo CD and "helm template" add none
   allowExternal: true # if false, clients need the label RELEASE-etcd-client: "true"
   # allowExternalEgress: true lets the pods dial anywhere, also where traffic is denied by default. With false, they
   # reach only DNS, the members and extraEgress, which must have the API server. Without it, egress stays as it is

@@ -13,8 +13,10 @@ spec:
 {{- $name := include "binnacle.fullname" . }}
 {{- $installed := (lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace $name).spec | default dict }}
 {{- /* Policies add up, so a new rule could lift an operator's denial. Unasked, an upgrade adds no policy, and egress
-       stays as it is. */}}
-{{- if or .Values.networkPolicy.enabled $installed (not (include "binnacle.installed" .)) }}
+       stays as it is. Argo CD and "helm template" cannot tell an upgrade from a new release: they get nothing for a
+       list, where a cluster answers even with an empty one. */}}
+{{- if or .Values.networkPolicy.enabled $installed
+      (and (not (include "binnacle.installed" .)) (lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace "")) }}
 {{- $asked := kindIs "bool" .Values.networkPolicy.allowExternalEgress }}
 {{- $egress := or $asked (has "Egress" ($installed.policyTypes | default list)) }}
 {{- $open := ternary .Values.networkPolicy.allowExternalEgress (has (dict) ($installed.egress | default list)) $asked }}
