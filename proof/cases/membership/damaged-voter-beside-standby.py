@@ -1,9 +1,11 @@
 """A sole voter with a damaged page serves the rest, also if it has a standby, which cannot repair it.
 
+After a restart it ends, and advises a restore.
+
 No counterpart in etcd.
 """
 
-from harness import end, sole, until
+from harness import end, kill, sole, until
 from harness.standbys import Standby
 
 voter = sole(timeout=5)
@@ -21,4 +23,9 @@ with database.open("r+b") as file:  # in place, since the member has the file ma
         file.write(b"9")
 voter.expect(until(lambda: not voter.has("/account"), 30), "serves a wrong value")
 voter.expect(until(lambda: voter.logged("/account at revision 2"), 30), "does not name the key")
-end(voter.has("/other/7") and voter.put("/new"), "the voter names the key, and must then serve the rest")
+voter.expect(voter.has("/other/7") and voter.put("/new"), "names the key, but does not serve the rest")
+
+kill(voter)
+voter.start()
+voter.expect(until(voter.exited, 60), "waits for a repair that nobody can give")
+end(voter.logged("restore a backup"), "the voter ends at its next start, and must say what to do")

@@ -1,8 +1,10 @@
 package io.binnacle.member.replication.startup;
 
+import io.binnacle.api.etcdserverpb.Metadata;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.backend.StoreDamage;
+import io.binnacle.base.Bytes;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.member.replication.consensus.Admission;
@@ -15,6 +17,7 @@ import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.health.DamagedPage;
 import io.binnacle.member.state.health.DatabaseMark;
 import io.binnacle.wal.WalException;
+import io.binnacle.wal.WalReading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -23,8 +26,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a member whose database may be damaged. If it is, and there are peers to fetch another from, the member starts
- * on a stand-in, and the damaged file stays where it is.
+ * Starts a member whose database may be damaged. If it is, and there is another voter to fetch one from, the member
+ * starts on a stand-in, and the damaged file stays where it is.
  */
 public final class RepairingStart {
 
@@ -93,12 +96,22 @@ public final class RepairingStart {
         try {
             if (!repairs(setup)) return List.of();
             List<Member> members = LoggedMembers.of(disk, directory);
-            if (members.size() <= 1 && databaseMayLoad) members = storedMembers();
-            return members.size() > 1 ? members : List.of();
+            if (!hasDonor(members) && databaseMayLoad) members = storedMembers();
+            return hasDonor(members) ? members : List.of();
         } catch (WalException too) {
             if (too.isDamage()) new Losses(setup).raiseDamaged(String.valueOf(too.getMessage()), List.of());
             throw too;
         }
+    }
+
+    /** Only another voter gives its database, so a standby or a learner is no help. */
+    private boolean hasDonor(List<Member> members) throws IOException {
+        if (members.size() <= 1) return false;
+        Bytes metadata = WalReading.metadata(disk, directory.wal());
+        long self = metadata == null
+                ? 0
+                : Metadata.parseFrom(metadata.asByteBuffer()).getNodeID();
+        return members.stream().anyMatch(each -> !each.learner() && each.id() != self);
     }
 
     /** Without its snapshot file the log may name no peer, and a member that needs a stand-in would never get one. */

@@ -126,6 +126,7 @@ public final class SelfRepair {
         boolean repairable = member.autopilot().allows(Action.FENCE)
                 && (member.health().isReady() || !member.setup().cluster().forceNewCluster())
                 && member.membership().members().size() > 1
+                && !DamageWatch.isAlone(member)
                 && !member.health().standsIn();
         if (!repairable || !showsDamage(failure)) return false;
         try {
