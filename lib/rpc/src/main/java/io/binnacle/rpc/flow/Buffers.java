@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Bytes that could not ask first, such as request heads and HTTP/2's first windows, are an <em>overdraft</em>. It
  * delays nobody, and has a limit of the same size.
  *
- * <p>A client has <em>stopped</em> if bytes have waited for it for {@link #STOP_TICKS}, and none of them has moved. What
- * it holds then counts as overdraft too. It is closed only if that has no room for it while a connection that holds
+ * <p>A client has <em>stopped</em> if bytes have waited for it for {@link #STOP_TICKS}, and none of them has moved.
+ * What it holds then counts as overdraft too. It is closed only if that cannot take it while a connection that holds
  * less is waiting, or if the overdraft gets others refused. Thread-safe.
  */
 public final class Buffers {
