@@ -2,7 +2,6 @@ package io.binnacle.rpc.flow;
 
 import static io.binnacle.rpc.flow.Buffers.SMALL_BYTES;
 
-import io.binnacle.base.HeapShares;
 import io.binnacle.rpc.Loop;
 
 /**
@@ -25,7 +24,7 @@ public final class RequestBuffer extends Buffer {
      * {@code then} runs, which also happens if the call ends first.
      */
     public boolean reserve(int lengthBytes, Loop loop, Runnable then) {
-        if (lengthBytes < SMALL_BYTES || acquire(HeapShares.arrayBytes(lengthBytes), loop, then)) return true;
+        if (lengthBytes < SMALL_BYTES || acquire(lengthBytes, loop, then)) return true;
         count();
         return false;
     }
@@ -57,7 +56,7 @@ public final class RequestBuffer extends Buffer {
     /** Tells that the request is whole, and has this length. It is the server's turn from now on. */
     public void serve(int lengthBytes) {
         serversTurn = true;
-        credit(lengthBytes < SMALL_BYTES ? 0 : HeapShares.arrayBytes(lengthBytes));
+        credit(lengthBytes < SMALL_BYTES ? 0 : lengthBytes);
     }
 
     @Override

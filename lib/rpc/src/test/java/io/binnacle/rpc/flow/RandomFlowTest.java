@@ -2,7 +2,6 @@ package io.binnacle.rpc.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.HeapShares;
 import io.binnacle.base.Seed;
 import io.binnacle.rpc.ManualLoop;
 import java.util.ArrayList;
@@ -100,8 +99,7 @@ class RandomFlowTest {
 
         /** The crowd leaves seven times its smallest message of the reserve, which is an eighth of the buffers. */
         private Exchange lightCall(Client light) {
-            int bytesMax = (int) Math.min(smallestBytes * 7L, buffers.bytesMax() / 8) / Budget.HEADROOM
-                    - (int) HeapShares.arrayBytes(0);
+            int bytesMax = (int) Math.min(smallestBytes * 7L, buffers.bytesMax() / 8) / Budget.HEADROOM;
             return new Exchange(light, step, random.nextInt(1, bytesMax), random.nextInt(1, bytesMax));
         }
     }

@@ -130,7 +130,7 @@ class RequestPermitsTest {
         RawClient client = server.client();
         client.call(1, "/test.Test/Never", 10_000);
         client.ping();
-        assertThat(server.heldBytes()).isBetween(10_000L, 10_100L);
+        assertThat(server.heldBytes()).isEqualTo(10_000);
 
         client.cancel(1);
         client.ping();
@@ -139,7 +139,7 @@ class RequestPermitsTest {
 
     @Test
     void aSenderThatHasStoppedKeepsNoOtherWaitingAndStaysWhileThereIsOverdraft() throws IOException {
-        new RequestBuffer(others).reserve(15 << 20, new ManualLoop(), () -> {});
+        new RequestBuffer(others).reserve(17 << 20, new ManualLoop(), () -> {});
         RawClient silent = server.client();
         beginMebibyte(silent, 1, 1);
         awaitWindow(silent, 1);
@@ -154,13 +154,13 @@ class RequestPermitsTest {
     void aConnectionThatHasSentALargeRequestMaySendAnotherWithoutAsking() throws IOException {
         RawClient client = server.client();
         beginMebibyte(client, 1, 0);
-        assertThat(awaitFirstWindow(client)).isEqualTo(2 << 20);
-        assertThat(memory.clients.windows().used()).isEqualTo(4 << 20);
+        assertThat(awaitFirstWindow(client)).isEqualTo(1 << 20);
+        assertThat(memory.clients.windows().used()).isEqualTo(2 << 20);
     }
 
     @Test
     void windowsGrowOnlyAsFarAsTheOverdraftCoversThemAndThoseOfSmallerRequestsLast() throws IOException {
-        memory.clients.windows().take(memory.clients.windows().max() - (7 << 20));
+        memory.clients.windows().take(memory.clients.windows().max() - (3 << 20));
         RawClient large = server.client();
         beginMebibyte(large, 1, 0);
         assertThat(settle(large)).noneMatch(frame -> frame.type() == RawClient.SETTINGS);

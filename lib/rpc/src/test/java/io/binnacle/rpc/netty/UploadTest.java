@@ -4,7 +4,6 @@ import static io.binnacle.rpc.netty.InteropService.request;
 import static io.binnacle.rpc.netty.TestServer.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.HeapShares;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.TcpRelay;
 import io.binnacle.rpc.CallKind;
@@ -90,7 +89,7 @@ class UploadTest {
         client.begin(81, "/test.Test/Never");
         client.send(RawClient.DATA, 0, 81, begun);
         client.ping();
-        assertThat(server.heldBytes()).isEqualTo(40 * 6 * 10_005L + HeapShares.arrayBytes(64 * 1024));
+        assertThat(server.heldBytes()).isEqualTo(40 * 6 * 10_005L + 64 * 1024);
 
         for (int stream = 1; stream <= 81; stream += 2) {
             client.cancel(stream);
