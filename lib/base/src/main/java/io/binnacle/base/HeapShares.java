@@ -60,10 +60,7 @@ public record HeapShares(long heapBytes) {
         return heapBytes / 16;
     }
 
-    /**
-     * For a response that is built whole, and copied on its way out; also for large requests that wait for a leader.
-     * This overlaps the other shares.
-     */
+    /** For sorted reads, and again for large requests that wait for a leader. This overlaps the other shares. */
     public long responseBytes() {
         return heapBytes / 8;
     }

@@ -26,7 +26,7 @@ public final class Buffers {
     /** A smaller message fits the memory that each call has to itself. It is not counted, and never waits. */
     public static final int SMALL_BYTES = 2048;
 
-    /** Five seconds. TCP tells of a reader's progress only in steps of some 64 KiB. */
+    /** Five seconds. TCP tells of a reader's progress only in steps of 64 KiB or more. */
     static final int STOP_TICKS = 20;
 
     final Budget requests;
