@@ -38,6 +38,7 @@ public final class RangeBody implements ResponseBody {
     private boolean partEnded = true;
     private @Nullable Pairs pairs;
     private boolean closed;
+    private Runnable onClose = () -> {};
 
     /** Takes ownership of one reference to the view the parts were read from. {@code tail} follows them. */
     RangeBody(ViewReads state, List<Part> parts, Bytes tail, long lengthBytes) {
@@ -75,6 +76,11 @@ public final class RangeBody implements ResponseBody {
     /** Whether the body has been fully read or abandoned. */
     public boolean closed() {
         return closed;
+    }
+
+    /** Sets the one task that {@link #close} runs. */
+    public void onClose(Runnable task) {
+        onClose = task;
     }
 
     /**
@@ -155,9 +161,10 @@ public final class RangeBody implements ResponseBody {
     public void close() {
         if (closed) return;
         closed = true;
-        record = Bytes.EMPTY; // a timer may still refer to this body
+        record = Bytes.EMPTY;
         loadedBytes = 0;
         for (Part each : parts) each.read().close();
         state.view().release();
+        onClose.run();
     }
 }

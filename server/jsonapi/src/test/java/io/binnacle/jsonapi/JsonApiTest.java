@@ -164,7 +164,7 @@ class JsonApiTest {
         FakeExchange gone = put.apply(large, Metadata.of("Content-Length", "5000"));
         FakeExchange declared = put.apply(large, Metadata.of("Content-Length", "5000"));
         FakeExchange chunked = put.apply(large, Metadata.EMPTY);
-        put.apply("{}", Metadata.EMPTY);
+        var unused = put.apply("{}", Metadata.EMPTY);
         gone.leave();
         assertThat(calls).hasSize(1);
         assertThat(List.of(gone, declared, chunked))

@@ -100,7 +100,7 @@ public final class Budget {
             granted.add(next.waiting.getFirst().grant(false));
             if (!next.waiting.isEmpty()) queue.addLast(next);
         }
-        return granted;
+        return List.copyOf(granted);
     }
 
     private @Nullable Share nextInTurn() {

@@ -33,12 +33,12 @@ final class LongAnswer {
         new LongAnswer(hold, call, body).later();
     }
 
+    /** The timer ends with the body, or it would keep the request in memory after its permit has been given back. */
     private void later() {
-        if (!body.closed()) call.loop().schedule(this::step, STEP_NANOS);
+        if (!body.closed()) body.onClose(call.loop().schedule(this::step, STEP_NANOS)::cancel);
     }
 
     private void step() {
-        if (body.closed()) return;
         long now = call.loop().nanoTime();
         if (goesOnFromNewest()) keepsSinceNanos = now;
         // a client that resumes reading gets an error
