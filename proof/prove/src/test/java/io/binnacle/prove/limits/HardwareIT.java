@@ -107,7 +107,8 @@ final class HardwareIT {
             try {
                 while (stalled.size() < 40) stalled.add(stallInRequest());
                 Waiting.until("a close", ANSWER_MAX, () -> closedConnections() > 0);
-                member.client().write(put(0, 'a'));
+                clients.add(EtcdClient.impatient(setup.clientAddress(), ANSWER_MAX));
+                clients.getFirst().write(put(0, 'a')); // its turn comes after theirs
                 Waiting.until(
                         "a line for each close",
                         ANSWER_MAX,
