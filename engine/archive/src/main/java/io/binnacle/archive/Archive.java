@@ -441,7 +441,7 @@ public final class Archive implements Closeable {
                 observed.ended(),
                 observed.allLeases(),
                 observed.compactRevision(),
-                ofBase ? observed.authRevision() : 0,
+                ofBase ? observed.authRevision() : -observed.authRevision(),
                 observed.hash());
         if (observed.digest().isEmpty()) return List.of(seen);
         return List.of(seen, new Fact.Digest(ofBase, revision, keys().blind(observed.digest())));

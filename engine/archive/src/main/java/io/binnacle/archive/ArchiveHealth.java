@@ -83,7 +83,7 @@ public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String
             Fact.Verified verdict = catalog.newestVerdict(current);
             if (verdict != null && !verdict.passed()) {
                 String what = "revision " + verdict.revision() + " failed its verification: " + verdict.failure();
-                faults.add(new Fault(Kind.VERDICT, what, NEW_BASE));
+                faults.add(new Fault(Kind.VERDICT, what, verdict.disputed() ? Fact.Verified.DISPUTE_REMEDY : NEW_BASE));
             }
         }
         List<String> damage = catalog.acuteProblems();

@@ -139,7 +139,7 @@ public final class PruneSelection {
         Set<Instant> times = new HashSet<>();
         long authRevision = 0;
         for (Fact.Seen seen : timeline.seen()) {
-            if (seen.authRevision() == 0 || seen.authRevision() == authRevision) continue;
+            if (seen.authRevision() <= 0 || seen.authRevision() == authRevision) continue;
             authRevision = seen.authRevision();
             times.add(seen.time());
         }

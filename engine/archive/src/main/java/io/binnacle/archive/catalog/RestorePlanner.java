@@ -284,6 +284,9 @@ public final class RestorePlanner {
                 later.add(seen);
             }
         }
+        if (Fact.Seen.oweUsers(upToTarget)) {
+            warnings.add("users or roles had changed since " + base.path() + ", and are restored as they were then");
+        }
         Instant time = end.time().isAfter(until) ? until : end.time();
         return new Plan(
                 base.timeline(),

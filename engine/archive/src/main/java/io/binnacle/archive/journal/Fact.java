@@ -64,7 +64,11 @@ public sealed interface Fact
         public static final Configured NONE = new Configured(0, Map.of());
     }
 
-    /** A writer was alive and had stored everything up to a revision. See {@link Observation} for the rest. */
+    /**
+     * A writer was alive and had stored everything up to a revision. See {@link Observation} for the rest.
+     *
+     * @param authRevision that of a base; or negated, that of the cluster, which no base need hold; or 0
+     */
     record Seen(
             long timeline,
             long revision,
@@ -95,6 +99,20 @@ public sealed interface Fact
             return revision <= base.last() && time.isBefore(base.time());
         }
 
+        /** Whether the last of these that knew the cluster's users and roles saw others than the last base holds. */
+        public static boolean oweUsers(List<Seen> inOrder) {
+            Seen base = inOrder.reversed().stream()
+                    .filter(one -> one.authRevision > 0)
+                    .findFirst()
+                    .orElse(null);
+            if (base == null) return false;
+            return inOrder.reversed().stream()
+                    .filter(one ->
+                            one.authRevision < 0 && (one.revision > base.revision || !one.time.isBefore(base.time)))
+                    .limit(1)
+                    .anyMatch(live -> -live.authRevision != base.authRevision);
+        }
+
         /** Whether it tells no more than that time has passed. */
         boolean repeats(Seen earlier) {
             return timeline == earlier.timeline
@@ -112,9 +130,18 @@ public sealed interface Fact
 
     /** A base and its deltas up to a revision were restored as a test. The failure is empty if they passed. */
     record Verified(ObjectName base, long revision, Instant time, String failure) implements Fact {
+        /** How a failure begins that a member's snapshot revealed. Only a newer base makes up for it. */
+        public static final String DISPUTE = "the cluster's data differs from the backup";
+
+        public static final String DISPUTE_REMEDY = "the member's file is probably damaged: restore the backup, or find"
+                + " the keys with etcdbrctl diff and write them anew";
 
         public boolean passed() {
             return failure.isEmpty();
+        }
+
+        public boolean disputed() {
+            return failure.startsWith(DISPUTE);
         }
     }
 

@@ -86,10 +86,11 @@ public final class Ledger {
         }
     }
 
-    /** A test that stopped short of a failure says nothing about it. */
+    /** A test that stopped short of a failure says nothing about it, and none settles a dispute. */
     private void judge(Fact.Verified verdict) {
         Fact.Verified old = verdicts.get(verdict.base());
         if (old != null && !old.passed() && verdict.passed() && verdict.revision() < old.revision()) return;
+        if (old != null && old.disputed() && !verdict.disputed()) return;
         verdicts.remove(verdict.base());
         verdicts.put(verdict.base(), verdict);
         generation++;
@@ -281,7 +282,7 @@ public final class Ledger {
         for (Fact.Seen one : seen) {
             if (one.timeline() != timeline) continue;
             time = one.time();
-            if (one.authRevision() != 0) authRevision = one.authRevision();
+            if (one.authRevision() > 0) authRevision = one.authRevision();
         }
         Fact.Digest digest = digests.values().stream()
                 .max(Comparator.comparingLong(Fact.Digest::revision))

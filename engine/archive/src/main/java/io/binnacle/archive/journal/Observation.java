@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param ended the leases that are gone
  * @param allLeases whether {@code granted} lists every live lease
  * @param compactRevision 0 if unknown
- * @param authRevision the revision of users and roles; recorded only with a base
+ * @param authRevision the revision of users and roles; 0 if it is unknown or was told before
  * @param hash the cluster's hash, if it was asked for
  * @param digest of the last revision's events, by which a writer recognizes the history; may be empty
  */

@@ -14,7 +14,7 @@ public final class Backup implements AutoCloseable {
     /** Each step of a request has a timeout of its own, and its failure ends the wait. */
     private static final Duration REQUEST_MAX = Duration.ofDays(1);
 
-    /** For the last changes to arrive, and again for storing them. */
+    /** For the last changes to arrive, for a base with changed users, and for storing the changes. */
     private static final Duration STOP_STEP_MAX = Duration.ofSeconds(9);
 
     private final Context context;
@@ -93,9 +93,9 @@ public final class Backup implements AutoCloseable {
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();
-        tasks.forEach(Scheduler.Task::interrupt);
         try (Scheduler.Task deltas = following) {
             if (sessions.attached() && !abandoned) flushLast();
+            tasks.forEach(Scheduler.Task::interrupt);
             if (sessions.stop() && deltas != null && !abandoned) deltas.join(STOP_STEP_MAX.toNanos());
         } catch (InterruptedException again) {
             interrupted = true;
@@ -114,6 +114,7 @@ public final class Backup implements AutoCloseable {
         long began = context.nanoTime();
         try {
             wakeups.flushes().await(STOP_STEP_MAX);
+            if (!tasks.isEmpty() && bases.oweUsers()) bases.request(false, "users or roles changed", STOP_STEP_MAX);
         } catch (IOException e) {
             context.failed(BackupEvent.Duty.DELTA, new IOException("while stopping: " + e.getMessage(), e), began);
         }

@@ -107,8 +107,16 @@ final class Base implements Closeable {
         return file.revision();
     }
 
-    /** Fetches the hash to verify against. If the member has just died, the snapshot is stored without a hash. */
-    void askHash() throws HashCrossCheck.Outvoted, InterruptedException {
+    /** Throws unless a second member confirms the snapshot, or nothing contradicts it. */
+    void crossCheck() throws IOException, InterruptedException {
+        if (askHash() || !(relation instanceof Relation.Continues own)) return;
+        try (Database snapshot = Database.open(file.file(), context::progress)) {
+            new ChainCrossCheck(context, own).require(snapshot, member.url());
+        }
+    }
+
+    /** Fetches the hash to verify against, unless the member has just died. Returns whether a second member has it. */
+    private boolean askHash() throws HashCrossCheck.Outvoted, InterruptedException {
         HashCrossCheck check;
         long began = context.nanoTime();
         try {
@@ -116,10 +124,11 @@ final class Base implements Closeable {
         } catch (IOException e) {
             context.failed(
                     BackupEvent.Duty.WATCH, new IOException("no hash for the snapshot: " + e.getMessage(), e), began);
-            return;
+            return false;
         }
         check.requireNotOutvoted(member);
         hash = check.hash();
+        return check.confirmed();
     }
 
     /** Uploads the snapshot; null if another writer began a timeline meanwhile. May be repeated after a failure. */

@@ -1,5 +1,7 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
@@ -27,6 +29,7 @@ final class Bases implements Routine.Step {
 
     private long extraAllowedNanos;
     private boolean tookAny;
+    private boolean outvoted;
 
     Bases(Context context, Wakeups wakeups, SessionRunner sessions, Audit audit) {
         this.context = context;
@@ -56,7 +59,7 @@ final class Bases implements Routine.Step {
         boolean isFinal = ordinary.open() == 0 && finals.open() != 0;
         StoreWaiters requests = isFinal ? finals : ordinary;
         long ticket = requests.open();
-        if (ticket == 0) return withMember(this::takeIfDue);
+        if (ticket == 0) return takeIfDue();
         try {
             requests.stored(withMember(member -> takeRequested(member, requestReason, isFinal)));
             requests.serve(ticket);
@@ -65,6 +68,33 @@ final class Bases implements Routine.Step {
             requests.refuse(ticket, Log.describe(e));
             throw e;
         }
+    }
+
+    /** Whether the cluster's users and roles, as the deltas last told, are in no base; for any thread. */
+    boolean oweUsers() throws IOException {
+        Timeline current = context.archive().catalog().current();
+        return current != null && Fact.Seen.oweUsers(current.seen());
+    }
+
+    /** A damaged member would send the same snapshot again, so the next one is paced like an extra one. */
+    private Instant takeIfDue() throws IOException, InterruptedException {
+        if (outvoted && extraAllowedNanos - context.nanoTime() > 0) {
+            return context.now().plusNanos(extraAllowedNanos - context.nanoTime());
+        }
+        outvoted = false;
+        try {
+            return withMember(this::takeIfDue);
+        } catch (HashCrossCheck.Outvoted e) {
+            outvoted = true;
+            pace();
+            audit.survey();
+            throw e;
+        }
+    }
+
+    private void pace() {
+        extraAllowedNanos =
+                context.nanoTime() + context.settings().extraBaseInterval().toNanos();
     }
 
     /** The step of a single run that must leave a new base. */
@@ -146,10 +176,7 @@ final class Bases implements Routine.Step {
         }
         if (need == null) need = BackupEvent.BaseNeeded.after((Relation.Break) relation);
         if (take(member, relation, need, false) == null) return null;
-        if (extra) {
-            extraAllowedNanos =
-                    context.nanoTime() + context.settings().extraBaseInterval().toNanos();
-        }
+        if (extra) pace();
         return context.settings().bases().next(context.now());
     }
 
@@ -183,7 +210,7 @@ final class Bases implements Routine.Step {
         List<MemberConnection.Voter> voters = member.voters();
         Instant asOf = context.now();
         try (Base base = new Base(context, member, relation, isFinal)) {
-            base.askHash();
+            base.crossCheck();
             Item item = base.store();
             if (item == null) return null;
             tookAny = true;

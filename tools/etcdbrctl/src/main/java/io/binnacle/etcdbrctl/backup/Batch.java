@@ -29,6 +29,7 @@ record Batch(
      * @param revision covers all that was acknowledged before {@code asOf}, and the effects of everything noted here
      * @param asOf when the member was asked
      * @param leases the leases that came and went
+     * @param authState that of users and roles if it is new to the session, or else 0
      * @param clusterId the cluster that was asked
      * @param hash a hash to verify against, or null
      * @param ticket the newest request that this serves, or 0
@@ -38,6 +39,7 @@ record Batch(
             Instant asOf,
             LeaseLedger.Update leases,
             long compactRevision,
+            long authState,
             long clusterId,
             List<MemberConnection.Voter> voters,
             @Nullable LiveHash hash,

@@ -155,7 +155,7 @@ final class Capture implements Closeable {
                 news.ended(),
                 news.all(),
                 reached == null ? 0 : reached.compactRevision(),
-                0,
+                reached == null ? 0 : reached.authState(),
                 reached == null ? null : reached.hash(),
                 delta == null ? Bytes.EMPTY : digest.value());
         spool.add(new Batch(delta, revision, seen, reached));

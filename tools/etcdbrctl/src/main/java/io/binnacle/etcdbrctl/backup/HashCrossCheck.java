@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hash the member's own, or another member's if all that responded differ; null if the revision is compacted
  * @param differing the URLs of the members with another hash; empty if any member agreed
+ * @param confirmed whether a second member has the same hash
  */
-record HashCrossCheck(@Nullable LiveHash hash, List<String> differing) {
-    /** A member's data differs from that of at least two others, and none has the same. */
+record HashCrossCheck(@Nullable LiveHash hash, List<String> differing, boolean confirmed) {
+    /** No other member has the same data as this one, and two others or the backup have other data. */
     static final class Outvoted extends IOException {
         private static final long serialVersionUID = 1;
 
-        private Outvoted(String message) {
+        Outvoted(String message) {
             super(message);
         }
     }
@@ -32,12 +33,7 @@ record HashCrossCheck(@Nullable LiveHash hash, List<String> differing) {
             throws IOException, InterruptedException {
         LiveHash own = member.hash(revision);
         List<MemberConnection.Voter> voters = member.voters();
-        if (voters.size() < 2) return new HashCrossCheck(own, List.of());
-        if (own == null) {
-            context.report(new BackupEvent.Warning("revision " + revision + " is compacted and has no hash to compare,"
-                    + " so damage in the file of " + member.url() + " would go unnoticed"));
-            return new HashCrossCheck(null, List.of());
-        }
+        if (voters.size() < 2 || own == null) return new HashCrossCheck(own, List.of(), false);
         MemberConnection.Head head = member.head();
         Set<String> urls = new LinkedHashSet<>(context.source().endpoints());
         for (MemberConnection.Voter voter : voters) {
@@ -50,15 +46,15 @@ record HashCrossCheck(@Nullable LiveHash hash, List<String> differing) {
         for (String url : urls) {
             LiveHash other = ask(context, url, head.clusterId(), asked, revision);
             if (other == null || other.compactRevision() != own.compactRevision()) continue;
-            if (other.equals(own)) return new HashCrossCheck(own, List.of());
+            if (other.equals(own)) return new HashCrossCheck(own, List.of(), true);
             differing.add(url);
             hash = other;
         }
         if (differing.isEmpty()) {
-            context.report(new BackupEvent.Warning("no second member confirmed the hash of " + member.url()
-                    + ", so damage in its file would go unnoticed; list all members in --endpoints"));
+            context.report(new BackupEvent.Warning(
+                    "no second member confirmed the hash of " + member.url() + "; list all members in --endpoints"));
         }
-        return new HashCrossCheck(hash, differing);
+        return new HashCrossCheck(hash, differing, false);
     }
 
     /** The hash at a URL; null if nobody responds, or a member of another cluster, or one that was asked before. */
@@ -75,8 +71,8 @@ record HashCrossCheck(@Nullable LiveHash hash, List<String> differing) {
     }
 
     /**
-     * Throws if two or more members differ. If only one does, either of the two may be damaged, so the snapshot is
-     * stored and later fails its verification.
+     * Throws if two or more members differ. If only one does, either of the two may be damaged, so a snapshot that
+     * is stored later fails its verification.
      */
     void requireNotOutvoted(MemberConnection member) throws Outvoted {
         if (differing.size() < 2) return;

@@ -119,6 +119,7 @@ final class Uploader {
         Batch.Mark mark = Check.present(idle.mark());
         return mark.ticket() != 0
                 || mark.hash() != null
+                || mark.authState() != 0
                 || !mark.leases().equals(LeaseLedger.Update.NONE)
                 || mark.compactRevision() != compactRevision
                 || context.nanoTime() - recordedNanos >= IDLE_RECORD_NANOS_MIN;

@@ -117,7 +117,7 @@ final class WatchSession {
         try {
             if (base != null) {
                 try (base) {
-                    base.askHash();
+                    base.crossCheck();
                     if (!uploader.begin(base)) return;
                 }
                 if (!spool.hasRoom()) {
@@ -159,7 +159,8 @@ final class WatchSession {
     private void mark(long ticket) throws IOException, InterruptedException {
         // This call goes through the log, so the member's local answers below are up to date.
         long auth = member.authState();
-        if (auth != authState) wakeups.bases().wake();
+        long newAuth = auth == authState ? 0 : auth;
+        if (newAuth != 0) wakeups.bases().wake();
         authState = auth;
         long[] listed = member.leases();
         Set<Long> ended = leases.listed(listed);
@@ -171,8 +172,8 @@ final class WatchSession {
         List<MemberConnection.Voter> voters = member.voters();
         MemberConnection.Head head = sight();
         LeaseLedger.Update news = leases.news(listed, ended);
-        capture.mark(
-                new Batch.Mark(head.revision(), asOf, news, compactRevision, head.clusterId(), voters, hash, ticket));
+        capture.mark(new Batch.Mark(
+                head.revision(), asOf, news, compactRevision, newAuth, head.clusterId(), voters, hash, ticket));
         markedTicket = ticket;
     }
 

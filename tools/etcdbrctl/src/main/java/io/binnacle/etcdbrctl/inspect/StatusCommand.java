@@ -134,6 +134,12 @@ public final class StatusCommand {
     }
 
     private static Condition fresh(Timeline current, Duration ageMax) {
+        if (Fact.Seen.oweUsers(current.seen())) {
+            return new Condition(
+                    "BackupFresh",
+                    false,
+                    "users or roles have changed; wait for the service, or " + ArchiveHealth.NEW_BASE);
+        }
         return aged(
                 "BackupFresh",
                 "revision " + current.last() + " of timeline " + current.id(),

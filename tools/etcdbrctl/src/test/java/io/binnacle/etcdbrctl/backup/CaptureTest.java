@@ -85,7 +85,7 @@ class CaptureTest {
     }
 
     private static Batch.Mark mark(long revision) {
-        return new Batch.Mark(revision, Instant.EPOCH, LeaseLedger.Update.NONE, 0, 1, List.of(), null, 0);
+        return new Batch.Mark(revision, Instant.EPOCH, LeaseLedger.Update.NONE, 0, 0, 1, List.of(), null, 0);
     }
 
     @Test

@@ -30,6 +30,9 @@ final class ModelCluster {
 
     long compactRevision;
 
+    /** Rises with each change of users. */
+    long authState = 2;
+
     /** The member whose file has other values than its watch reports, or -1. */
     int damaged = -1;
 

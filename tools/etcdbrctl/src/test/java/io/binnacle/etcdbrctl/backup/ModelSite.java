@@ -140,7 +140,7 @@ final class ModelSite implements BackupSource {
 
         @Override
         public long authState() {
-            return 2;
+            return run.authState;
         }
 
         @Override

@@ -133,6 +133,49 @@ class WriterTest extends WithWorld {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSoleMembersDamageReplacesNoBackupAndShowsUntilItIsGone(boolean compacted) throws Exception {
+        world.replace(site, new ModelCluster(0xa, 1));
+        write(site, 2);
+        World.Run service = serve(site);
+        site.cluster.damaged = 0;
+        if (compacted) writeAndCompact(site, 2);
+        world.scheduler.pass(Duration.ofHours(7));
+
+        assertThat(timelines().getFirst().bases()).hasSize(1);
+        assertThat(world.archive().health().faults()).singleElement().asString().contains("differs from the backup");
+        assertThat(service.readiness.isGreen()).isFalse();
+        assertThat(world.trace)
+                .filteredOn(line -> line.contains("taking a full"))
+                .hasSizeBetween(2, 40);
+        assertThat(world.restore(
+                        world.archive(), Check.present(world.archive().health().plan())))
+                .isEqualTo(site.cluster.keys(site.cluster.revision()));
+
+        site.cluster.damaged = -1;
+        requireGreen(service);
+    }
+
+    @Test
+    void aChangeOfUsersIsOwedUntilItsBaseIsStoredWhichAStopDoesNotPutOff() throws Exception {
+        World.Run service = serve(site);
+        site.cluster.authState += 2;
+        for (int second = 0; second < 90 && timelines().getFirst().bases().size() == 1; second++) {
+            world.scheduler.pass(Duration.ofSeconds(1));
+        }
+        site.cluster.authState += 2;
+        world.scheduler.pass(Duration.ofSeconds(90)); // a period has ended, but not the time between bases
+        assertThat(Check.present(world.archive().health().plan()).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("users or roles had changed");
+
+        service.close();
+        assertThat(Check.present(world.archive().tip()).authRevision()).isEqualTo(site.cluster.authState);
+        assertThat(Check.present(world.archive().health().plan()).warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "v2/", "binnacle/"})
     void aServiceWhoseObjectsVanishSaysSoAndTakesANewBase(String folder) throws Exception {
         World.Run service = serve(site);
