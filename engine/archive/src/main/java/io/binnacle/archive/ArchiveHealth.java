@@ -10,19 +10,23 @@ import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.FileFault;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the newest state can be restored now from one store, as far as its journal and a listing tell.
+ * Whether the newest state can be restored now from one store, as far as its journal, a listing and the end of its
+ * base tell.
  *
  * @param plan the objects that restore it; null if none do
  * @param faults what stands in the way or puts it in doubt
  * @param notes the damage that a newer, verified base has made harmless to the newest state
+ * @param limits what keeps pruning from freeing space
  */
-public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String> notes) {
+public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String> notes, List<String> limits) {
 
     /** The remedy for all that is wrong with stored objects. */
     public static final String NEW_BASE = "take a new full snapshot: etcdbrctl snapshot --once --full";
@@ -32,6 +36,8 @@ public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String
         EMPTY,
         /** No base and deltas lead to the newest revision. */
         CHAIN,
+        /** The store lists the base, but does not serve it now. */
+        UNREADABLE,
         /** Objects or records are missing or visibly damaged. */
         DAMAGE,
         /** The last test of the newest tested base failed. */
@@ -59,6 +65,10 @@ public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String
         return faults.stream().anyMatch(fault -> fault.kind != Kind.STRANGER && fault.kind != Kind.KEY);
     }
 
+    public boolean has(Kind kind) {
+        return faults.stream().anyMatch(fault -> fault.kind == kind);
+    }
+
     static ArchiveHealth of(Archive archive, Catalog catalog) throws IOException {
         List<Fault> faults = new ArrayList<>();
         Timeline current = catalog.current();
@@ -76,6 +86,7 @@ public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String
                                 item -> !catalog.missing(item),
                                 archive.reader()::openDelta)
                         .plan(new Target.Latest(), current.id());
+                checkReadable(archive, plan.base(), faults);
                 checkKeys(plan, archive.keys(), faults);
             } catch (Unrestorable broken) {
                 faults.add(new Fault(Kind.CHAIN, String.valueOf(broken.getMessage()), NEW_BASE));
@@ -90,7 +101,31 @@ public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String
         if (!damage.isEmpty()) faults.add(new Fault(Kind.DAMAGE, String.join("; ", damage), NEW_BASE));
         Doubt doubt = catalog.doubt();
         if (doubt != null) faults.add(new Fault(Kind.STRANGER, doubt.what(), doubt.remedy()));
-        return new ArchiveHealth(plan, List.copyOf(faults), catalog.pastProblems());
+        return new ArchiveHealth(plan, List.copyOf(faults), catalog.pastProblems(), limits(archive, catalog));
+    }
+
+    private static List<String> limits(Archive archive, Catalog catalog) throws IOException {
+        List<String> limits = new ArrayList<>(archive.store().limits());
+        int left = catalog.lineBranches().stream()
+                .flatMap(branch -> branch.facts(Fact.Pruned.class).stream())
+                .mapToInt(batch -> batch.names().size())
+                .sum();
+        if (left > 0) limits.add("pruned objects that the store has yet to delete: " + left);
+        return List.copyOf(limits);
+    }
+
+    /** A listing also shows what lies in an archive tier, or under a key of the store that has been disabled. */
+    private static void checkReadable(Archive archive, Item base, List<Fault> faults) throws IOException {
+        try {
+            if (Upload.exists(archive.store(), base)) return;
+            faults.add(new Fault(Kind.UNREADABLE, "the store does not return all of " + base.path(), NEW_BASE));
+        } catch (IOException failed) {
+            if (Thread.currentThread().isInterrupted()) throw failed;
+            String what = failed instanceof FileSystemException fault && fault.getFile() != null
+                    ? "cannot read " + base.path() + ": " + FileFault.reason(fault)
+                    : String.valueOf(failed.getMessage());
+            faults.add(new Fault(Kind.UNREADABLE, what, "mend that, or " + NEW_BASE));
+        }
     }
 
     /** Without any key there is nothing to check, so that a monitor need not be trusted with the keys. */

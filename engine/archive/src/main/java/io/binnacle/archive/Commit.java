@@ -41,7 +41,15 @@ record Commit(Archive archive, Condition condition, List<Fact> opening) {
         // A writer has read the journal for its last delta, so a delta needs no further request.
         archive.requireKeys(draft.name().base() ? archive.profile() : journal.known(Profile::of), keys);
         long generation = journal.known(Ledger::generation);
-        Item item = upload(draft, content, keys);
+        Item item;
+        try {
+            item = upload(draft, content, keys);
+        } catch (Upload.NotKept lost) {
+            // Another process may have pruned it already.
+            if (journal.current(ledger -> ledger.generation() != generation || ledger.knows(lost.name))) return null;
+            discard(lost.name);
+            throw lost;
+        }
         boolean committed = journal.append(ledger -> {
             if (item.equals(ledger.item(item.name()))) return List.of();
             Profile profile = condition.settings(ledger, archive.profile(ledger));
@@ -55,12 +63,16 @@ record Commit(Archive archive, Condition condition, List<Fact> opening) {
                     .toList();
         });
         if (committed) return item;
-        // The journal decides, since others may be adopting or reading the object.
-        Fact discarded = Fact.Pruned.of(List.of(item.name()));
-        if (journal.append(ledger -> ledger.needs(item.name()) ? null : List.of(discarded))) {
-            archive.store().delete(item.path());
-        }
+        discard(item.name());
         return null;
+    }
+
+    /** The journal decides, since others may be adopting or reading the object. */
+    private void discard(ObjectName name) throws IOException {
+        Fact discarded = Fact.Pruned.of(List.of(name));
+        if (archive.journal().append(ledger -> ledger.needs(name) ? null : List.of(discarded))) {
+            archive.store().delete(name.path());
+        }
     }
 
     private Item upload(Item draft, ObjectStore.Content content, Keyring keys) throws IOException {

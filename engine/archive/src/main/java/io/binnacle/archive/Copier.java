@@ -322,8 +322,13 @@ public final class Copier {
                 (keys.isEmpty() ? in : in.decrypt(from::keys)).transferTo(out);
             }
         };
-        Item copy = new Upload(to.store(), keys).put(item, name, content);
-        return copy != null ? copy : resume(item, name, content, keys);
+        try {
+            Item copy = new Upload(to.store(), keys).put(item, name, content);
+            return copy != null ? copy : resume(item, name, content, keys);
+        } catch (Upload.NotKept lost) {
+            if (!to.journal().current(ledger -> ledger.knows(name))) to.store().delete(name.path());
+            throw lost;
+        }
     }
 
     /** Takes over the object of an interrupted copy, if it has the same content. */

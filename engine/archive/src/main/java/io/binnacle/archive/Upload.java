@@ -12,8 +12,19 @@ import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/** One object on its way into a store: encrypts and hashes the content. Used once. */
+/** One object on its way into a store: encrypts and hashes the content, and reads it back. Used once. */
 final class Upload {
+
+    /** The store took an object, and does not return the same bytes. */
+    static final class NotKept extends IOException {
+        final ObjectName name;
+
+        private NotKept(ObjectStore store, ObjectName name) {
+            super(store.location() + " accepted " + name.path() + " but does not return it as it was written");
+            this.name = name;
+        }
+    }
+
     private final ObjectStore store;
     private final Keyring keys;
     private @Nullable Item written;
@@ -24,7 +35,11 @@ final class Upload {
         this.keys = keys;
     }
 
-    /** Stores the content of {@code draft} under a name; null if other bytes have that name. */
+    /**
+     * Stores the content of {@code draft} under a name; null if other bytes have that name.
+     *
+     * @throws NotKept and leaves it to the caller to remove the object
+     */
     @Nullable
     Item put(Item draft, ObjectName name, ObjectStore.Content content) throws IOException {
         boolean created = store.create(name.path(), out -> {
@@ -35,7 +50,9 @@ final class Upload {
             written = draft.storedAs(
                     name, stored.bytes(), stored.finish(), keys.isEmpty() ? draft.keyId() : keys.currentId());
         });
-        return created || (written != null && isStored(store, written)) ? written : null;
+        if (written != null && isStored(store, written)) return written;
+        if (created) throw new NotKept(store, name);
+        return null;
     }
 
     /** Whether the store has exactly the bytes that the item describes. */

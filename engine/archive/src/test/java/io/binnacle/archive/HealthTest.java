@@ -63,6 +63,32 @@ class HealthTest extends ArchiveCase {
     }
 
     @Test
+    void aBaseThatTheStoreListsButDoesNotServeIsAFaultWithItsCause() throws IOException {
+        Item base = history.begin(archive, 1);
+        verify();
+        archive = history.open(new HookedStore(store, event -> {
+            if (event.equals("read " + base.path())) throw new IOException("it is frozen");
+        }));
+        assertThat(archive.health().faults()).singleElement().asString().startsWith("it is frozen; ");
+        assertANewBaseCures(2);
+    }
+
+    @Test
+    void anObjectThatComesBackChangedNeverCountsAndIsRemoved() throws IOException {
+        history.begin(archive, 1);
+        List<String> before = names("v2/");
+        Archive spoiling = history.open(new HookedStore(store, event -> {
+            if (event.matches("created v2/(Full|Incr).*")) flip(event.substring("created ".length()), 20);
+        }));
+        assertThatThrownBy(() -> history.delta(spoiling, 2, 2)).hasMessageContaining("does not return it as it was");
+        assertThatThrownBy(() -> history.base(spoiling, 2)).hasMessageContaining("does not return it as it was");
+        assertThat(names("v2/"))
+                .filteredOn(name -> name.matches("v2/(Full|Incr).*"))
+                .isSubsetOf(before);
+        assertThat(restore().revision()).isEqualTo(1);
+    }
+
+    @Test
     void anEasierVerificationDoesNotEraseAFailedOne() throws IOException {
         history.begin(archive, 2);
         history.delta(archive, 3, 3);

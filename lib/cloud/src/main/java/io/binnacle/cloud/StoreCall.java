@@ -25,6 +25,12 @@ record StoreCall(String action, String location) {
                 case NoSuchFileException unused -> new NoSuchFileException(null, null, message);
                 case AccessDeniedException unused -> new AccessDeniedException(null, null, message);
                 case HttpError refusal
+                when refusal.isArchived() ->
+                    new IOException(
+                            "cannot " + action + " " + location + ": it lies in an archive tier; have the provider"
+                                    + " restore or rehydrate it, and exempt this prefix from the lifecycle rule ("
+                                    + e.getMessage() + ")");
+                case HttpError refusal
                 when refusal.is(401) || refusal.is(403) -> new AccessDeniedException(null, null, message);
                 default -> new IOException(message);
             };

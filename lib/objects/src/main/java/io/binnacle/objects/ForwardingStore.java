@@ -39,6 +39,11 @@ public abstract class ForwardingStore implements ObjectStore {
     }
 
     @Override
+    public List<String> limits() throws IOException {
+        return target().limits();
+    }
+
+    @Override
     public String location() {
         return store.location();
     }

@@ -51,6 +51,11 @@ public interface ObjectStore extends Closeable {
      */
     boolean delete(String name) throws IOException;
 
+    /** What the operator should know of this store, as far as the requests so far have shown it. */
+    default List<String> limits() throws IOException {
+        return List.of();
+    }
+
     /** Where the objects are, for messages, such as {@code s3://bucket/prefix}. Holds no secret. */
     String location();
 }

@@ -43,6 +43,11 @@ public final class HttpError extends IOException {
         return Check.present(getMessage()).toLowerCase(Locale.ROOT).contains(words);
     }
 
+    /** Whether the object must be fetched from an archive tier before it can be read. */
+    public boolean isArchived() {
+        return is("InvalidObjectState") || is("BlobArchived") || is("BlobBeingRehydrated");
+    }
+
     /** Whether the same request may succeed a moment later. */
     public boolean isTransient() {
         return TRANSIENT_STATUSES.contains(status) || TRANSIENT_CODES.contains(code);

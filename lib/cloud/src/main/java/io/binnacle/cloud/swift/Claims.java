@@ -38,13 +38,13 @@ final class Claims {
     boolean create(String key, Retries.Call<Boolean> creation) throws IOException {
         String rivals = folder + HexFormat.of().formatHex(Body.md5(Bytes.utf8(key))) + "-";
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-            if (container.head(key).isPresent()) return false;
             long startNanos = System.nanoTime();
             String own = rivals + UUID.randomUUID();
             container.put(own, Bytes.EMPTY, Map.of());
             Closeable release = () -> container.delete(own);
             try (release) {
-                if (liveClaims(rivals).equals(List.of(own))) return creation.run();
+                if (liveClaims(rivals).equals(List.of(own)))
+                    return container.head(key).isEmpty() && creation.run();
             }
             // Scaled to the time that a claim was held, so that writers drift apart on a store of any speed.
             long spreadNanos =

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +36,8 @@ public final class SwiftBucket implements Bucket {
 
     private static final Pattern DYNAMIC_SEGMENT = Pattern.compile("(.+)/\\d{10}");
     private static final Duration ABANDONED_AFTER = Duration.ofDays(7);
-    /** Swift allows 1,000 by default, but checks them all before it responds. Manifests nest. */
-    private static final int MANIFEST_SEGMENTS_MAX = 100;
+    /** The limit of Swift and of Ceph. Manifests nest only above it, since Ceph reads an inner one as empty. */
+    private static final int MANIFEST_SEGMENTS_MAX = 1000;
 
     private final Container container;
     private final Claims claims;
@@ -70,21 +69,32 @@ public final class SwiftBucket implements Bucket {
     /** Segments stay while their name is listed or found, so that one wrong response cannot cost an object. */
     private void removeAbandonedSegments() throws IOException {
         long limitSeconds = clock.instant().minus(ABANDONED_AFTER).getEpochSecond();
-        for (String folder : container.folders(segmentsFolder)) {
-            Matcher id = UPLOAD_FOLDER.matcher(
-                    folder.substring(segmentsFolder.length()).replace("/", ""));
-            if (!id.matches() || Long.parseLong(id.group(1)) > limitSeconds) continue;
-            String key = keyPrefix + new String(HexFormat.of().parseHex(id.group(2)), UTF_8);
-            if (container.head(key).isEmpty() && container.list(key, null).isEmpty()) container.deleteAll(folder);
+        for (SegmentFolder folder : segmentFolders()) {
+            if (folder.startSeconds <= limitSeconds
+                    && container.head(folder.key).isEmpty()
+                    && container.list(folder.key, null).isEmpty()) container.deleteAll(folder.path);
         }
+    }
+
+    private record SegmentFolder(String path, long startSeconds, String key) {}
+
+    private List<SegmentFolder> segmentFolders() throws IOException {
+        List<SegmentFolder> found = new ArrayList<>();
+        for (String path : container.folders(segmentsFolder)) {
+            Matcher id = UPLOAD_FOLDER.matcher(
+                    path.substring(segmentsFolder.length()).replace("/", ""));
+            if (!id.matches()) continue;
+            String key = keyPrefix + new String(HexFormat.of().parseHex(id.group(2)), UTF_8);
+            found.add(new SegmentFolder(path, Long.parseLong(id.group(1)), key));
+        }
+        return found;
     }
 
     private final class Segments implements Upload {
         private final String key;
         private final String id;
         private final String folder;
-        private final List<String> manifests = new ArrayList<>();
-        private final List<String> loose = new ArrayList<>();
+        private final List<String> segments = new ArrayList<>();
         private boolean mayBeInUse;
 
         Segments(String key, String id) {
@@ -95,20 +105,25 @@ public final class SwiftBucket implements Bucket {
 
         @Override
         public void add(Bytes part) throws IOException {
-            String group = folder + manifests.size();
-            String segment = group + "-" + loose.size();
+            String segment = folder + "0-" + segments.size();
             container.put(segment, part, Map.of());
-            loose.add(segment);
-            if (loose.size() < MANIFEST_SEGMENTS_MAX) return;
-            container.putManifest(group, loose, Map.of());
-            manifests.add(group);
-            loose.clear();
+            segments.add(segment);
+        }
+
+        private List<String> innerManifests() throws IOException {
+            List<String> manifests = new ArrayList<>();
+            for (int from = 0; from < segments.size(); from += MANIFEST_SEGMENTS_MAX) {
+                int to = Math.min(segments.size(), from + MANIFEST_SEGMENTS_MAX);
+                manifests.add(folder + manifests.size());
+                container.putManifest(manifests.getLast(), segments.subList(from, to), Map.of());
+            }
+            return manifests;
         }
 
         @Override
         public boolean complete(Bytes last) throws IOException {
             add(last);
-            List<String> all = Stream.concat(manifests.stream(), loose.stream()).toList();
+            List<String> all = segments.size() > MANIFEST_SEGMENTS_MAX ? innerManifests() : segments;
             return claims.create(key, () -> {
                 mayBeInUse = true; // even after a refusal, which may answer the repetition of a request that succeeded
                 return container.putManifest(key, all, Map.of("If-None-Match", "*", UPLOAD_HEADER, id));
@@ -143,12 +158,17 @@ public final class SwiftBucket implements Bucket {
                 found.put(object.name(), object);
             }
         }
+        if (found.isEmpty()) return List.of();
+        Set<String> doubtful = new HashSet<>();
+        for (SegmentFolder folder : segmentFolders()) doubtful.add(folder.key);
         List<StoredObject> sized = new ArrayList<>(found.size());
-        for (StoredObject object : found.values()) sized.add(object.bytes() == 0 ? measured(object) : object);
+        for (StoredObject object : found.values()) {
+            sized.add(object.bytes() == 0 || doubtful.contains(object.name()) ? measured(object) : object);
+        }
         return sized;
     }
 
-    /** Some servers list any manifest as empty. Only the object itself shows whether it really is. */
+    /** Some servers list a manifest as empty, and Ceph with the size of its text. Only the object itself tells. */
     private StoredObject measured(StoredObject listed) throws IOException {
         String length = container
                 .head(listed.name())

@@ -77,7 +77,9 @@ final class Audit implements Routine.Step {
                     catalog.storedBytes(),
                     verdict != null && verdict.passed() ? verdict.time() : null));
             // A base that awaits its verification may be the cure already.
-            boolean pending = catalog.verdict(base) == null && !catalog.missing(base);
+            boolean pending = catalog.verdict(base) == null
+                    && !catalog.missing(base)
+                    && !health.has(ArchiveHealth.Kind.UNREADABLE);
             if (health.needsBase() && !pending) {
                 found = new BadBase(base, health.faults().getFirst().what());
             }

@@ -31,9 +31,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code status}: whether the backups could be relied on now. Reads the journal and a listing, but no object. */
+/** {@code status}: whether the backups could be relied on now. Reads the journal, a listing and one byte. */
 public final class StatusCommand {
     private record Condition(String name, boolean met, String detail) {}
 
@@ -101,7 +102,10 @@ public final class StatusCommand {
         }
         ArchiveHealth health = archive.health(catalog);
         Condition reachable = new Condition(
-                "StoreReachable", true, archive.location() + " holds " + HumanBytes.format(catalog.storedBytes()));
+                "StoreReachable",
+                true,
+                archive.location() + " holds " + HumanBytes.format(catalog.storedBytes())
+                        + health.limits().stream().map("; "::concat).collect(Collectors.joining()));
         Timeline current = catalog.current();
         if (current == null) return List.of(reachable, unless(health, ArchiveHealth.Kind.EMPTY, "BackupFresh", ""));
         String whole = health.notes().isEmpty()
@@ -111,6 +115,11 @@ public final class StatusCommand {
                 reachable,
                 fresh(current, ageMax),
                 unless(health, ArchiveHealth.Kind.CHAIN, "ChainComplete", chain(health.plan())),
+                unless(
+                        health,
+                        ArchiveHealth.Kind.UNREADABLE,
+                        "BaseReadable",
+                        health.plan() == null ? "not tried" : "the store serves it now"),
                 unless(health, ArchiveHealth.Kind.DAMAGE, "NothingMissing", whole),
                 verified(health, catalog.newestVerdict(current), verificationAgeMax),
                 unless(health, ArchiveHealth.Kind.KEY, "KeyUsable", keys(catalog, archive.keys())),
