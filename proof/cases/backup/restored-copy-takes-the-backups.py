@@ -1,8 +1,8 @@
-"""A restore drill must not take over the backups of the first cluster, which still runs and is being backed up.
+"""A second release that restores itself from the same store must not end the backups of the first, which still runs.
 
 A second release gets the values of the first, and restore.latest. The chart then runs these commands, since it has one
-store for restores and backups (coreos/etcd-operator#1417 is such a drill). The first cluster's backups must go on, and
-its own next restore must bring back its own keys. No counterpart in etcd.
+store for restores and backups (coreos/etcd-operator#1417 is such a drill). The first cluster's backups must go on, status
+must ask for a ruling, and the first's own next restore must bring back its own keys. No counterpart in etcd.
 """
 
 from harness import BIN, PORT, Process, end, expect, stop, tool, until
@@ -27,7 +27,7 @@ second = start_backup(drill)
 until(lambda: prod.put("load") and (second.logged("verified") or second.logged("level=error") or second.exited()), 90)
 revision = prod.write("later", seconds=30)
 until(lambda: first.logged(f"-{revision:08}-") or first.logged("is not the one"), 20)
-expect("beside it is timeline 2" in tool("etcdbrctl", "status", "--store=store").out, "status does not show the drill")
+tool("etcdbrctl", "status", "--store=store").expect(1, "nothing shows which cluster")
 
 stop(first, second)
 stop(drill, prod)

@@ -1,6 +1,6 @@
 """Production is backed up by single runs. A drill is restored from the last one, and backed up into the same store.
 
-Both must be backed up, each must find its own keys, and once production has written, a plain restore must return it.
+Both must be backed up, each must find its own keys, and status must fail until the drill is dropped.
 """
 
 from harness import expect
@@ -17,5 +17,7 @@ for site in prod, drill:
     expect(site.get("/a") == site.name, f"{site.name} got the value of the other")
 back_up(prod)
 back_up(drill)
+etcdbrctl("status").expect(1)
+etcdbrctl("prune", "--drop-timeline=2").expect()
 etcdbrctl("status").expect()
 plain_restore_gives("production")

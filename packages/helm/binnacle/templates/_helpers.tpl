@@ -95,9 +95,8 @@ terminationMessagePolicy: FallbackToLogsOnError
 {{- end -}}
 
 {{/*
-What all pods share. A member reads its StatefulSet with the account. From the account's files, the backup knows its
-Kubernetes cluster and namespace, and so recognises a restore in place. The links of a Service called "etcd" would be
-ETCD_… variables.
+What all pods share. A member reads its StatefulSet with the account, and a store may take it as a login. The links of
+a Service called "etcd" would be ETCD_… variables.
 */}}
 {{- define "binnacle.pod" -}}
 serviceAccountName: {{ include "binnacle.serviceAccount" . | quote }}

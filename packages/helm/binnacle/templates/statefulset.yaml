@@ -59,6 +59,10 @@ spec:
           {{- with .fromSnapshot }}{{ $moment = print "--snapshot-file=/backups/" . }}{{ end }}
           {{- $peer := print "--initial-advertise-peer-urls=" $settings.ETCD_INITIAL_ADVERTISE_PEER_URLS }}
           {{- $log := print "--wal-dir=" $settings.ETCD_DATA_DIR "/member/wal" }}
+          {{- /* Only a release that is backed up where it restores from takes that store over. */}}
+          {{- $own := and (eq ($source.store | default "") $.Values.backup.store)
+                (eq ($source.existingClaim | default "") $.Values.backup.existingClaim) }}
+          {{- if not $own }}{{ $once = append $once "--accept=false" }}{{ end }}
           {{- $args := concat (list "restore" "--mark-compacted" $moment $peer $log) $once (.extraArgs | default list) }}
           {{- include "binnacle.etcdbrctl" (list $ $source $args) | nindent 10 }}
           {{- else }}

@@ -120,8 +120,7 @@ public final class Archive implements Closeable {
         return new Archive(store, settings, journals, secondary, number, lineage -> lineage.numbered(number));
     }
 
-    /** This archive for a reader who knows its own branch, unless {@code own} gives null. Do not close it. */
-    public Archive seenBy(Function<Lineage, @Nullable Branch> own) {
+    private Archive seenBy(Function<Lineage, @Nullable Branch> own) {
         return new Archive(store, settings, journals, secondary, branch, own);
     }
 
@@ -206,7 +205,9 @@ public final class Archive implements Closeable {
             journal().append(ledger -> ledger.timeline() == tip.timeline() ? ledger.claim(clusterId) : List.of());
         }
         if (tip == null) return;
-        configure(profile -> profile.clusterId() == clusterId ? profile.withMembers(members) : profile);
+        configure(profile -> profile.clusterId() == clusterId
+                ? profile.withMembers(members).with(profile.ownership().answering(clusterId))
+                : profile);
     }
 
     /** Changes the settings, provided that a timeline is still the newest. */
@@ -356,7 +357,8 @@ public final class Archive implements Closeable {
     public boolean isMoving(long timeline) throws IOException {
         return branch != 0
                 && journals.of(0)
-                        .current(trunk -> Profile.of(trunk).acceptedBranch() == branch || trunk.hasTakenOver(timeline));
+                        .current(trunk -> Profile.of(trunk).ownership().ruling().branch() == branch
+                                || trunk.hasTakenOver(timeline));
     }
 
     /** Stores the first base of a new timeline, provided that what the opening rests on still holds. */

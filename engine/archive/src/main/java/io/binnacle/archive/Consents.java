@@ -2,43 +2,56 @@ package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Consent;
 import io.binnacle.archive.catalog.Lineage;
+import io.binnacle.archive.catalog.Ownership;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Records what an operator allows. Each consent to a cluster replaces the one before. */
+/** Records who may have the store, and who may not. */
 public record Consents(Archive archive) {
 
     /**
      * Accepts the cluster of a timeline, or one that is to begin the next. Either number may be 0 if the other leaves
      * no choice.
      *
+     * @return the cluster and its next timeline; {@link Ownership.Claim#NONE} if it has one already
      * @throws SettingsConflict unless they name exactly one cluster
      */
-    public Consent accept(long timeline, long cluster) throws IOException {
+    public Ownership.Claim accept(long timeline, long cluster) throws IOException {
         Catalog catalog = archive.adopt(each -> true);
         Lineage lineage = catalog.lineage();
-        List<Branch> named = (timeline == 0 ? lineage.open() : lineage.openAt(timeline))
-                .stream()
-                        .filter(each -> cluster == 0 || each.profile().clusterId() == cluster)
-                        .toList();
-        long next = lineage.awaited().timeline();
-        if (named.size() == 1) return choose(catalog, named.getFirst(), cluster != 0);
+        List<Branch> named = lineage.open().stream()
+                .filter(each -> timeline == 0 || each.hasHead(timeline))
+                .filter(each -> cluster == 0 || each.profile().clusterId() == cluster)
+                .toList();
+        long next = lineage.lastNumber() + 1;
         if (named.isEmpty() && (timeline == 0 || timeline == next)) {
-            return await(lineage, cluster != 0 ? cluster : soleCandidate(catalog));
+            return await(lineage, cluster != 0 ? cluster : sole(waiting(catalog)));
         }
-        throw new SettingsConflict("in " + archive.location() + ", give --timeline to accept either "
-                + lineage.open().stream()
-                        .map(each -> Check.present(each.head()).describe())
-                        .collect(Collectors.joining(", "))
-                + ", or a cluster that is to begin timeline " + next);
+        if (named.size() != 1) {
+            throw new SettingsConflict("in " + archive.location() + ", give --timeline to accept either "
+                    + lineage.open().stream()
+                            .map(each -> Check.present(each.head()).describe())
+                            .collect(Collectors.joining(", "))
+                    + ", or a cluster that is to begin timeline " + next);
+        }
+        Branch branch = named.getFirst();
+        // A branch may have taken the number that the person expected a waiting cluster to get.
+        if (cluster == 0 && branch.number() != 0)
+            sole(Stream.concat(Stream.of(branch.profile().clusterId()), waiting(catalog)));
+        Ownership.Ruling ruling =
+                new Ownership.Ruling(Check.present(branch.head()).id(), branch.number(), next - 1);
+        archive.at(0)
+                .configure(trunk -> (branch.number() == 0 ? trunk.accepting(ruling.timeline()) : trunk)
+                        .with(trunk.ownership().choosing(ruling)));
+        return Ownership.Claim.NONE;
     }
 
     /** Accepts a cluster that has just been restored. */
@@ -46,54 +59,50 @@ public record Consents(Archive archive) {
         await(archive.adopt().lineage(), cluster);
     }
 
-    private Consent choose(Catalog catalog, Branch branch, boolean byId) throws IOException {
-        Timeline head = Check.present(branch.head());
-        long cluster = branch.profile().clusterId();
-        // Earlier releases took the number after the trunk's for the cluster that is still to come.
-        if (!byId && branch.number() != 0 && candidates(catalog).stream().anyMatch(other -> other != cluster)) {
-            throw new SettingsConflict("another cluster than that of " + head.describe() + " may be meant; "
-                    + choices(Stream.concat(Stream.of(cluster), candidates(catalog).stream())
-                            .distinct()
-                            .toList()));
-        }
-        long lastNumber = catalog.lineage().lastNumber();
-        archive.at(0).configure(trunk -> trunk.choosing(branch.number(), head.id(), cluster, lastNumber));
-        return new Consent(cluster, null);
+    /**
+     * Lets the cluster of a member that has restored itself follow the main timeline, provided that it comes from there
+     * or from that one's past. This is no ruling.
+     *
+     * @param listed the store when the restore began
+     */
+    public void succeed(Lineage listed, long source, long cluster) throws IOException {
+        Timeline main = listed.main().head();
+        if (main == null || new Catalog(listed, null).line().stream().noneMatch(one -> one.id() == source)) return;
+        change(old -> old.withHeir(new Ownership.Claim(cluster, main.id())));
     }
 
-    private Consent await(Lineage lineage, long cluster) throws IOException {
-        Consent consent = new Consent(cluster, lineage.awaited());
-        archive.at(0).configure(trunk -> trunk.withConsent(consent));
+    public void refuse(long cluster) throws IOException {
+        change(old -> old.refusing(cluster));
+    }
+
+    private Ownership.Claim await(Lineage lineage, long cluster) throws IOException {
+        Ownership.Claim consent = new Ownership.Claim(cluster, lineage.lastNumber() + 1);
+        change(old -> old.awaiting(consent));
         return consent;
     }
 
-    private long soleCandidate(Catalog catalog) throws SettingsConflict {
-        List<Long> candidates = candidates(catalog);
-        if (candidates.size() == 1) return candidates.getFirst();
+    private void change(UnaryOperator<Ownership> change) throws IOException {
+        archive.at(0).configure(trunk -> trunk.with(change.apply(trunk.ownership())));
+    }
+
+    private long sole(Stream<Long> clusters) throws SettingsConflict {
+        List<Long> all = clusters.distinct().toList();
+        if (all.size() == 1) return all.getFirst();
         throw new SettingsConflict(
-                candidates.isEmpty()
+                all.isEmpty()
                         ? "no cluster has asked to be backed up in " + archive.location()
                                 + ": run its backup once, which prints the command that accepts it"
-                        : "several clusters may be meant; " + choices(candidates));
+                        : "several clusters may be meant; add --cluster with one of "
+                                + all.stream().map(Long::toHexString).collect(Collectors.joining(", ")));
     }
 
-    private static String choices(List<Long> clusters) {
-        return "add --cluster with one of "
-                + clusters.stream().map(Long::toHexString).collect(Collectors.joining(", "));
-    }
-
-    /** The clusters that are refused, and those that were lately restored and have no timeline yet. */
-    private static List<Long> candidates(Catalog catalog) {
+    /** The clusters that ask and are refused, and those that were lately restored and have no timeline yet. */
+    private static Stream<Long> waiting(Catalog catalog) {
         Lineage lineage = catalog.lineage();
         Tip trunk = lineage.trunk().tip();
-        Stream<Long> restored = (trunk == null ? catalog.restores() : trunk.restores())
-                .stream()
-                        .map(Fact.Restored::clusterId)
-                        .filter(id -> lineage.origins().stream()
-                                .noneMatch(origin -> origin.clusterId() == id && origin.parent() != 0));
-        return Stream.concat(lineage.trunk().profile().refused().stream(), restored)
-                .distinct()
-                .toList();
+        Stream<Long> restored =
+                (trunk == null ? catalog.restores() : trunk.restores()).stream().map(Fact.Restored::clusterId);
+        return Stream.concat(lineage.ownership().asking().stream(), restored.filter(id -> !lineage.hasBegun(id, 0)));
     }
 
     /** Lets the next object of each branch be written with any key, or with none. */

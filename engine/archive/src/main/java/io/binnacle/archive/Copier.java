@@ -274,7 +274,7 @@ public final class Copier {
         if (Check.present(ids.get(current)) == newest) {
             if (theirs.members() > 0) profile = profile.withMembers(theirs.members());
             if (theirs.stranger() == 0 && theirs.accepted() == current) profile = profile.accepting(newest);
-            if (current == newest) profile = profile.mirroring(source.own());
+            if (current == newest) profile = profile.mirroring(theirs);
         }
         facts.addAll(profile.facts());
         return facts;

@@ -81,7 +81,7 @@ class CopierTest extends ArchiveCase {
     void theSecondStoreSuppliesWhatIsMissingOrDamaged() throws IOException {
         history.keys = History.keys("a");
         Item base = Check.present(
-                archive.beginTimeline(History.inTrunk(0, 1, ""), history.file(1, 1, true), Observation.NONE));
+                archive.beginTimeline(History.inTrunk(archive, 1, ""), history.file(1, 1, true), Observation.NONE));
         Item lost = history.delta(archive, 2, 3);
         Item flipped = history.delta(archive, 4, 5);
         copy(history.open(second), -1);

@@ -86,7 +86,7 @@ class DamageTest extends ArchiveCase {
         for (int length : new int[] {0, 1024, 1024 + 32}) {
             BaseFile base =
                     new BaseFile(Files.write(temp.resolve("db"), new byte[length]), true, 1, history.now, false);
-            assertThatThrownBy(() -> archive.beginTimeline(History.inTrunk(0, 1, ""), base, Observation.NONE))
+            assertThatThrownBy(() -> archive.beginTimeline(History.inTrunk(archive, 1, ""), base, Observation.NONE))
                     .hasMessageContaining("the snapshot");
         }
         assertThat(store.names()).isEmpty();

@@ -3,8 +3,8 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.archive.catalog.Arrival;
 import io.binnacle.archive.catalog.Opening;
-import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.journal.Fact;
@@ -48,7 +48,7 @@ class HealthTest extends ArchiveCase {
 
     private void beginStranger(Archive where, long after, long cluster, long revision) throws IOException {
         where.beginTimeline(
-                History.inTrunk(after, cluster, ""), history.file(after + 1, revision, false), Observation.NONE);
+                History.inTrunk(where, cluster, ""), history.file(after + 1, revision, false), Observation.NONE);
     }
 
     @Test
@@ -198,24 +198,25 @@ class HealthTest extends ArchiveCase {
     }
 
     @Test
-    void restoringTheDisplacedTimelineInPlaceEndsTheObjection() throws IOException {
+    void anAcceptedRestoreOfTheDisplacedTimelineEndsTheObjection() throws IOException {
         history.begin(archive, 9);
         beginStranger(archive, 1, 2, 20);
         assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
-        archive.configure(2, profile -> profile.withWriter("here", List.of()));
-        Opening inPlace = new Placement(archive.catalog().lineage(), 3, "here").restored(1, 9, "");
-        archive.beginTimeline(inPlace, history.file(3, 9, false), Observation.NONE);
+        Opening restored = History.accepted(archive, 3, new Arrival.Newcomer(1, 9), "");
+        archive.beginTimeline(restored, history.file(3, 9, false), Observation.NONE);
         assertThat(faults()).isEmpty();
     }
 
     @Test
-    void anEarlierReleasesStrangerIsObjectedToWhileThatReleaseWouldKeepItsPredecessor() throws IOException {
+    void aStrangerThatNoWriterHasMarkedIsObjectedToUntilItIsAccepted() throws IOException {
         history.begin(archive, 9);
         archive.append(new Fact.Began(2, History.CLUSTER, 0, 0, "went back", history.now));
         history.base(archive, 1);
         assertThatThrownBy(this::restore).hasMessageContaining("--timeline 1");
         history.pass(Duration.ofDays(7).toSeconds());
         history.base(archive, 2);
+        assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
+        new Consents(archive).accept(2, 0);
         assertThat(faults()).isEmpty();
     }
 

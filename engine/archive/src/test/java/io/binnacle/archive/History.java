@@ -3,7 +3,7 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Arrival;
 import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Retention;
@@ -66,8 +66,14 @@ public final class History implements InstantSource {
     }
 
     /** The next timeline of a trunk that has no branches, which nothing vouches for. */
-    public static Opening inTrunk(long after, long cluster, String reason) {
-        return new Opening(0, after, after, after, cluster, 0, 0, reason, null, null);
+    public static Opening inTrunk(Archive archive, long cluster, String reason) throws IOException {
+        return Opening.of(archive.catalog().lineage(), cluster, new Arrival.Resumed(0), reason);
+    }
+
+    /** The next timeline of the trunk, for a cluster that an operator accepts. */
+    public static Opening accepted(Archive archive, long cluster, Arrival arrival, String reason) throws IOException {
+        new Consents(archive).acceptRestored(cluster);
+        return Opening.of(archive.catalog().lineage(), cluster, arrival, reason);
     }
 
     /** Opens an archive as another process would. */
@@ -101,10 +107,10 @@ public final class History implements InstantSource {
     @Nullable
     Item tryBegin(Archive archive, long revision) throws IOException {
         long after = timeline(archive);
-        Consent consent = after == 0 ? null : new Consent(CLUSTER, null);
-        if (consent != null) archive.configure(profile -> profile.withConsent(consent));
         return archive.beginTimeline(
-                new Opening(0, after, after, after, CLUSTER, 0, 0, "new cluster", null, consent),
+                after == 0
+                        ? inTrunk(archive, CLUSTER, "new cluster")
+                        : accepted(archive, CLUSTER, new Arrival.Newcomer(0, 0), "new cluster"),
                 file(after + 1, revision, false),
                 Observation.NONE);
     }

@@ -3,6 +3,7 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.archive.catalog.Arrival;
 import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
@@ -145,12 +146,16 @@ class PlanTest extends ArchiveCase {
     void aRestoredClusterInheritsThePastOfItsParent() throws IOException {
         history.begin(archive, 1);
         history.delta(archive, 2, 9);
-        Opening restored = new Opening(0, 1, 1, 1, History.CLUSTER, 1, 5, "", null, null);
+        Opening restored = History.accepted(archive, History.CLUSTER, new Arrival.Newcomer(1, 5), "");
         archive.beginTimeline(restored, history.file(2, 5, false), Observation.NONE);
         history.delta(archive, 6, 7);
         assertThat(restore().revision()).isEqualTo(7);
         assertThat(plan(4).timeline()).isEqualTo(1);
-        assertThat(plan(6).timeline()).isEqualTo(2);
+        assertThat(plan(5).timeline()).isEqualTo(2);
+        assertThatThrownBy(() -> plan(6)).hasMessageContainingAll("timeline 1 (", "timeline 2 (", "--timeline");
+        assertThat(archive.plan(new Target.Revision(6), 2).timeline()).isEqualTo(2);
+        assertThat(plan(8).timeline()).isOne();
+        assertThat(plan(8).warnings()).singleElement().asString().contains("not in the past of timeline 2");
         assertThat(archive.plan(new Target.Latest(), 1).revision()).isEqualTo(9);
         assertThatThrownBy(() -> archive.plan(new Target.Latest(), 3)).hasMessageContaining("no timeline 3");
     }

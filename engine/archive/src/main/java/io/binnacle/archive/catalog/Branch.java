@@ -46,7 +46,7 @@ public final class Branch {
         journal = after;
         generation = before.generation();
         List<Fact.Configured> settings = facts(Fact.Configured.class);
-        profile = Profile.of(settings.isEmpty() ? Fact.Configured.NONE : settings.getLast(), after.tip());
+        profile = ProfileText.read(settings.isEmpty() ? Fact.Configured.NONE : settings.getLast(), after.tip());
         listing = new Listing(before, objects, after, probe);
         Map<Long, Fact.Began> origins = new HashMap<>();
         for (Fact.Began began : facts(Fact.Began.class)) origins.put(began.timeline(), began);
@@ -64,7 +64,9 @@ public final class Branch {
         boolean ownIsFree = journal.tip() == null
                 && earlier.stream().flatMap(each -> each.timelines.stream()).noneMatch(one -> one.id() == number);
         if (number != 0 && ownIsFree) return number - 1;
-        return earlier.stream().mapToLong(Branch::lastNumber).reduce(profile.lastReserved(), Math::max);
+        return earlier.stream()
+                .mapToLong(Branch::lastNumber)
+                .reduce(profile.ownership().reserved().timeline(), Math::max);
     }
 
     private List<Timeline> group(Map<Long, Fact.Began> origins, List<Item> adopted) {
@@ -113,7 +115,13 @@ public final class Branch {
         return timelines;
     }
 
-    /** The newest of them. */
+    /** The beginnings of all its timelines, also of those that are pruned. */
+    Stream<Fact.Began> origins() {
+        return Stream.concat(
+                facts(Fact.Began.class).stream(), timelines.stream().map(Timeline::origin));
+    }
+
+    /** The newest timeline. */
     public @Nullable Timeline head() {
         return timelines.isEmpty() ? null : timelines.getLast();
     }
@@ -131,7 +139,7 @@ public final class Branch {
     long lastNumber() {
         long recorded = journal.tip() == null ? 0 : journal.tip().timeline();
         return Math.max(
-                Math.max(recorded, profile.lastReserved()),
+                Math.max(recorded, profile.ownership().reserved().timeline()),
                 timelines.isEmpty() ? 0 : timelines.getLast().id());
     }
 }

@@ -67,7 +67,7 @@ public final class Catalog {
 
     /** Why {@link #current} may not be the timeline that the caller wants; null if it is. */
     public @Nullable Doubt doubt() {
-        Doubt between = named ? null : lineage.doubt();
+        Doubt between = named ? null : Doubt.ofBranches(lineage);
         return between != null ? between : Doubt.ofStranger(own);
     }
 

@@ -13,9 +13,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the objects for a target, or explains why there are none. Makes one plan. */
 public final class RestorePlanner {
@@ -67,25 +70,24 @@ public final class RestorePlanner {
         Timeline timeline = id == 0 ? current : catalog.timeline(id);
         if (timeline == null) throw refusal("there is no timeline " + id);
         Doubt doubt = id == 0 ? catalog.doubt() : null;
-        if (doubt != null && concerns(doubt, target)) {
+        if (doubt != null && !(target instanceof Target.Base)) {
             if (doubt.certain()) throw new Unrestorable(doubt.toString(), false);
             warnings.add(doubt.toString());
         }
+        long accepted = catalog.lineage().ownership().consent().cluster();
+        if (id == 0 && catalog.lineage().awaits(accepted)) {
+            warnings.add("cluster %x is accepted, but has no backup yet".formatted(accepted));
+        }
         return switch (target) {
             case Target.Latest() -> latest(timeline);
-            case Target.Revision(long revision) -> reach(ancestor(timeline, revision), revision, Instant.MAX);
+            case Target.Revision(long revision) ->
+                reach(id == 0 ? holder(timeline, revision) : ancestor(timeline, revision), revision, Instant.MAX);
             case Target.Time(Instant time) -> {
                 Timeline then = id == 0 ? catalog.timelineAt(time) : timeline;
                 yield reach(then, revisionAt(then, time), time);
             }
             case Target.Base(String path) -> baseAlone(path);
         };
-    }
-
-    private static boolean concerns(Doubt doubt, Target target) {
-        return target instanceof Target.Time(Instant time)
-                ? !time.isBefore(doubt.since())
-                : !(target instanceof Target.Base);
     }
 
     private Plan latest(Timeline timeline) throws Unrestorable {
@@ -111,12 +113,54 @@ public final class RestorePlanner {
         return assemble(timeline == null ? List.of() : timeline.seen(), base, List.of(), base.last(), base.time());
     }
 
+    /** The timeline for a revision that was named alone. The number may have been noted before a restore. */
+    private Timeline holder(Timeline current, long revision) throws Unrestorable {
+        Map<Long, Timeline> histories = new TreeMap<>();
+        for (Timeline timeline : predecessors(current)) {
+            if (timeline.holds(revision)) histories.put(author(timeline, revision), ancestor(timeline, revision));
+        }
+        if (histories.size() > 1) {
+            throw new Unrestorable(
+                    "revision " + revision + " names different states in "
+                            + histories.values().stream()
+                                    .map(Timeline::describe)
+                                    .collect(Collectors.joining(" and "))
+                            + "; choose one with --timeline",
+                    false);
+        }
+        if (histories.isEmpty() || histories.containsKey(author(current, revision))) return ancestor(current, revision);
+        Timeline earlier = histories.values().iterator().next();
+        warnings.add("revision " + revision + " is not in the past of timeline " + current.id() + ", but of timeline "
+                + earlier.id());
+        return earlier;
+    }
+
+    /** The timelines of the catalog's line, and those that the current one descends from. */
+    private List<Timeline> predecessors(Timeline current) {
+        List<Timeline> all = new ArrayList<>(catalog.line());
+        for (Timeline at = parent(current); at != null; at = parent(at)) all.addFirst(at);
+        return all;
+    }
+
+    /** The number of the timeline that made a revision which another has inherited. */
+    private long author(Timeline timeline, long revision) {
+        Timeline parent = parent(timeline);
+        return parent != null && revision <= timeline.origin().parentRevision()
+                ? author(parent, revision)
+                : timeline.id();
+    }
+
+    private @Nullable Timeline parent(Timeline timeline) {
+        long parent = timeline.origin().parent();
+        return parent < timeline.id() ? catalog.timeline(parent) : null;
+    }
+
     /** The revisions before a restore are those of the timeline that was restored. */
     private Timeline ancestor(Timeline timeline, long revision) {
-        Timeline parent = catalog.timeline(timeline.origin().parent());
+        Timeline parent = parent(timeline);
         boolean inherited = revision <= timeline.origin().parentRevision()
                 && timeline.bases().stream().noneMatch(base -> base.last() <= revision);
-        return parent != null && parent.id() < timeline.id() && inherited ? ancestor(parent, revision) : timeline;
+        return parent != null && inherited ? ancestor(parent, revision) : timeline;
     }
 
     private long revisionAt(Timeline timeline, Instant time) throws IOException {

@@ -66,12 +66,6 @@ public record Timeline(long id, Fact.Began origin, List<Item> bases, List<Item> 
                 .orElse(origin.time());
     }
 
-    /** Whether it ends with a base that was marked as the last before the cluster moves. */
-    boolean isFinal() {
-        long last = last();
-        return bases.stream().anyMatch(base -> base.name().isFinal() && base.last() == last);
-    }
-
     /** What a person needs to recognise it. */
     public String describe() {
         String host = items().getLast().writer().replaceFirst("/\\d+$", "");
@@ -114,6 +108,13 @@ public record Timeline(long id, Fact.Began origin, List<Item> bases, List<Item> 
             covered = span.to.last();
         }
         return rewinds;
+    }
+
+    /** Whether a revision is in its own part of the history, though the objects for it may be damaged. */
+    boolean holds(long revision) {
+        if (bases.isEmpty() || revision > last()) return false;
+        Item first = bases.getFirst();
+        return revision >= Math.min(first.last(), compactedBy(first.time()));
     }
 
     /** The last compaction that a writer had seen by then, or 0. */

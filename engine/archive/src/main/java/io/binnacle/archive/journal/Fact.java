@@ -35,6 +35,15 @@ public sealed interface Fact
             return new Began(first.timeline(), clusterId, 0, 0, "found in the store", first.time());
         }
 
+        /** The reason of a timeline whose cluster is that of an earlier one, which another has followed. */
+        public static String returnOf(long timeline) {
+            return "the cluster of timeline " + timeline + " is back";
+        }
+
+        public boolean isReturn() {
+            return reason.equals(returnOf(parent));
+        }
+
         public boolean isMove() {
             return reason.equals(MOVED);
         }

@@ -47,6 +47,8 @@ final class DataScenarios {
         release.set("restore.id=monday,restore.fromMember=2");
         release.helm(3);
         release.check("two volumes lost, and restored from the third");
+        namespace.awaitLog("deployment/etcd-backup", "saved binnacle/branches/2/Full-");
+        namespace.kubectl("exec deployment/etcd-backup -- etcdbrctl accept --timeline 2 --store /backups");
         checkRestoreIsOver("etcd-2");
     }
 

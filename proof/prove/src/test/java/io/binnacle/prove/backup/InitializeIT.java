@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
+import io.binnacle.archive.catalog.Arrival;
 import io.binnacle.archive.catalog.Lineage;
-import io.binnacle.archive.catalog.Placement;
+import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
@@ -327,8 +328,8 @@ class InitializeIT {
         try (Archive archive = archive(pod)) { // the restored cluster kept its id, and went on in a timeline of its own
             var base = new BaseFile(MemberDamage.database(home.resolve("newer")), false, 31, Instant.now(), false);
             Lineage lineage = archive.catalog().lineage();
-            Placement placement = new Placement(lineage, archive.profile().clusterId(), "");
-            archive.beginTimeline(placement.within(lineage.trunk(), "restored"), base, Observation.NONE);
+            Opening restored = Opening.of(lineage, archive.profile().clusterId(), new Arrival.Resumed(0), "restored");
+            archive.beginTimeline(restored, base, Observation.NONE);
         }
         assertThat(initialize(pod)).as(log).isEqualTo("1 unchanged");
         pod.environment.put("ETCDBRCTL_KEEP_DATA", "true");

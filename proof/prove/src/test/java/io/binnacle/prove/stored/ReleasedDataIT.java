@@ -175,8 +175,8 @@ final class ReleasedDataIT {
             assertThat(settings.keyId()).isEqualTo(keyId);
             assertThat(settings.members()).isOne();
             assertThat(settings.accepted()).isEqualTo(2);
-            assertThat(settings.confirmed()).isEqualTo(confirmed);
-            assertThat(settings.place()).isEqualTo("d5b0e3dec97953f6");
+            assertThat(settings.ownership().ruling().timeline()).isEqualTo(confirmed);
+            assertThat(archive.catalog().doubt()).isNull();
         }
     }
 

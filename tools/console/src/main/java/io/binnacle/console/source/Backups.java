@@ -134,9 +134,7 @@ public final class Backups implements History {
         if (newest == null || newest.last() == 0) {
             return new Holdings(null, List.of(), location() + " holds no backup yet");
         }
-        Doubt doubt = catalog.lineage().ofCluster(clusterId) == null
-                ? catalog.lineage().doubt()
-                : null;
+        Doubt doubt = catalog.lineage().ofCluster(clusterId) == null ? Doubt.ofBranches(catalog.lineage()) : null;
         if (doubt != null) return new Holdings(null, List.of(), doubt.what() + "; see etcdbrctl status");
         long stored = newest.origin().clusterId();
         if (clusterId != 0 && stored != 0 && stored != clusterId) {

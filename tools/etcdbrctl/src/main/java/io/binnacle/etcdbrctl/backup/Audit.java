@@ -3,8 +3,8 @@ package io.binnacle.etcdbrctl.backup;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Lineage;
-import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -85,21 +85,16 @@ final class Audit implements Routine.Step {
             }
         }
         badBase = found;
-        context.report(new BackupEvent.Audited(health.restorable(), noteRivals(archive, catalog)));
+        context.report(new BackupEvent.Audited(health.restorable(), noteRivals(catalog.lineage())));
         if (health.needsBase()) wakeups.bases().wake();
         return new Survey(catalog, health);
     }
 
     /** Counts the clusters that are refused or in doubt. They are no fault: a drill must not make a writer unready. */
-    private int noteRivals(Archive archive, Catalog catalog) throws IOException {
-        Lineage lineage = catalog.lineage();
-        Timeline current = catalog.current();
-        if (current != null && !catalog.profile().ranAlone() && lineage.runsAlone(catalog.own())) {
-            archive.configure(current.id(), Profile::runningAlone);
-        }
-        String objection = lineage.objection();
+    private int noteRivals(Lineage lineage) {
+        String objection = Doubt.objection(lineage);
         if (!contested && objection != null) context.report(new BackupEvent.Warning(objection));
         contested = objection != null;
-        return lineage.doubtful().size() + lineage.trunk().profile().refused().size();
+        return lineage.doubtful().size() + lineage.ownership().asking().size();
     }
 }

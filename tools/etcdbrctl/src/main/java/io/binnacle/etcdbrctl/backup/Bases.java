@@ -216,7 +216,7 @@ final class Bases implements Routine.Step {
             tookAny = true;
             wakeups.verifier().wake();
             if (!context.settings().takesDeltas()) {
-                context.recordWriter(context.archive().at(item.name().branch()), item.timeline(), clusterId, voters);
+                context.archive().at(item.name().branch()).recordMembers(clusterId, voters.size());
                 context.report(new BackupEvent.Fresh(item.last(), asOf));
             }
             return item;

@@ -5,7 +5,6 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
 import io.binnacle.etcdbrctl.source.BackupSource;
-import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
@@ -14,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -85,15 +83,6 @@ record Context(
 
     void settleIn(long branch) {
         home.set(archive().at(branch));
-    }
-
-    /** Records a timeline's members and where this writer finds them, by which a later restore is placed. */
-    void recordWriter(Archive branch, long timeline, long clusterId, List<MemberConnection.Voter> voters)
-            throws IOException {
-        branch.recordMembers(clusterId, voters.size());
-        List<String> peerUrls =
-                voters.stream().flatMap(voter -> voter.peerUrls().stream()).toList();
-        branch.configure(timeline, old -> old.withWriter(source.place(), peerUrls));
     }
 
     void report(BackupEvent event) {

@@ -29,15 +29,8 @@ sealed interface Relation {
      * @param lastBegun the newest timeline at that moment
      * @param gaps the timelines that it may continue, though it has dropped the revisions after their ends
      * @param difference why it does not continue the main timeline
-     * @param restored whether the reason says that the cluster was restored
      */
-    record Unproven(
-            MemberConnection.Head live,
-            long lastBegun,
-            List<Continues> gaps,
-            String difference,
-            String reason,
-            boolean restored)
+    record Unproven(MemberConnection.Head live, long lastBegun, List<Continues> gaps, String difference, String reason)
             implements Break {
         @Override
         public boolean unexpected() {

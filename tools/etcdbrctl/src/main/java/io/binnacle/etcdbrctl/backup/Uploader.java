@@ -95,7 +95,7 @@ final class Uploader {
         long began = context.nanoTime();
         Batch.Mark mark = batch.mark();
         if (mark != null && !mark.voters().equals(voters)) {
-            context.recordWriter(archive, timeline, mark.clusterId(), mark.voters());
+            archive.recordMembers(mark.clusterId(), mark.voters().size());
             voters = mark.voters();
         }
         DeltaWriter delta = batch.delta();

@@ -102,7 +102,7 @@ public final class Initializer {
             throws CommandFailure {
         completeFlags(call);
         this.call = call;
-        this.settings = RestoreFlags.read(call.flags(), call.console());
+        this.settings = RestoreFlags.readOwn(call.flags(), call.console());
         this.flagsNameOneMember = InitialCluster.of(settings.initialCluster(), settings.token())
                         .members()
                         .size()
@@ -231,7 +231,7 @@ public final class Initializer {
     }
 
     private Archive own(Archive store) {
-        return OwnBranch.of(store, settings, clusterOfLog, true);
+        return store.seenBy(clusterOfLog);
     }
 
     private static IOException unreadable(Exception cause) {

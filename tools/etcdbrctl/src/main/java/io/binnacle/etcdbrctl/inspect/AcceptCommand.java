@@ -2,8 +2,7 @@ package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.Consents;
-import io.binnacle.archive.catalog.Consent;
-import io.binnacle.archive.catalog.Position;
+import io.binnacle.archive.catalog.Ownership;
 import io.binnacle.base.Check;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -52,17 +51,16 @@ public final class AcceptCommand {
             throw CommandFailure.of(1, "there is no backup in " + archive.location());
         Consents consents = new Consents(archive);
         if (timeline != 0 || cluster != 0) {
-            Consent consent = consents.accept(timeline, cluster);
-            Position awaited = consent.awaited();
+            Ownership.Claim awaited = consents.accept(timeline, cluster);
             call.out()
                     .line(
-                            awaited == null
+                            awaited.equals(Ownership.Claim.NONE)
                                     ? "A restore now takes "
                                             + ItemText.text(Check.present(
                                                             archive.catalog().current())
                                                     .describe()) + "."
                                     : "Cluster %x may begin timeline %d."
-                                            .formatted(consent.cluster(), awaited.timeline()));
+                                            .formatted(awaited.cluster(), awaited.timeline()));
         }
         if (otherKey) {
             consents.acceptOtherKey();

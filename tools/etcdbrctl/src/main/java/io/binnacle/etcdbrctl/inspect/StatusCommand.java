@@ -4,7 +4,6 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Consent;
 import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Plan;
@@ -128,7 +127,7 @@ public final class StatusCommand {
 
     private static Condition sameCluster(Catalog catalog) {
         Doubt doubt = catalog.doubt();
-        String objection = doubt != null ? doubt.toString() : catalog.lineage().objection();
+        String objection = doubt != null ? doubt.toString() : Doubt.objection(catalog.lineage());
         return new Condition(
                 "SameCluster", objection == null, owner(catalog) + (objection == null ? "" : "; " + objection));
     }
@@ -204,13 +203,13 @@ public final class StatusCommand {
         StringBuilder text = new StringBuilder("cluster: ")
                 .append(profile.clusterId() == 0 ? "not recorded" : Long.toHexString(profile.clusterId()))
                 .append(profile.members() == 0 ? "" : ", members: " + profile.members());
-        Consent consent = lineage.trunk().profile().consent();
-        if (consent != null && lineage.awaits(consent.cluster())) {
-            text.append("; cluster %x is accepted, and has yet to be backed up".formatted(consent.cluster()));
-        } else if (consent != null && consent.cluster() == profile.clusterId()) {
+        long accepted = lineage.ownership().consent().cluster();
+        Timeline main = Check.present(catalog.current());
+        if (lineage.awaits(accepted)) {
+            text.append("; cluster %x is accepted, and has yet to be backed up".formatted(accepted));
+        } else if (main.id() == lineage.ownership().ruling().timeline()
+                || main.origin().isMove()) {
             text.append(", accepted by an operator");
-        } else if (consent != null && consent.awaited() != null) {
-            text.append("; the consent to cluster %x has lapsed".formatted(consent.cluster()));
         }
         for (Branch other : lineage.open()) {
             if (!other.equals(catalog.own()) && !lineage.doubtful().contains(other))

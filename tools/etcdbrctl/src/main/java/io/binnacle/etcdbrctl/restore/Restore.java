@@ -3,7 +3,8 @@ package io.binnacle.etcdbrctl.restore;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.Consents;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Doubt;
+import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -136,6 +137,7 @@ public final class Restore {
                 lent = Loan.isOpen(past.database());
             }
             stage(staged, new InitialCluster(cluster.members(), staged.clusterId()), term, members, database);
+            claim(catalog.lineage(), staged);
             Result restored = install(staged, members, lent);
             new SystemDisk().deleteTree(replayDirectory(first));
             progress.begin(RestoreProgress.Phase.DONE, 0, restored.revision());
@@ -260,12 +262,17 @@ public final class Restore {
         return compactionsUnknown && facts.sizeBytes() > QUOTA_SHARE_MAX * ETCD_QUOTA_BYTES;
     }
 
-    private void accept(long clusterId) {
+    private void claim(Lineage listed, Result staged) {
+        Consents consents = new Consents(archive);
         try {
-            new Consents(archive).acceptRestored(clusterId);
+            switch (settings.claim()) {
+                case NONE, DESCENDS -> {}
+                case SUCCEEDS -> consents.succeed(listed, staged.plan().timeline(), staged.clusterId());
+                case REPLACES -> consents.acceptRestored(staged.clusterId());
+            }
         } catch (IOException e) {
-            warnings.accept("--accept is not recorded in the store: " + Log.describe(e) + "; with write access, run: "
-                    + Consent.command(0, clusterId));
+            warnings.accept("the store has not recorded that this cluster replaces its original: " + Log.describe(e)
+                    + "; with write access, run: " + Doubt.accept(0, staged.clusterId()));
         }
     }
 
@@ -288,7 +295,6 @@ public final class Restore {
                     "the restore is not recorded in the store, so the next restore may choose the same revisions: "
                             + Log.describe(e));
         }
-        if (settings.claim() == RestoreSettings.Claim.REPLACES) accept(staged.clusterId());
     }
 
     /** {@code lent} says whether the first member's database is the replay's file. */

@@ -2,7 +2,7 @@ package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Consent;
+import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.journal.Item;
@@ -66,7 +66,7 @@ public final class RestoreCommand {
     /** A pod that restores its own member, and a rehearsal against a live cluster, know their timeline. */
     private Archive own(Archive store) throws IOException, CommandFailure {
         if (settings.claim() == RestoreSettings.Claim.REPLACES) return store; // a recovery, whatever ran here before
-        if (settings.once().isNamed()) return OwnBranch.of(store, settings, OwnBranch.clusterId(settings.wal()), false);
+        if (settings.once().isNamed()) return store.seenBy(OwnBranch.clusterId(settings.wal()));
         if (!call.flags().bool("dry-run")
                 || !call.flags().given("endpoints")
                 || store.catalog().lineage().open().size() < 2) return store;
@@ -130,10 +130,10 @@ public final class RestoreCommand {
                 Restore.Result restored = restore.to(moment);
                 describe(restored);
                 if (settings.claim() == RestoreSettings.Claim.DESCENDS) {
-                    log.info(
-                            "Unless this is a drill, or another member's restore had --accept, make later restores take"
-                                    + " this cluster's backups. Run this with the store's flags: "
-                                    + Consent.command(0, restored.clusterId()));
+                    log.info("This cluster does not replace its original, not even in the same place, unless another"
+                            + " member's restore had --accept. If it is no drill, run this with the store's flags:"
+                            + " "
+                            + Doubt.accept(0, restored.clusterId()));
                 }
                 log.info("Successfully restored the etcd data directory.");
             }

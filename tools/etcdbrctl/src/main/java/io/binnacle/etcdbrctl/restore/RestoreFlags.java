@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 public final class RestoreFlags {
     static final String UNUSED = "has no effect, as changes are replayed without a server";
 
-    static final Flag ACCEPT =
-            Flag.bool("accept", "this cluster replaces its original: later restores take its backups");
+    static final Flag ACCEPT = Flag.bool(
+            "accept",
+            "this cluster replaces its original: later restores take its backups; with --once, false makes a drill");
 
     private static final int FETCHERS_MAX = 32;
     /** Leaves room for any real revision below the largest number. */
@@ -90,6 +91,15 @@ public final class RestoreFlags {
 
     /** Validates the values. Whether the member is part of the cluster is checked when a restore begins. */
     public static RestoreSettings read(FlagValues flags, Console console) throws CommandFailure {
+        return read(flags, console, flags.has("once") && flags.given("once") && !flags.given(ACCEPT.name()));
+    }
+
+    /** The same for a member that restores itself. */
+    public static RestoreSettings readOwn(FlagValues flags, Console console) throws CommandFailure {
+        return read(flags, console, true);
+    }
+
+    private static RestoreSettings read(FlagValues flags, Console console, boolean itself) throws CommandFailure {
         String peerUrls = String.join(",", flags.strings(PEER_URLS));
         checkUrls(flags.string("initial-cluster"), peerUrls);
         if (flags.number("max-fetchers") <= 0) throw Options.invalid("max fetchers should be greater than zero");
@@ -114,14 +124,15 @@ public final class RestoreFlags {
                 flags.has("bump-revision") ? bump(flags) : new RestoreSettings.Bump.By(0),
                 LeasePolicy.read(flags),
                 once,
-                claim(flags));
+                claim(flags, itself));
     }
 
-    private static RestoreSettings.Claim claim(FlagValues flags) throws CommandFailure {
+    private static RestoreSettings.Claim claim(FlagValues flags, boolean itself) throws CommandFailure {
         boolean accepted = flags.has(ACCEPT.name()) && flags.bool(ACCEPT.name());
         boolean fromFile = flags.has(PlainSnapshot.FLAG.name()) && flags.given(PlainSnapshot.FLAG.name());
         if (!fromFile && !flags.bool(ArchiveFlags.IGNORE_JOURNAL.name())) {
-            return accepted ? RestoreSettings.Claim.REPLACES : RestoreSettings.Claim.DESCENDS;
+            if (accepted) return RestoreSettings.Claim.REPLACES;
+            return itself ? RestoreSettings.Claim.SUCCEEDS : RestoreSettings.Claim.DESCENDS;
         }
         if (accepted)
             throw Options.invalid(

@@ -50,6 +50,8 @@ public record RestoreSettings(
         NONE,
         /** Its id shows where it comes from. */
         DESCENDS,
+        /** Its member restores itself, so it follows the main timeline if it comes from there. */
+        SUCCEEDS,
         /** It is also accepted as the main cluster. */
         REPLACES
     }

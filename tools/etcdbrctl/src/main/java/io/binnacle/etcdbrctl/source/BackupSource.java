@@ -18,9 +18,6 @@ public interface BackupSource {
     /** The configured client URLs. */
     List<String> endpoints();
 
-    /** A word that two writers share only if their endpoints lead to the same servers. */
-    String place();
-
     /** Asks a member for its role, with a short timeout. */
     Role role(String url) throws InterruptedException;
 

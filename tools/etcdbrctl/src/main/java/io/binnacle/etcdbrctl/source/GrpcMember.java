@@ -89,7 +89,7 @@ final class GrpcMember implements MemberConnection {
     public List<Voter> voters() throws IOException {
         return ask(Rpc.memberList(), MemberListRequest.getDefaultInstance()).getMembersList().stream()
                 .filter(member -> !member.getIsLearner())
-                .map(member -> new Voter(member.getID(), member.getClientURLsList(), member.getPeerURLsList()))
+                .map(member -> new Voter(member.getID(), member.getClientURLsList()))
                 .toList();
     }
 

@@ -4,7 +4,6 @@ import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.etcdbrctl.cluster.Calls;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -15,11 +14,6 @@ public record GrpcSource(ClusterConnection cluster) implements BackupSource {
     @Override
     public List<String> endpoints() {
         return cluster.endpoints();
-    }
-
-    @Override
-    public String place() {
-        return Place.of(endpoints(), Path.of("/"));
     }
 
     @Override

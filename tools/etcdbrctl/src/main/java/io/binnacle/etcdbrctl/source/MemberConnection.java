@@ -16,7 +16,7 @@ public interface MemberConnection extends AutoCloseable {
     record Head(long clusterId, long memberId, long revision) {}
 
     /** A member that has a vote, with the client URLs that it advertises. */
-    record Voter(long id, List<String> urls, List<String> peerUrls) {}
+    record Voter(long id, List<String> urls) {}
 
     /** Receives a snapshot. */
     @FunctionalInterface

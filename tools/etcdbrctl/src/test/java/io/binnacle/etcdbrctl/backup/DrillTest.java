@@ -8,7 +8,8 @@ import io.binnacle.archive.Consents;
 import io.binnacle.archive.Copier;
 import io.binnacle.archive.Pruner;
 import io.binnacle.archive.SettingsConflict;
-import io.binnacle.archive.catalog.Placement;
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
@@ -23,7 +24,6 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restored cluster and its original, which may or may not live, on one store. */
@@ -33,6 +33,15 @@ class DrillTest extends WithWorld {
         Plan plan = world.archive().seenBy(at.cluster.id).plan(new Target.Latest(), 0);
         ModelSite copy = world.elsewhere(at.cluster.restored(world.issueId(plan), plan.revision(), plan.revision()));
         world.write(copy);
+        return copy;
+    }
+
+    /** The same by a member that restores itself. */
+    private ModelSite heir(ModelSite at) throws IOException, InterruptedException {
+        Catalog own = world.archive().seenBy(at.cluster.id).catalog();
+        ModelSite copy = copy(at);
+        new Consents(world.archive())
+                .succeed(own.lineage(), Check.present(own.current()).id(), copy.cluster.id);
         return copy;
     }
 
@@ -53,7 +62,7 @@ class DrillTest extends WithWorld {
         assertThat(archive.health().restorable()).isFalse();
     }
 
-    /** The cluster that etcd-backup-restore or an earlier release would restore. */
+    /** The cluster that etcd-backup-restore would restore. */
     private long inTrunk() throws IOException {
         return world.archive().at(0).profile().clusterId();
     }
@@ -64,7 +73,7 @@ class DrillTest extends WithWorld {
 
     @ParameterizedTest
     @ValueSource(ints = {0, -2})
-    void aDrillIsBackedUpBesideItsOriginalWhichWinsByWriting(int skewHours) throws Exception {
+    void aDrillIsBackedUpBesideItsOriginalAndOnlyARulingEndsTheDoubt(int skewHours) throws Exception {
         World.Run original = serve(site);
         ModelSite copy = copy(site);
         copy.clockError = Duration.ofHours(skewHours);
@@ -73,24 +82,26 @@ class DrillTest extends WithWorld {
 
         requireGreen(original);
         requireGreen(drill);
+        requireDoubt(world.archive());
+        accept(site);
+        requireGreen(drill);
         requirePlain(world.archive(), site);
         assertThat(drill.failures).isEmpty();
         assertThat(world.store.list(ObjectName.BRANCHES, ""))
                 .noneMatch(object -> object.name().matches(".*v[12].*"));
     }
 
-    /** The restores of earlier releases, and those of etcdutl with a bump. */
-    @ParameterizedTest
-    @CsvSource({"0xc, 1000, true", "0xc, 0, true", "0xa, 1000, true", "0xa, 1000, false"})
-    void aCopyWithoutAMarkGetsABranchToo(long id, long bump, boolean recorded) throws Exception {
+    @Test
+    void aCopyByEtcdutlWithABumpGetsABranchToo() throws Exception {
         backUp(site);
-        Plan plan = Check.present(world.archive().health().plan());
-        ModelSite copy = world.elsewhere(site.cluster.restored(id, plan.revision(), plan.revision() + bump));
-        if (recorded) world.archive().restored(plan, plan.revision() + bump, id);
+        long revision = site.cluster.revision();
+        ModelSite copy = world.elsewhere(site.cluster.restored(site.cluster.id, revision, revision + 1000));
         for (int round = 0; round < 2; round++) {
             writeAndBackUp(copy);
             writeAndBackUp(site);
         }
+        requireDoubt(world.archive());
+        new Consents(world.archive()).accept(1, 0);
         requirePlain(world.archive(), site);
         assertThat(timelines()).hasSize(2);
     }
@@ -111,7 +122,7 @@ class DrillTest extends WithWorld {
     }
 
     @Test
-    void aLostSiteThatComesBackDoesNotWinOverARecoveryThatHasRunAlone() throws Exception {
+    void aLostSiteThatComesBackDoesNotWinByWritingOrByWaiting() throws Exception {
         backUp(site);
         World.Run recovery = serve(copy(site));
         world.scheduler.pass(Duration.ofMinutes(15));
@@ -120,6 +131,8 @@ class DrillTest extends WithWorld {
 
         recovery.close();
         world.scheduler.pass(Duration.ofMinutes(15));
+        requireDoubt(world.archive());
+        new Pruner(world.archive(), World.NO_FLAGS).drop(2, false);
         requirePlain(world.archive(), site);
     }
 
@@ -165,10 +178,10 @@ class DrillTest extends WithWorld {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRecoveryInPlaceGoesOnInTheTrunkAtOnce(boolean writerSurvives) throws Exception {
+    void aMemberThatRestoresItselfGoesOnInTheTrunkAtOnce(boolean writerSurvives) throws Exception {
         World.Run writer = serve(site);
         if (!writerSurvives) writer.close();
-        site.cluster = copy(site).cluster;
+        site.cluster = heir(site).cluster;
         Instant restored = world.now();
         requireGreen(writerSurvives ? writer : serve(site));
         assertThat(timelines().getLast().origin().time()).isBetween(restored, restored.plusSeconds(10));
@@ -177,11 +190,10 @@ class DrillTest extends WithWorld {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void twoWritersOfARestoredClusterBeginOneTimeline(boolean inPlace) throws Exception {
+    void twoWritersOfARestoredClusterBeginOneTimeline(boolean inTrunk) throws Exception {
         backUp(site);
-        ModelSite copy = copy(site);
-        site.cluster = copy.cluster;
-        ModelSite slow = inPlace ? site : world.elsewhere(copy.cluster);
+        ModelSite copy = inTrunk ? heir(site) : copy(site);
+        ModelSite slow = world.elsewhere(copy.cluster);
         slow.duringSnapshot = () -> world.scheduler.pass(Duration.ofSeconds(10));
         World.Run first = world.run(slow, world.keys, World.NO_FLAGS).serve();
         world.scheduler.pass(Duration.ofSeconds(1));
@@ -207,39 +219,38 @@ class DrillTest extends WithWorld {
     }
 
     @Test
-    void aClusterThatLeftAFinalBaseIsReplacedWithoutAConsentEvenInACopyOfTheStore() throws Exception {
-        try (World.Run service = serve(site)) {
-            service.takeFinal();
-        }
-        Archive second = new Archive(new MemoryStore(world::now), Archive.Settings.plain());
-        new Copier(world.archive(), second, 1).copy(1, Instant.MIN);
-        assertThat(new Placement(second.catalog().lineage(), 7, "there")
-                        .restored(1, 4, "")
-                        .branch())
-                .isZero();
-
-        ModelSite moved = copy(site);
-        backUp(moved);
-        requirePlain(world.archive(), moved);
+    void aRestoreInPlaceWithoutAcceptIsABranch() throws Exception {
+        World.Run writer = serve(site);
+        long original = site.cluster.id;
+        site.cluster = copy(site).cluster;
+        requireGreen(writer);
+        requireDoubt(world.archive());
+        assertThat(inTrunk()).isEqualTo(original);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aConsentGoesToItsClusterAloneAndLapsesWhenTheOriginalWrites(boolean writes) throws Exception {
+    @Test
+    void aConsentGoesToItsClusterAloneAndOutlastsTheOriginalsWrites() throws Exception {
         backUp(site);
         ModelSite drill = copy(site);
         backUp(drill);
         ModelSite recovered = copy(site);
         new Consents(world.archive()).acceptRestored(recovered.cluster.id);
         writeAndBackUp(drill);
-        if (writes) writeAndBackUp(site);
+        writeAndBackUp(site);
         backUp(recovered);
         writeAndBackUp(site);
-        if (writes) {
-            requireDoubt(world.archive());
-        } else {
-            requirePlain(world.archive(), recovered);
-        }
+        requirePlain(world.archive(), recovered);
+    }
+
+    @Test
+    void anAcceptedClusterWithoutABackupIsObjectedToAndARestoreWarnsOfIt() throws Exception {
+        backUp(site);
+        new Consents(world.archive()).acceptRestored(0xc);
+        assertThat(Doubt.objection(world.archive().catalog().lineage())).contains("start the backup of cluster c");
+        assertThat(world.archive().plan(new Target.Latest(), 0).warnings())
+                .anyMatch(line -> line.contains("cluster c"));
+        accept(site);
+        assertThat(Doubt.objection(world.archive().catalog().lineage())).isNull();
     }
 
     @Test
@@ -263,27 +274,25 @@ class DrillTest extends WithWorld {
     }
 
     @Test
-    void anOriginalThatIsPutBackInPlaceIsBackedUpAndInDoubtDespiteAConsent() throws Exception {
+    void aMembersOwnRestoreIsNoRulingOnItsOriginalEvenIfThatWasAcceptedAndTakesNoWrite() throws Exception {
         backUp(site);
-        ModelCluster original = site.cluster;
-        site.cluster = copy(site).cluster;
         accept(site);
+        ModelSite heir = heir(site);
+        backUp(heir);
+        requirePlain(world.archive(), heir);
         backUp(site);
-        site.cluster = original;
-        writeAndBackUp(site);
         requireDoubt(world.archive());
     }
 
     @Test
-    void aMemberFindsItsOwnBranchByItsPeerUrlUnlessThatWasPassedOver() throws Exception {
+    void aDrillThatRestoresItselfDoesNotTakeTheTrunk() throws Exception {
         backUp(site);
         ModelSite drill = copy(site);
         backUp(drill);
-        Archive atTheDrill = world.archive().seenBy(lineage -> lineage.ofMember("peer-" + drill + 0));
-        requirePlain(world.archive().seenBy(lineage -> lineage.ofMember("peer-" + site + 0)), site);
-        requirePlain(atTheDrill, drill);
         accept(site);
-        requirePlain(atTheDrill, site);
+        backUp(heir(drill));
+        requireDoubt(world.archive());
+        assertThat(inTrunk()).isEqualTo(site.cluster.id);
     }
 
     @Test

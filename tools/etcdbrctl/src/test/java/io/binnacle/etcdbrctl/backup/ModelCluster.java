@@ -55,6 +55,12 @@ final class ModelCluster {
                         new KeyValue(Bytes.utf8(CHURN), 2, next, next - 1, value, 0)));
     }
 
+    /** Changes only the key that all histories have, as a client's heartbeat does. */
+    void beat() {
+        long next = revision() + 1;
+        revisions.put(next, List.of(new KeyValue(Bytes.utf8(CHURN), 2, next, next - 1, Bytes.utf8("up"), 0)));
+    }
+
     /** A cluster restored from a revision of this one, and bumped to {@code start} if that is higher. */
     ModelCluster restored(long newId, long revision, long start) {
         ModelCluster copy = new ModelCluster(newId, size);

@@ -40,9 +40,6 @@ final class ModelSite implements BackupSource {
     /** Whether nothing answers at its addresses. */
     boolean down;
 
-    /** Whether each writer runs in a container of its own, so that its place tells nothing. */
-    boolean roaming;
-
     /** How far its writers' clock is off from that of the others. */
     Duration clockError = Duration.ZERO;
 
@@ -67,11 +64,6 @@ final class ModelSite implements BackupSource {
     @Override
     public List<String> endpoints() {
         return IntStream.range(0, cluster.size).mapToObj(at -> name + at).toList();
-    }
-
-    @Override
-    public String place() {
-        return roaming ? name + "@" + random.nextLong(Long.MAX_VALUE) : name;
     }
 
     @Override
@@ -123,7 +115,7 @@ final class ModelSite implements BackupSource {
         @Override
         public List<Voter> voters() {
             return IntStream.range(0, run.size)
-                    .mapToObj(at -> new Voter(at + 1L, List.of(name + at), List.of("peer-" + name + at)))
+                    .mapToObj(at -> new Voter(at + 1L, List.of(name + at)))
                     .toList();
         }
 

@@ -199,15 +199,18 @@ final class Operators {
                 .orElse(null);
         if (origin == null) return;
         boolean recorded = random.nextBoolean();
-        boolean marked = random.nextBoolean(); // as by this release, and otherwise with the id that the flags imply
-        long start = (recorded || marked) && random.nextBoolean() ? revision : ++bumps * BUMP;
+        boolean marked = random.nextBoolean(); // by etcdbrctl, and otherwise by etcdutl with the id of the flags
+        long start = marked && random.nextBoolean() ? revision : ++bumps * BUMP;
         long id = marked ? world.issueId(moment.plan()) : idByFlags(site);
         world.log("revision " + revision + " becomes " + start + " of cluster " + id + ", recorded: " + recorded);
         ModelCluster restored = origin.restored(id, revision, start);
         world.replace(site, restored);
-        promises.restored(restored);
         Archive archive = world.archive();
         if (recorded) archive.restored(moment.plan(), start, id);
+        if (marked && random.nextBoolean()) {
+            new Consents(archive).acceptRestored(id);
+            promises.restored(restored);
+        }
         owner = world.services.isEmpty() && marked ? restored : null;
         if (random.nextInt(4) != 0) once(timer(site), false);
     }

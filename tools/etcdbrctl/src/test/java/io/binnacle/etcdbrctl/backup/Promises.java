@@ -34,11 +34,10 @@ final class Promises {
     private final List<Moment> moments = new ArrayList<>();
     private @Nullable Moment newest;
 
-    /** The clusters that may begin a timeline although they do not descend from the newest state. */
+    /** The clusters that were restored with {@code --accept}. */
     private final Set<ModelCluster> restored = new HashSet<>();
 
     private boolean anyMayBegin;
-    private boolean damaged;
 
     /** The least that the archive has been told to keep. */
     Duration window = Retention.DEFAULT.deltas();
@@ -62,7 +61,6 @@ final class Promises {
     /** Objects were damaged or deleted from outside. If records were too, the archive may have lost its settings. */
     void lost(boolean records) {
         moments.clear();
-        damaged = true;
         if (!records) return;
         newest = null;
         if (window.compareTo(Retention.DEFAULT.deltas()) > 0) window = Retention.DEFAULT.deltas();
@@ -99,12 +97,6 @@ final class Promises {
                 after.plan.items().getLast().name().encrypted()
                         || !before.plan.items().getLast().name().encrypted(),
                 "an encrypted archive was continued in the clear");
-        // What is readable of a damaged store may be too little to tell a compacted cluster from another with its id.
-        if (damaged
-                && origins.stream()
-                        .anyMatch(one -> one.id == before.clusterId && one.compactRevision > before.plan.revision())) {
-            return;
-        }
         boolean descends = after.keys.keySet().containsAll(before.keys.keySet());
         if (after.plan.timeline() == before.plan.timeline()) {
             require(descends, "one timeline holds two histories");

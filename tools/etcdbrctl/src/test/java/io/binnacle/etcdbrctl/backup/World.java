@@ -96,10 +96,6 @@ final class World implements Closeable {
             }
         }
 
-        void takeFinal() throws IOException, InterruptedException {
-            Check.present(backup).full(true, "it moves");
-        }
-
         Archive ownBranch() {
             return backups.ownBranch();
         }

@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.archive.Consents;
-import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Tip;
@@ -46,7 +46,7 @@ class WriterTest extends WithWorld {
 
         assertThat(fail(site, world.keys)).allMatch(line -> line.contains(difference));
         assertThat(world.store.list("v2/", "")).isEqualTo(stored);
-        assertThat(world.archive().catalog().lineage().objection()).contains("accept --timeline 2 --cluster a");
+        assertThat(Doubt.objection(world.archive().catalog().lineage())).contains("accept --timeline 2 --cluster a");
     }
 
     @Test
@@ -90,17 +90,32 @@ class WriterTest extends WithWorld {
     }
 
     @Test
-    void aRestoreGoesOnByItselfEvenIfARehearsalWasRecordedAfterIt() throws Exception {
+    void aRefusedClusterStaysRefusedAlthoughItsOnlyKeyHasTheStoredOnesCreation() throws Exception {
         backUp(site);
-        Plan plan = Check.present(world.archive().health().plan());
-        write(site, 2);
-        backUp(site);
-        world.replace(site, site.cluster.restored(0xc, 4, 4));
-        world.archive().restored(plan, 4, 0xc);
-        world.archive().restored(plan, 1000, 0xd);
+        ModelCluster original = site.cluster;
+        world.replace(site, new ModelCluster(original.id, 3));
+        fail(site, world.keys);
+        new Consents(world.archive()).accept(1, 0);
+        while (site.cluster.revision() < 9) site.cluster.beat();
+        site.cluster.compactRevision = 9;
+        assertThat(fail(site, world.keys)).allMatch(line -> line.contains("are not the stored ones"));
 
+        site.cluster = original;
+        writeAndCompact(site, 3);
         backUp(site);
-        assertThat(timelines()).hasSize(2);
+        assertThat(timelines()).hasSize(1);
+        assertThat(Doubt.objection(world.archive().catalog().lineage())).isNull();
+    }
+
+    @Test
+    void aClusterWhoseEveryKeyHasChangedInAGapGoesOn() throws Exception {
+        world.replace(site, new ModelCluster(site.cluster.id, 3));
+        for (int round = 0; round < 3; round++) {
+            for (int beat = 0; beat < 3; beat++) site.cluster.beat();
+            site.cluster.compactRevision = site.cluster.revision();
+            backUp(site);
+        }
+        assertThat(timelines()).hasSize(1);
     }
 
     @Test
@@ -198,7 +213,7 @@ class WriterTest extends WithWorld {
     }
 
     @Test
-    void aStrangerIsRefusedAlthoughTheNewestObjectIsLost() throws Exception {
+    void aClusterThatCannotBeComparedBecauseTheNewestObjectIsLostGetsABranch() throws Exception {
         backUp(site);
         write(site, 1);
         backUp(site);
@@ -207,7 +222,9 @@ class WriterTest extends WithWorld {
         write(site, 8);
         site.cluster.compactRevision = site.cluster.revision();
 
-        assertThat(fail(site, world.keys)).anyMatch(line -> line.contains("accept --timeline 2"));
+        backUp(site);
+        assertThat(world.archive().catalog().lineage().doubtful()).hasSize(1);
+        assertThat(world.store.list("v2/", "")).hasSize(1);
     }
 
     @Test

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.History;
+import io.binnacle.archive.catalog.Arrival;
 import io.binnacle.archive.catalog.Opening;
-import io.binnacle.archive.catalog.Placement;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
@@ -49,7 +49,8 @@ class InspectTest {
     void backUp() throws IOException {
         history = new History(home);
         archive = history.open(new FolderStore(home.resolve("a")));
-        archive.beginTimeline(History.inTrunk(0, 1, "first\u001b[2J"), history.file(1, 1, false), Observation.NONE);
+        archive.beginTimeline(
+                History.inTrunk(archive, 1, "first\u001b[2J"), history.file(1, 1, false), Observation.NONE);
         history.delta(archive, 2, 3);
         history.base(archive, 3);
         last = history.delta(archive, 4, 5);
@@ -152,7 +153,8 @@ class InspectTest {
 
     @Test
     void aStrangerFailsStatusUntilItIsAccepted() throws IOException {
-        archive.beginTimeline(History.inTrunk(1, 2, "the store has none"), history.file(2, 3, false), Observation.NONE);
+        archive.beginTimeline(
+                History.inTrunk(archive, 2, "the store has none"), history.file(2, 3, false), Observation.NONE);
         String flags = "--store-folder a --max-age 0 --max-verification-age 0";
         assertThat(unmet(flags)).containsExactly("SameCluster");
         assertThat(run(1, "accept --store-folder a --timeline 1").err).contains("accept either timeline 2");
@@ -188,7 +190,7 @@ class InspectTest {
 
     @Test
     void droppingATimelineFailsWhileTheSecondaryStoreKeepsOneOfItsObjects() throws IOException {
-        Opening drill = new Placement(archive.catalog().lineage(), 7, "elsewhere").restored(1, 5, "a drill");
+        Opening drill = Opening.of(archive.catalog().lineage(), 7, new Arrival.Newcomer(1, 5), "a drill");
         Item base = Check.present(archive.beginTimeline(drill, history.file(2, 6, false), Observation.NONE));
         run(1, "copy --source-store-folder a --store-folder b"); // it has the doubt too
         Path copy = home.resolve("b/" + base.path());

@@ -38,7 +38,7 @@ final class MomentsTest {
         Path file = ShopCluster.snapshot(site.root);
         site.archive()
                 .beginTimeline(
-                        History.inTrunk(0, 7, ""),
+                        History.inTrunk(site.archive(), 7, ""),
                         new BaseFile(file, true, namedRevision, TAKEN, false),
                         Observation.NONE);
     }

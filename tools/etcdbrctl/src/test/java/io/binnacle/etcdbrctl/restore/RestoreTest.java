@@ -163,7 +163,7 @@ final class RestoreTest {
         archive.reader().readBase(RestorePoint.LATEST.planTarget(archive).base(), file, false, _ -> {});
         archive.adopt();
         BaseFile smaller = new BaseFile(file, false, 22, Instant.now().plus(Duration.ofDays(1)), false);
-        archive.beginTimeline(History.inTrunk(1, 7, "emptied"), smaller, Observation.NONE);
+        archive.beginTimeline(History.inTrunk(archive, 7, "emptied"), smaller, Observation.NONE);
         assertThat(site.run("restore -d d").failure()).contains("--timeline 1");
         assertThat(site.root.resolve("d")).doesNotExist();
         assertThat(site.run("log").err()).contains("emptied or another cluster");

@@ -52,7 +52,9 @@ final class ReusedFileTest {
         History history = new History(temp);
         Archive archive = history.open(store);
         archive.beginTimeline(
-                History.inTrunk(0, 1, ""), new BaseFile(base, false, LAST - 1, history.now, false), Observation.NONE);
+                History.inTrunk(archive, 1, ""),
+                new BaseFile(base, false, LAST - 1, history.now, false),
+                Observation.NONE);
         history.delta(archive, LAST, LAST);
     }
 
