@@ -259,23 +259,6 @@ public final class BoltFile implements AutoCloseable {
     }
 
     /**
-     * Overwrites with zeros the pages that the newest state does not use, once that state is durable. Call only between
-     * write transactions, and while no older snapshot is pinned. Not synced.
-     */
-    public void wipeFreePages() {
-        Check.that(!writing.get() && freePagesFound && readerLag() == 0, "free pages may be in use");
-        confirm();
-        BitSet dead = freelist.all();
-        try {
-            for (int id = dead.nextSetBit(0); id >= 0; id = dead.nextSetBit(id + 1)) {
-                file.zero((long) id * pages.pageSize, pages.pageSize);
-            }
-        } catch (IOException e) {
-            throw fail(e);
-        }
-    }
-
-    /**
      * Truncates the part of the file that no meta page or pinned snapshot references. Call only between write
      * transactions.
      *

@@ -155,13 +155,7 @@ public final class DataDirectory {
      * @return where the old data is now, or null if there was none
      */
     public @Nullable Path install(Instant now) throws IOException {
-        return install(now, null);
-    }
-
-    /** The same, given the directory of the replay if the staged database is on {@link Loan} from that. */
-    public @Nullable Path install(Instant now, @Nullable Path lender) throws IOException {
         Path old = setAside(now);
-        if (lender != null) Loan.end(lender);
         files.install(staged, stagedLog());
         disk.deleteTree(work);
         return old;

@@ -143,11 +143,6 @@ public final class Database implements Closeable {
         return BoltAccess.get(path, () -> file.check(state, progress));
     }
 
-    /** The same without a report of its progress, for any thread. */
-    List<String> checkQuietly() throws IOException {
-        return BoltAccess.get(path, () -> file.check(state));
-    }
-
     /** Throws {@link MalformedDatabase} unless every record can be decoded. */
     public void checkRecords() throws IOException {
         records(Long.MAX_VALUE, (ordinal, key, record) -> KeyValue.decode(record));
@@ -368,14 +363,6 @@ public final class Database implements Closeable {
             throw new IOException("revision " + revision + " is not in the database, which was compacted at "
                     + facts.compactRevision());
         }
-    }
-
-    Path path() {
-        return path;
-    }
-
-    BoltFile file() {
-        return file;
     }
 
     BoltSnapshot state() {

@@ -71,7 +71,7 @@ public final class Rewrite {
     private final LongConsumer progress;
     private final BitSet staying = new BitSet();
     private final BitSet dropped = new BitSet();
-    private CRC32C fingerprint = new CRC32C();
+    private final CRC32C fingerprint = new CRC32C();
     private long guessedLeases;
 
     private Rewrite(Database source, Goal goal, Path scratch, BoltFile file, Batches batches, LongConsumer progress) {
@@ -92,32 +92,6 @@ public final class Rewrite {
     public static Result write(
             Database source, Goal goal, @Nullable InitialCluster cluster, Path target, LongConsumer progress)
             throws IOException {
-        return write(source, goal, cluster, target, progress, null);
-    }
-
-    /**
-     * Like {@link #write}, but if no record has to stay behind, the target may become a second name of the source's
-     * file, which is then on {@link Loan}. The source still reads as before.
-     *
-     * @param source what {@link Replay#finish} returned
-     * @param quotaBytes that of the new cluster
-     */
-    public static Result writeOrReuse(
-            Database source, Goal goal, InitialCluster cluster, Path target, LongConsumer progress, long quotaBytes)
-            throws IOException {
-        try (Reuse reuse = new Reuse(source, goal, OPTIONS.pageSize(), quotaBytes)) {
-            return write(source, goal, cluster, target, progress, reuse);
-        }
-    }
-
-    private static Result write(
-            Database source,
-            Goal goal,
-            @Nullable InitialCluster cluster,
-            Path target,
-            LongConsumer progress,
-            @Nullable Reuse reuse)
-            throws IOException {
         Check.that(goal.compactRevision() <= goal.revision(), "compaction beyond the last revision");
         source.checkHolds(goal.revision());
         Files.deleteIfExists(target);
@@ -125,28 +99,21 @@ public final class Rewrite {
         return BoltAccess.get(target, () -> {
             try (BoltFile file = BoltAccess.open(target, OPTIONS);
                     Batches batches = new Batches(file)) {
-                return new Rewrite(source, goal, scratch, file, batches, progress).run(cluster, target, reuse);
+                return new Rewrite(source, goal, scratch, file, batches, progress).run(cluster, target);
             }
         });
     }
 
-    private Result run(@Nullable InitialCluster cluster, Path target, @Nullable Reuse offered) throws IOException {
+    private Result run(@Nullable InitialCluster cluster, Path target) throws IOException {
         copyOtherBuckets();
         if (!goal.dropLeases()) copyLeases();
         boolean bumps = goal.bump() > 0;
         long compactRevision = bumps
                 ? Math.addExact(goal.revision(), goal.bump())
                 : Math.max(goal.compactRevision(), source.facts().compactRevision());
-        int compactable = settleKeys(compactRevision, offered);
+        settleKeys();
         BitSet survivors = bumps ? staying : source.survivors(compactRevision, true, scratch);
-        Path borrowed = target.resolveSibling(target.getFileName() + ".borrowed");
-        boolean cuts = survivors.cardinality() < compactable || !dropped.isEmpty();
-        Reuse reuse = offered != null && offered.serves() && !cuts && offered.borrow(borrowed) ? offered : null;
-        if (reuse == null) {
-            copyRecords(compactRevision, survivors, target);
-        } else {
-            fingerprint = reuse.fingerprint();
-        }
+        copyRecords(compactRevision, survivors, target);
         if (compactRevision >= 0) {
             batches.put(META, StoredKeys.SCHEDULED, RevisionKey.put(compactRevision, 0));
             batches.put(META, StoredKeys.FINISHED, RevisionKey.put(compactRevision, 0));
@@ -156,10 +123,7 @@ public final class Rewrite {
         if (cluster != null) replaceMembers(new RestoredMember(cluster));
         batches.commit();
         try (BoltSnapshot state = file.snapshot()) {
-            if (reuse == null) return result(state, DatabaseFacts.of(state));
-            Result result = result(state, reuse.takeOver(state));
-            BoltAccess.DISK.rename(borrowed, target);
-            return result;
+            return result(state);
         }
     }
 
@@ -198,18 +162,9 @@ public final class Rewrite {
         batches.count(file.pageSize()); // these come in no order, so each may load a page
     }
 
-    /**
-     * Sorts the revision's keys by whether they stay, and gives those that do their lease.
-     *
-     * @return the number of records up to the compact revision
-     */
-    private int settleKeys(long compactRevision, @Nullable Reuse reuse) throws IOException {
-        int[] compactable = {0};
-        Database.RecordVisitor survey = (ordinal, key, record) -> {
-            progress.accept((key.length() + record.length()) / 2);
-            if (RevisionKey.main(key) <= compactRevision) compactable[0]++;
-            if (reuse != null) reuse.see(key, record);
-        };
+    /** Sorts the revision's keys by whether they stay, and gives those that do their lease. */
+    private void settleKeys() throws IOException {
+        Database.RecordVisitor survey = (unused, key, record) -> progress.accept((key.length() + record.length()) / 2);
         try (NewestRecords newest = source.newest(goal.revision(), key -> !key.isEmpty(), scratch, survey)) {
             for (NewestRecords.Entry entry; (entry = newest.nextLive()) != null; ) {
                 if (entry.lease() != 0 && goal.dropLeases()) {
@@ -220,7 +175,6 @@ public final class Rewrite {
                 }
             }
         }
-        return compactable[0];
     }
 
     private void copyRecords(long compactRevision, BitSet survivors, Path target) throws IOException {
@@ -251,7 +205,8 @@ public final class Rewrite {
         member.setIndex(batches.writer());
     }
 
-    private Result result(BoltSnapshot state, DatabaseFacts facts) throws IOException {
+    private Result result(BoltSnapshot state) throws IOException {
+        DatabaseFacts facts = DatabaseFacts.of(state);
         for (long number : List.of(facts.revision(), facts.compactRevision(), facts.authRevision())) {
             Database.update(fingerprint, MetaKeys.number(number));
         }

@@ -8,6 +8,7 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.leasepb.Lease;
 import io.binnacle.backend.Bucket;
 import io.binnacle.backend.MetaKeys;
+import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltFile;
@@ -15,6 +16,7 @@ import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.mvcc.HashAnswer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,6 +129,24 @@ final class ReplayTest {
             });
             assertThat(visited).hasSize(3900).endsWith(3899);
         }
+    }
+
+    @Test
+    void aBaseWithAFlippedBitIsNotReplayed() throws IOException {
+        Path file = temp.resolve("flipped");
+        try (BoltFile sound = BoltAccess.open(file, BoltOptions.defaults().withNoSync(true))) {
+            BoltWriter writer = sound.begin();
+            for (Bucket bucket : Bucket.values()) writer.createBucket(bucket.bucketName());
+            KeyValue pair = new KeyValue(Bytes.utf8("key100"), 2, 2, 1, Bytes.of(new byte[2000]), 0);
+            writer.put(Bucket.KEY.bucketName(), RevisionKey.put(2, 0), pair.encoded());
+            writer.commit();
+        }
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        Files.writeString(file, text.replace("key100", "key101"), StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> replayed(file))
+                .isInstanceOf(MalformedDatabase.class)
+                .hasMessageEndingWith("does not match its checksum");
     }
 
     @Test

@@ -20,9 +20,6 @@ public record KubernetesKey(String prefix, String kind, String namespace, String
     public static final String USUAL_PREFIX = "/registry/";
 
     private static final String NAMESPACES = "namespaces";
-    private static final Bytes USUAL_START = Bytes.utf8(USUAL_PREFIX);
-    /** The API server writes this key under any prefix. */
-    private static final Bytes COMPACTOR = Bytes.utf8("compact_rev_key");
     /** The second is OpenShift's. */
     private static final List<String> FOLDERS_OF_KINDS = List.of("services", "oauth");
     /** The resources that are stored under another name. */
@@ -32,11 +29,6 @@ public record KubernetesKey(String prefix, String kind, String namespace, String
             "services/endpoints", "endpoints",
             "controllers", "replicationcontrollers",
             "ingress", "ingresses");
-
-    /** Whether a store with this key serves Kubernetes. */
-    public static boolean isTelltale(Bytes key) {
-        return key.startsWith(USUAL_START) || key.equals(COMPACTOR);
-    }
 
     /** Takes the API server's prefix, ending in a slash. Returns null for a key of another shape. */
     public static @Nullable KubernetesKey parse(Bytes key, String prefix) {

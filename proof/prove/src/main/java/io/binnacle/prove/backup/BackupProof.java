@@ -90,7 +90,8 @@ public final class BackupProof {
         Path parent = Files.createDirectory(folder.directory().resolve("restored"));
         Path data = parent.resolve("data");
         // The member comes back at another address, where it might be a drill.
-        List<String> flags = folder.flags("--data-dir=" + data, "--to-revision=" + revision, "--accept");
+        List<String> flags =
+                folder.flags("--data-dir=" + data, "--to-revision=" + revision, "--bump-revision=0", "--accept");
         Process process = folder.start("restore", flags);
         try {
             Waiting.until(

@@ -56,7 +56,7 @@ final class RestoredClusterIT {
         Past past = backUp(source);
         AtomicLong term = new AtomicLong(2);
         for (ServerCommand command : List.of(source, Needs.ourServer())) {
-            folder.require("restore", "--data-dir=member", past.flag());
+            folder.require("restore", "--data-dir=member", past.flag(), "--bump-revision=0");
             serve(command, "member", past, client -> {
                 long now = client.awaitHeader().getRaftTerm();
                 assertThat(now).isGreaterThan(term.getAndSet(now));
@@ -67,7 +67,7 @@ final class RestoredClusterIT {
                         .contains("a member is running");
             });
         }
-        folder.require("restore", "--data-dir=member", past.flag(), "--mark-compacted");
+        folder.require("restore", "--data-dir=member", past.flag());
         serve(source, "member", past, client -> {
             assertThat(client.awaitReads()).isEqualTo(2_000_000_000L);
             var old = Kv.get("anchor").setRevision(past.moment().revision());
@@ -98,7 +98,7 @@ final class RestoredClusterIT {
         for (int member = 0; member < setups.size(); member++) {
             String name = "--name=m" + member;
             String peer = "--initial-advertise-peer-urls=" + setups.get(member).peerUrl();
-            folder.require("restore", "--data-dir=m" + member, name, peer, cluster, past.flag(), "--mark-compacted");
+            folder.require("restore", "--data-dir=m" + member, name, peer, cluster, past.flag());
         }
         try (Cluster mixed = Cluster.start(setups, List.of(Needs.etcd37().server(), Needs.ourServer()))) {
             long revision = mixed.client(1).awaitPut("new", "").getHeader().getRevision();

@@ -150,6 +150,7 @@ final class ReleasedDataIT {
                     "restore",
                     "--store-folder=" + store,
                     "--data-dir=" + data,
+                    "--bump-revision=0",
                     "--timeline=" + moment.path("timeline").asInt(),
                     "--to-revision=" + revision));
             if (store.equals("sealed")) line.add("--encryption-key-file=test-key");

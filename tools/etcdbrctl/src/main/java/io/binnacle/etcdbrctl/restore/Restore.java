@@ -18,7 +18,6 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.InitialCluster;
-import io.binnacle.restore.Loan;
 import io.binnacle.restore.RestoredTerm;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
@@ -130,15 +129,13 @@ public final class Restore {
             PlanReplayer replayer = replayer(replayDirectory(first), true);
             Result staged;
             long term;
-            boolean lent;
             try (Replayed past = replayer.reach(moment, target)) {
                 staged = write(past, catalog, cluster, database);
                 term = term(past.database().appliedTerm(), catalog);
-                lent = Loan.isOpen(past.database());
             }
             stage(staged, new InitialCluster(cluster.members(), staged.clusterId()), term, members, database);
             claim(catalog.lineage(), staged);
-            Result restored = install(staged, members, lent);
+            Result restored = install(staged, members);
             new SystemDisk().deleteTree(replayDirectory(first));
             progress.begin(RestoreProgress.Phase.DONE, 0, restored.revision());
             return restored;
@@ -248,9 +245,7 @@ public final class Restore {
         LeasePolicy leases = settings.leases();
         Rewrite.Goal goal = new Rewrite.Goal(
                 past.revision(), compactRevision > 0 ? compactRevision : -1, bump, past.leases(leases), leases.drop());
-        long quotaBytes = settings.quotaBytes() > 0 ? settings.quotaBytes() : ETCD_QUOTA_BYTES;
-        Rewrite.Result written =
-                Rewrite.writeOrReuse(past.database(), goal, cluster, database, progress::add, quotaBytes);
+        Rewrite.Result written = Rewrite.write(past.database(), goal, cluster, database, progress::add);
         progress.add(bytes - progress.doneBytes());
         return written;
     }
@@ -297,13 +292,10 @@ public final class Restore {
         }
     }
 
-    /** {@code lent} says whether the first member's database is the replay's file. */
-    private Result install(Result staged, SortedMap<String, DataDirectory> members, boolean lent) throws IOException {
-        DataDirectory first = members.firstEntry().getValue();
+    private Result install(Result staged, SortedMap<String, DataDirectory> members) throws IOException {
         List<Path> quarantines = new ArrayList<>();
         for (DataDirectory directory : members.reversed().values()) { // the first one holds the replay
-            Path old =
-                    directory.install(Instant.now(), lent && directory.equals(first) ? replayDirectory(first) : null);
+            Path old = directory.install(Instant.now());
             if (old != null) quarantines.addFirst(old);
         }
         return new Result(

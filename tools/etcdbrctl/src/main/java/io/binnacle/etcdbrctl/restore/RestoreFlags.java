@@ -41,8 +41,8 @@ public final class RestoreFlags {
                         FlagType.UINT,
                         "bump-revision",
                         "0",
-                        "raise the revision by this much; by default, a Kubernetes store's passes all it ever had"),
-                Flag.bool("mark-compacted", "raise the revision and compact there; on for a Kubernetes store"));
+                        "raise the revision by this much; by default past all that it ever was, and 0 for not at all"),
+                Flag.bool("mark-compacted", "has no effect, as a raised revision is always compacted"));
         return Stream.concat(Stream.of(withoutBump()), bump).toArray(Flag[]::new);
     }
 
@@ -156,8 +156,8 @@ public final class RestoreFlags {
     private static RestoreSettings.Bump bump(FlagValues flags) throws CommandFailure {
         boolean marked = flags.bool("mark-compacted");
         if (!flags.given("bump-revision")) {
-            boolean refused = flags.given("mark-compacted") && !marked;
-            return refused ? new RestoreSettings.Bump.By(0) : new RestoreSettings.Bump.PastAll(marked);
+            if (marked || !flags.given("mark-compacted")) return new RestoreSettings.Bump.PastAll();
+            throw Options.invalid("a raised revision is always compacted: to keep the history, give --bump-revision 0");
         }
         long revisions = flags.number("bump-revision");
         if (revisions < 0 || revisions > BUMP_MAX) throw Options.invalid("--bump-revision exceeds " + BUMP_MAX);

@@ -58,8 +58,8 @@ public record RestoreSettings(
 
     /** How to raise the revision. A raised revision is always marked compacted. */
     public sealed interface Bump {
-        /** Past every revision that the archive knows of: always, or only for a store of Kubernetes. */
-        record PastAll(boolean always) implements Bump {}
+        /** Past every revision that the archive knows of. */
+        record PastAll() implements Bump {}
 
         /** By this many revisions, which may be none. */
         record By(long revisions) implements Bump {}

@@ -4,7 +4,6 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
-import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.toolkit.restore.Replayed;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,10 +34,7 @@ final class RevisionBump {
     long amount(RestoreSettings.Bump bump, Replayed past, boolean oneOfSeveral, Instant now) throws IOException {
         return switch (bump) {
             case RestoreSettings.Bump.By(long revisions) -> checked(past, revisions);
-            case RestoreSettings.Bump.PastAll(boolean always) -> {
-                boolean wanted = always || past.database().lastChange(past.revision(), KubernetesKey::isTelltale) > 0;
-                yield wanted ? start(past, oneOfSeveral, now) - past.revision() : 0;
-            }
+            case RestoreSettings.Bump.PastAll() -> start(past, oneOfSeveral, now) - past.revision();
         };
     }
 

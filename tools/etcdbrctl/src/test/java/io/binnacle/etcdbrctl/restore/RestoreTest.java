@@ -96,7 +96,7 @@ final class RestoreTest {
     @Test
     void workLeftByAnotherTargetIsCutBack() throws IOException {
         killAt(site.store(), "\"revision\":108,");
-        site.run("restore -d d --to-revision 60 --mark-compacted=false").json();
+        site.run("restore -d d --to-revision 60 --bump-revision 0").json();
         assertRestored(60);
     }
 
@@ -221,9 +221,11 @@ final class RestoreTest {
                 .isEqualTo(2_000_000_000L);
         Site other = new Site(site.root.resolve("other"));
         PodBackups.writePlain(other.file("etcd-main"));
-        assertThat(other.run("restore --dry-run").number("startRevision")).isEqualTo(5);
-        assertThat(other.run("restore --dry-run --mark-compacted").number("startRevision"))
-                .isEqualTo(2_000_000_000L);
+        assertThat(other.run("restore --dry-run").number("compactRevision")).isEqualTo(2_000_000_000L);
+        assertThat(other.run("restore --dry-run --bump-revision 0").number("startRevision"))
+                .isEqualTo(5);
+        assertThat(other.run("restore --dry-run --mark-compacted=false").failure())
+                .contains("--bump-revision 0");
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.GradualOutput;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.io.WriteBehind;
-import io.binnacle.restore.Loan;
 import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.restore.Replay;
 import io.binnacle.toolkit.cli.Log;
@@ -151,7 +150,6 @@ public final class PlanReplayer {
         String name = UUID.nameUUIDFromBytes(origin.getBytes(StandardCharsets.UTF_8)) + ".db";
         Path file = directory.resolve(name);
         disk.createDirectories(directory);
-        Loan.recall(file);
         if (!disk.exists(file)) {
             progress.begin(RestoreProgress.Phase.BASE, base.storedBytes(), plan.revision());
             Path part = directory.resolve("base");
