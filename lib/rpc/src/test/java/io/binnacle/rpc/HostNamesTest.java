@@ -2,7 +2,7 @@ package io.binnacle.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.CertificateMaker.Subject;
 import io.binnacle.tls.HostNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.CertificateMaker;
+import io.binnacle.tls.CertificateMaker.Made;
+import io.binnacle.tls.CertificateMaker.Subject;
 import io.binnacle.tls.Der;
 import io.binnacle.tls.HostNames;
 import io.binnacle.tls.PemFile;

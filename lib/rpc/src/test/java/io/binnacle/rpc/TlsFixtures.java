@@ -1,8 +1,9 @@
 package io.binnacle.rpc;
 
-import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertificateMaker;
+import io.binnacle.tls.CertificateMaker.Made;
+import io.binnacle.tls.CertificateMaker.Subject;
 import io.binnacle.tls.CertifiedKey;
 import io.binnacle.tls.OwnKey;
 import java.io.IOException;

@@ -3,13 +3,13 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.rpc.TlsSettings;
 import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertificateMaker.Made;
+import io.binnacle.tls.CertificateMaker.Subject;
 import io.binnacle.tls.Trust;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.url.IpLiterals;
-import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Metadata;
@@ -14,6 +12,8 @@ import io.binnacle.rpc.TlsDialSettings;
 import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.rpc.TlsSettings;
 import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertificateMaker.Made;
+import io.binnacle.tls.CertificateMaker.Subject;
 import io.binnacle.tls.CertifiedKey;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Skip;
-import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.ManualLoop;
 import io.binnacle.rpc.Metadata;
@@ -14,6 +12,8 @@ import io.binnacle.rpc.TlsSettings;
 import io.binnacle.rpc.flow.Buffers;
 import io.binnacle.rpc.flow.RequestBuffer;
 import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertificateMaker.Made;
+import io.binnacle.tls.CertificateMaker.Subject;
 import io.binnacle.tls.Der;
 import io.binnacle.tls.HostNames;
 import io.binnacle.tls.Trust;

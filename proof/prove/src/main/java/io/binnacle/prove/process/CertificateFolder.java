@@ -1,8 +1,8 @@
 package io.binnacle.prove.process;
 
-import io.binnacle.rpc.CertificateMaker;
-import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.CertificateMaker;
+import io.binnacle.tls.CertificateMaker.Made;
+import io.binnacle.tls.CertificateMaker.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

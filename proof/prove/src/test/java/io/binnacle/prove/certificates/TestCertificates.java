@@ -5,7 +5,7 @@ import static io.binnacle.prove.process.CertificateFolder.CLIENT;
 import static io.binnacle.prove.process.CertificateFolder.SERVER;
 
 import io.binnacle.prove.process.CertificateFolder;
-import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.CertificateMaker.Subject;
 import io.binnacle.tls.Der;
 import java.io.IOException;
 import java.math.BigInteger;

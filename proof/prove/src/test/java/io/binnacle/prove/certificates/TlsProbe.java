@@ -1,6 +1,6 @@
 package io.binnacle.prove.certificates;
 
-import io.binnacle.rpc.CertificateMaker.Made;
+import io.binnacle.tls.CertificateMaker.Made;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,5 @@
-package io.binnacle.rpc;
+package io.binnacle.tls;
 
-import io.binnacle.tls.Der;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;
