@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** A member's data directory, as the place a restore ends in. */
 public final class DataDirectory {
     private static final int COPY_BYTES = 1 << 20;
+    /** Only damage leads beyond it, and it leaves room to raise the revision. */
+    private static final long REVISION_MAX = 1L << 62;
 
     private final Disk disk;
     private final Path root;
@@ -62,6 +64,13 @@ public final class DataDirectory {
     /** Whether there is a database but no log beside it, as with a member that has a {@code --wal-dir}. */
     public boolean lacksLog() {
         return Files.exists(root.resolve(DataLayout.SNAP)) && !Files.exists(root.resolve(DataLayout.WAL));
+    }
+
+    /** The revision that the stopped member has reached; 0 if it has no database, or one too damaged to tell. */
+    public long revision() throws IOException {
+        Path database = root.resolve(DataLayout.DATABASE);
+        long revision = disk.exists(database) ? DatabaseFacts.revisionMax(database) : 0;
+        return revision > REVISION_MAX ? 0 : revision;
     }
 
     /** Creates the work directory and keeps other restores out until the result is closed. */

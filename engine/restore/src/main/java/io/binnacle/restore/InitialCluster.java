@@ -43,6 +43,14 @@ public record InitialCluster(List<Founder> members, long clusterId, List<Long> r
         this(members, clusterId, List.of());
     }
 
+    /** The entries of {@code --initial-cluster}, sorted. */
+    public List<String> peers() {
+        return members.stream()
+                .flatMap(member -> member.peerUrls().stream().map(url -> member.name() + "=" + url))
+                .sorted()
+                .toList();
+    }
+
     /**
      * Parses the restore flags, validating in etcd's order.
      *

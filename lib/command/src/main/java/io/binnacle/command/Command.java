@@ -1,5 +1,6 @@
 package io.binnacle.command;
 
+import io.binnacle.base.Check;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class Command {
     private String group = "";
     private List<String> words = List.of();
     private List<String> required = List.of();
+    private List<String> common = List.of();
     private int exactly = -1;
     private boolean hidden;
     private boolean knowsHelp;
@@ -96,6 +98,12 @@ public final class Command {
     /** Adds flags that subcommands inherit. */
     public Command persistentFlags(Flag... flags) {
         persistent.addAll(List.of(flags));
+        return this;
+    }
+
+    /** Lists these of the command's flags first in its help, in this order. */
+    public Command common(String... flags) {
+        common = List.of(flags);
         return this;
     }
 
@@ -167,6 +175,10 @@ public final class Command {
 
     List<String> required() {
         return required;
+    }
+
+    List<Flag> commonFlags() {
+        return common.stream().map(each -> Check.present(flag(each))).toList();
     }
 
     boolean knowsHelp() {

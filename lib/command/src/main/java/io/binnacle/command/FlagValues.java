@@ -96,6 +96,11 @@ public final class FlagValues {
         return known(name).type().format(value(name));
     }
 
+    /** The value as a command line gives it. */
+    public String argument(String name) {
+        return known(name).type() == FlagType.STRINGS ? String.join(",", strings(name)) : text(name);
+    }
+
     private Object value(String name) {
         return Check.present(values.get(known(name).name()));
     }

@@ -34,7 +34,10 @@ final class HelpText {
             text.append("\nExamples:\n").append(command.example()).append('\n');
         }
         if (!listed.isEmpty()) appendChildren(text, command, listed);
+        List<Flag> common = command.commonFlags();
+        if (!common.isEmpty()) text.append("\nCommon Flags:\n").append(flags(common));
         List<Flag> own = command.ownFlags().stream()
+                .filter(f -> !common.contains(f))
                 .filter(f -> command.parent() != null || !style.globalsHidden())
                 .filter(f -> helpFlag || !f.name().equals("help"))
                 .toList();

@@ -14,10 +14,17 @@ public final class Program {
     /** The exit code after a broken pipe, the same as for a process killed by SIGPIPE. */
     private static final int PIPE_EXIT = 141;
 
+    /** Completes an invocation with settings from elsewhere than its line. */
+    @FunctionalInterface
+    public interface Preparation {
+        Invocation complete(Invocation call) throws CommandFailure;
+    }
+
     private final Command root;
     private final ProgramStyle style;
     private final HelpText help;
     private @Nullable Consumer<String> failures;
+    private Preparation preparation = call -> call;
 
     /** Creates a program for this command tree, adding {@code help} and hidden commands for completion and manuals. */
     public Program(Command root, ProgramStyle style, String helpGroup) {
@@ -34,6 +41,12 @@ public final class Program {
     /** Hands the messages of failed commands to a log. A syntax error is one line that points to the help. */
     public Program reportingFailures(Consumer<String> log) {
         failures = log;
+        return this;
+    }
+
+    /** Runs a step before each command. */
+    public Program preparing(Preparation step) {
+        preparation = step;
         return this;
     }
 
@@ -107,7 +120,7 @@ public final class Program {
         if (!absent.isEmpty()) {
             throw CommandFailure.grammar("required flag(s) \"" + String.join("\", \"", absent) + "\" not set");
         }
-        action.run(call);
+        action.run(preparation.complete(call));
     }
 
     private static void checkWords(Command command, List<String> arguments) throws CommandFailure {

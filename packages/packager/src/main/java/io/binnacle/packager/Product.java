@@ -17,7 +17,12 @@ record Product(String name, List<Program> programs, List<String> units) {
     static final Product BACKUP = new Product(
             "binnacle-etcdbrctl",
             List.of(Program.ETCDBRCTL),
-            List.of("etcdbrctl.service", "etcdbrctl-once.service", "etcdbrctl-once.timer"));
+            List.of(
+                    "etcdbrctl.service",
+                    "etcdbrctl-once.service",
+                    "etcdbrctl-once.timer",
+                    "etcdbrctl-drill.service",
+                    "etcdbrctl-drill.timer"));
 
     static final Product CONSOLE = new Product("binnacle-console", List.of(Program.BINNACLE_CONSOLE), List.of());
 

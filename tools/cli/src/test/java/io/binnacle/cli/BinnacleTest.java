@@ -82,7 +82,9 @@ class BinnacleTest {
             String endpoint = "127.0.0.1:" + bound.getLocalPort();
             assertThat(run(1, "doctor --observe=1h --endpoints=" + endpoint + " --backup-metrics=" + endpoint))
                     .contains(
-                            "no voter could be checked", "backup (" + endpoint + "): " + endpoint + " does not answer");
+                            "no voter could be checked",
+                            "\n    etcdbrctl restore --accept\n",
+                            "backup (" + endpoint + "): " + endpoint + " does not answer");
             assertThat(run(1, "member replace a --endpoints=" + endpoint)).contains("connection refused");
         }
     }

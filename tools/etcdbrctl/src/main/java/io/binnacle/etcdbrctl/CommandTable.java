@@ -14,6 +14,7 @@ import io.binnacle.etcdbrctl.inspect.ShowCommand;
 import io.binnacle.etcdbrctl.inspect.StatusCommand;
 import io.binnacle.etcdbrctl.restore.CompactCommand;
 import io.binnacle.etcdbrctl.restore.DiffCommand;
+import io.binnacle.etcdbrctl.restore.DrillCommand;
 import io.binnacle.etcdbrctl.restore.LogCommand;
 import io.binnacle.etcdbrctl.restore.PutBackCommand;
 import io.binnacle.etcdbrctl.restore.RestoreCommand;
@@ -22,6 +23,7 @@ import io.binnacle.etcdbrctl.sidecar.ServerCommand;
 import io.binnacle.etcdbrctl.snapshot.SnapshotCommand;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.OutputFormat;
+import io.binnacle.toolkit.cli.ServiceFile;
 
 /** The commands of etcdbrctl. */
 final class CommandTable {
@@ -33,25 +35,45 @@ final class CommandTable {
         return new Command(PROGRAM, "Backs up an etcd cluster continuously and restores any moment of it.")
                 .flags(Flag.bool("version", "print the version").letter('v'))
                 .takingDays()
-                .persistentFlags(Log.FLAG, OutputFormat.FLAG)
+                .persistentFlags(Log.FLAG, OutputFormat.FLAG, ServiceFile.HOST_ROOT)
                 .runs(CommandTable::version)
                 .children(
                         // Backing up
-                        SnapshotCommand.command(),
+                        SnapshotCommand.command()
+                                .common("store", "endpoints", "once", "encryption-key-file", "keep-daily"),
                         // Restoring
-                        LogCommand.command(),
-                        RestoreCommand.command(),
-                        PutBackCommand.command(),
-                        DiffCommand.command(),
-                        VerifyCommand.command(),
-                        CompactCommand.command(),
+                        LogCommand.command().common("store", "since", "summary", "prefix"),
+                        RestoreCommand.command()
+                                .common(
+                                        "accept",
+                                        "to-revision",
+                                        "to-time",
+                                        "store",
+                                        "name",
+                                        "data-dir",
+                                        "initial-cluster",
+                                        "dry-run"),
+                        DrillCommand.command().common("store", "keep", "to-revision", "to-time"),
+                        PutBackCommand.command()
+                                .common(
+                                        "namespace",
+                                        "prefix",
+                                        "etcd-key",
+                                        "before-deletion",
+                                        "to-revision",
+                                        "to-time",
+                                        "store",
+                                        "endpoints"),
+                        DiffCommand.command().common("store", "endpoints", "namespace", "prefix"),
+                        VerifyCommand.command().common("store", "level"),
+                        CompactCommand.command().common("store", "snapshot-file", "to-revision", "to-time"),
                         // Looking after a store
-                        ListCommand.command(),
-                        ShowCommand.command(),
-                        StatusCommand.command(),
-                        PruneCommand.command(),
-                        CopyCommand.command(),
-                        AcceptCommand.command(),
+                        ListCommand.command().common("store", "timeline"),
+                        ShowCommand.command().common("store"),
+                        StatusCommand.command().common("store"),
+                        PruneCommand.command().common("store", "dry-run", "drop-timeline"),
+                        CopyCommand.command().common("source-store", "store"),
+                        AcceptCommand.command().common("store", "timeline", "cluster"),
                         // Running beside a member
                         ServerCommand.command(),
                         InitializeCommand.command(),

@@ -1,6 +1,8 @@
 package io.binnacle.etcdbrctl;
 
+import io.binnacle.base.Check;
 import io.binnacle.base.Threads;
+import io.binnacle.command.Command;
 import io.binnacle.command.Console;
 import io.binnacle.command.NativeLine;
 import io.binnacle.command.Program;
@@ -34,7 +36,10 @@ public final class Etcdbrctl {
 
     /** Runs a command line and returns the exit code. Interrupting the thread stops the command as a signal does. */
     public static int run(List<String> arguments, Console console) {
-        return new Program(CommandTable.root(), new ProgramStyle(true, false, "", List.of(), false), "")
+        Command root = CommandTable.root();
+        Command service = Check.present(root.find("snapshot", List.of("snapshot")));
+        return new Program(root, new ProgramStyle(true, false, "", List.of(), false), "")
+                .preparing(new SharedSettings(service)::complete)
                 .reportingFailures(new Log(console.err(), Log.INFO)::fatal)
                 .run(arguments, console);
     }

@@ -76,8 +76,19 @@ final class Diagnosis {
                     "no quorum in time: the members that answer have a leader, but committed no write. Start any voter"
                         + " that is down. Otherwise check their load and disks, and try a longer --command-timeout");
         } else if (status.gaps().stream().noneMatch(gap -> gap.check().equals("quorum"))) {
-            add(ClusterHealth.UNKNOWN, "quorum", "no voter could be checked");
+            findings.add(unchecked());
         }
+    }
+
+    private HealthFinding unchecked() {
+        String text = "no voter could be checked";
+        if (!status.members().isEmpty()) return new HealthFinding(ClusterHealth.UNKNOWN, "quorum", text);
+        return new HealthFinding(
+                ClusterHealth.UNKNOWN,
+                "quorum",
+                text + ". Check --endpoints, and start the members. Only if the data of all is lost, restore the backup"
+                        + " on one member's host, which prints the commands for the others",
+                "etcdbrctl restore --accept");
     }
 
     private boolean any(State state) {

@@ -19,7 +19,7 @@ import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Texts;
-import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.restore.Database;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -135,8 +135,11 @@ class InitializeIT {
         Set<Bytes> after = contents(pod.dataDir.resolve("member"));
         if (after.isEmpty()) return exit + " missing";
         if (after.equals(before)) return exit + " unchanged";
-        assertThat(DatabaseFacts.read(MemberDamage.database(pod.dataDir)).revision())
-                .isEqualTo(21);
+        try (Database restored = Database.open(MemberDamage.database(pod.dataDir))) {
+            assertThat(restored.lastChange(Long.MAX_VALUE, key -> !key.isEmpty()))
+                    .isEqualTo(21);
+            assertThat(restored.facts().compactRevision()).isGreaterThanOrEqualTo(2_000_000_000L);
+        }
         return exit + " restored";
     }
 

@@ -9,6 +9,7 @@ import io.binnacle.command.Output;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.OutputFormat;
 import io.binnacle.toolkit.restore.Difference;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +51,11 @@ final class CommandResult {
     CommandResult size(String field, long bytes) {
         json.put(field + "Bytes", bytes);
         return line(field, HumanBytes.format(bytes));
+    }
+
+    CommandResult duration(String field, Duration taken) {
+        json.put(field + "Millis", taken.toMillis());
+        return line(field, String.format(Locale.ROOT, "%.1f s", taken.toMillis() / 1000.0));
     }
 
     CommandResult texts(String field, List<String> values) {

@@ -10,10 +10,8 @@ import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Check;
-import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.base.text.RawText;
-import io.binnacle.command.CommandFailure;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.DatabaseFacts;
@@ -51,7 +49,7 @@ public final class Restore {
      * @param time when the backup saw it, at the latest
      * @param bump how far it was raised
      * @param written the new database
-     * @param clusterId the new cluster's id, unsigned
+     * @param cluster the new cluster
      * @param quarantines where old data was moved
      */
     public record Result(
@@ -60,8 +58,13 @@ public final class Restore {
             Instant time,
             long bump,
             Rewrite.Result written,
-            long clusterId,
+            InitialCluster cluster,
             List<Path> quarantines) {
+        /** Unsigned. */
+        public long clusterId() {
+            return cluster.clusterId();
+        }
+
         /** The revision that the members start at. */
         public long startRevision() {
             return written.facts().revision();
@@ -75,25 +78,22 @@ public final class Restore {
 
     private final Archive archive;
     private final RestoreSettings settings;
-    private final boolean allMembers;
+    private final Founders founders;
+    private final boolean recorded;
     private final RestoreProgress progress;
     private final Consumer<String> warnings;
 
     /** Prepares the restore of the member that the settings name. */
     public Restore(Archive archive, RestoreSettings settings, RestoreProgress progress, Consumer<String> warnings) {
-        this(archive, settings, false, progress, warnings);
+        this(archive, Founders.one(settings), true, progress, warnings);
     }
 
-    /** With {@code allMembers}, each member gets the directory {@code NAME.etcd} in the settings' directory. */
-    Restore(
-            Archive archive,
-            RestoreSettings settings,
-            boolean allMembers,
-            RestoreProgress progress,
-            Consumer<String> warnings) {
+    /** A restore that is not {@code recorded} is a rehearsal: it leaves the store as it is, and spares the disk. */
+    Restore(Archive archive, Founders founders, boolean recorded, RestoreProgress progress, Consumer<String> warnings) {
         this.archive = archive;
-        this.settings = settings;
-        this.allMembers = allMembers;
+        this.settings = founders.settings();
+        this.founders = founders;
+        this.recorded = recorded;
         this.progress = progress;
         this.warnings = warnings;
     }
@@ -119,24 +119,33 @@ public final class Restore {
                     + Check.present(catalog.current()).describe() + ", and not " + main.describe()
                     + "; for that one, run etcdbrctl restore --timeline " + main.id());
         }
-        InitialCluster cluster = cluster();
+        founders.check();
+        DataDirectory home = new DataDirectory(settings.dataDir(), settings.walDir());
         List<Closeable> claims = new ArrayList<>();
         try {
-            SortedMap<String, DataDirectory> members = directories(cluster);
-            for (DataDirectory directory : members.values()) claims.add(directory.claim());
-            DataDirectory first = members.firstEntry().getValue();
-            Path database = first.stageDatabase();
-            PlanReplayer replayer = replayer(replayDirectory(first), true);
+            claims.add(home.claim());
+            SortedMap<String, DataDirectory> members = new TreeMap<>();
+            Path database;
             Result staged;
             long term;
-            try (Replayed past = replayer.reach(moment, target)) {
-                staged = write(past, catalog, cluster, database);
+            try (Replayed past = replayer(replayDirectory(home)).reach(moment, target)) {
+                InitialCluster cluster = founders.cluster(past.database());
+                members.putAll(founders.all() ? directories(cluster) : Map.of(settings.name(), home));
+                long replaced = 0;
+                for (DataDirectory directory : members.values()) {
+                    if (founders.all()) claims.add(directory.claim());
+                    replaced = Math.max(replaced, directory.revision());
+                }
+                database = members.firstEntry().getValue().stageDatabase();
+                staged = write(past, catalog, cluster, replaced, database);
                 term = term(past.database().appliedTerm(), catalog);
             }
-            stage(staged, new InitialCluster(cluster.members(), staged.clusterId()), term, members, database);
+            founders.checkSame(staged.clusterId());
+            stage(staged, term, members, database);
             claim(catalog.lineage(), staged);
             Result restored = install(staged, members);
-            new SystemDisk().deleteTree(replayDirectory(first));
+            new SystemDisk().deleteTree(replayDirectory(home));
+            new SystemDisk().deleteTree(home.work());
             progress.begin(RestoreProgress.Phase.DONE, 0, restored.revision());
             return restored;
         } catch (IOException e) {
@@ -169,41 +178,30 @@ public final class Restore {
                 "replay-" + UUID.nameUUIDFromBytes(RawText.bytes(member.work().toString())));
     }
 
-    /** A replayer with these settings. One that is not {@code real} leaves the store untouched. */
-    PlanReplayer replayer(Path directory, boolean real) {
-        PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), real, !real);
+    PlanReplayer replayer(Path directory) {
+        PlanReplayer.Mode mode =
+                new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), recorded, !recorded);
         return new PlanReplayer(archive, directory, mode, progress, warnings);
     }
 
-    InitialCluster cluster() throws IOException {
-        try {
-            if (allMembers) return InitialCluster.of(settings.initialCluster(), settings.token());
-            return InitialCluster.of(settings.initialCluster(), settings.token(), settings.name(), settings.peerUrls());
-        } catch (CommandFailure e) {
-            throw new IOException(e.getMessage(), e);
-        }
-    }
-
-    private SortedMap<String, DataDirectory> directories(InitialCluster cluster) throws IOException {
-        if (!allMembers) {
-            return new TreeMap<>(Map.of(settings.name(), new DataDirectory(settings.dataDir(), settings.walDir())));
-        }
+    private SortedMap<String, DataDirectory> directories(InitialCluster cluster) {
         SortedMap<String, DataDirectory> members = new TreeMap<>();
         for (InitialCluster.Founder member : cluster.members()) {
-            if (member.name().contains("/")) {
-                throw new IOException(
-                        "member " + GoQuote.quote(member.name()) + " cannot name a directory: restore it with --name");
-            }
             members.put(member.name(), new DataDirectory(settings.dataDir().resolve(member.name() + ".etcd")));
         }
         return members;
     }
 
-    /** Writes the database that every member of the cluster starts with. The catalog is that of the plan. */
-    Result write(Replayed past, Catalog catalog, InitialCluster cluster, Path database) throws IOException {
+    /**
+     * Writes the database that every member of the cluster starts with. The catalog is that of the plan.
+     *
+     * @param replaced the revision of the data that it replaces, or 0
+     */
+    Result write(Replayed past, Catalog catalog, InitialCluster cluster, long replaced, Path database)
+            throws IOException {
         boolean several = cluster.members().size() > 1;
         long bump = new RevisionBump(archive, warnings)
-                .amount(settings.bump(), past, several && !allMembers, Instant.now());
+                .amount(settings.bump(), past, replaced, several && !founders.all(), Instant.now());
         Rewrite.Result written = rewrite(past, past.plan().compactRevision(), bump, cluster, database);
         if (written.facts().compactRevision() < past.revision() && crowdsQuota(past.plan(), written.facts())) {
             warnings.accept("with its history the database takes "
@@ -224,7 +222,7 @@ public final class Restore {
                 past.time(),
                 bump,
                 written,
-                clusterId(past.plan(), catalog, cluster, written),
+                new InitialCluster(cluster.members(), clusterId(past.plan(), catalog, cluster, written)),
                 List.of());
     }
 
@@ -271,8 +269,7 @@ public final class Restore {
         }
     }
 
-    private void stage(
-            Result staged, InitialCluster cluster, long term, SortedMap<String, DataDirectory> members, Path database)
+    private void stage(Result staged, long term, SortedMap<String, DataDirectory> members, Path database)
             throws IOException {
         progress.begin(
                 RestoreProgress.Phase.INSTALLING, (members.size() - 1) * Files.size(database), staged.revision());
@@ -281,8 +278,9 @@ public final class Restore {
                 member.getValue().stageCopy(database, progress::add);
             }
             member.getValue().stage(settings.once());
-            member.getValue().stageLog(cluster, member.getKey(), term);
+            member.getValue().stageLog(staged.cluster(), member.getKey(), term);
         }
+        if (!recorded) return;
         try { // first, so that no member can hand out revisions that the next bump does not know of
             archive.restored(staged.plan(), staged.startRevision(), staged.clusterId());
         } catch (IOException e) {
@@ -294,9 +292,9 @@ public final class Restore {
 
     private Result install(Result staged, SortedMap<String, DataDirectory> members) throws IOException {
         List<Path> quarantines = new ArrayList<>();
-        for (DataDirectory directory : members.reversed().values()) { // the first one holds the replay
+        for (DataDirectory directory : members.values()) {
             Path old = directory.install(Instant.now());
-            if (old != null) quarantines.addFirst(old);
+            if (old != null) quarantines.add(old);
         }
         return new Result(
                 staged.plan(),
@@ -304,7 +302,7 @@ public final class Restore {
                 staged.time(),
                 staged.bump(),
                 staged.written(),
-                staged.clusterId(),
+                staged.cluster(),
                 quarantines);
     }
 }

@@ -7,6 +7,8 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -35,6 +37,8 @@ import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -49,10 +53,13 @@ public final class RestoreCommand {
     private final RestorePoint moment;
     private final CommandResult summary;
     private final RestoreProgress progress;
+    private final Founders founders;
     private final Restore restore;
+    private final OtherMembers others;
 
     private RestoreCommand(Invocation call, Archive store) throws CommandFailure, IOException {
         this.call = call;
+        others = new OtherMembers(call.flags(), InstalledMember.complete(call));
         log = Log.of(call);
         settings = RestoreFlags.read(call.flags(), call.console());
         archive = own(store);
@@ -60,7 +67,8 @@ public final class RestoreCommand {
         summary = new CommandResult(call);
         ProgressDisplay display = new ProgressDisplay(call);
         progress = new RestoreProgress(display, display::note);
-        restore = new Restore(archive, settings, call.flags().bool("all-members"), progress, log::warn);
+        founders = Founders.read(call.flags(), settings);
+        restore = new Restore(archive, founders, !call.flags().bool("dry-run"), progress, log::warn);
     }
 
     /** A pod that restores its own member, and a rehearsal against a live cluster, know their timeline. */
@@ -82,7 +90,10 @@ public final class RestoreCommand {
         return new Command("restore", "Restore any moment of a backup into a data directory")
                 .describes("""
                     Restores a data directory, by default to the newest state in the store. Data that is already
-                    there moves to quarantine-TIME in that directory. Run an interrupted restore again to go on.\
+                    there moves to quarantine-TIME in that directory. Run an interrupted restore again to go on.
+
+                    For a cluster, stop all members, and restore one with --accept. Give its --name and --data-dir
+                    unless /etc/etcd/etcd.env has them. The command prints the command for each other member.\
                     """)
                 .flags(ArchiveFlags.flags())
                 .flags(RestoreFlags.flags())
@@ -95,7 +106,8 @@ public final class RestoreCommand {
                         KeySelection.KUBERNETES_PREFIX,
                         PlainSnapshot.FLAG,
                         RestoreFlags.ACCEPT,
-                        Flag.bool("all-members", "restore each member of --initial-cluster, to DATA-DIR/NAME.etcd"),
+                        Founders.ALL,
+                        Founders.CLUSTER_ID,
                         Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
                         Flag.string("progress-address", "serve /restore/progress at this host:port"))
                 .exactly(0)
@@ -129,16 +141,30 @@ public final class RestoreCommand {
                 checkLog();
                 Restore.Result restored = restore.to(moment);
                 describe(restored);
-                if (settings.claim() == RestoreSettings.Claim.DESCENDS) {
+                if (!founders.all() && founders.clusterId().isEmpty()) tellOthers(restored);
+                if (settings.claim() == RestoreSettings.Claim.DESCENDS
+                        && founders.clusterId().isEmpty()) {
                     log.info("This cluster does not replace its original, not even in the same place, unless another"
-                            + " member's restore had --accept. If it is no drill, run this with the store's flags:"
-                            + " "
+                            + " member's restore had --accept. If it is no drill, run this with the store's flags: "
                             + Doubt.accept(0, restored.clusterId()));
                 }
                 log.info("Successfully restored the etcd data directory.");
             }
         }
         summary.print(call.out());
+    }
+
+    private void tellOthers(Restore.Result restored) {
+        List<JsonObject> objects = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        others.of(restored.cluster(), planFlags(restored)).forEach((name, command) -> {
+            objects.add(new JsonObject().put("name", name).put("command", command));
+            lines.add("On the host of " + ReportText.printable(name) + ", run:");
+            // A command with control characters is commented out, since escaping them changes its meaning.
+            String shown = ReportText.printable(command);
+            lines.add("  " + (shown.equals(command) ? command : "# " + shown));
+        });
+        summary.list("otherMembers", objects, lines);
     }
 
     /** A member that found its old log beside the new database would apply entries of another history. */
@@ -169,14 +195,14 @@ public final class RestoreCommand {
     /** Does the work in a scratch directory, so that every figure is exact and the time is measured. */
     private void dryRun() throws IOException, CommandFailure {
         ClusterConnection live = call.flags().given("endpoints") ? ClusterFlags.read(call) : null;
-        InitialCluster cluster = restore.cluster();
+        founders.check();
         long beganNanos = System.nanoTime();
         Catalog catalog = archive.catalog();
         try (Scratch scratch = Scratch.in(
                         Objects.requireNonNullElse(settings.replayDir(), ArchiveAction.tempDirectory(call)));
-                Replayed past =
-                        restore.replayer(scratch.path(), false).reach(moment, moment.planTarget(archive, catalog))) {
-            describe(restore.write(past, catalog, cluster, scratch.path().resolve("db")));
+                Replayed past = restore.replayer(scratch.path()).reach(moment, moment.planTarget(archive, catalog))) {
+            InitialCluster cluster = founders.cluster(past.database());
+            describe(restore.write(past, catalog, cluster, 0, scratch.path().resolve("db")));
             progress.begin(RestoreProgress.Phase.DONE, 0, past.revision());
             summary.put("dryRun", true)
                     .put("expectedSeconds", Math.ceilDiv(System.nanoTime() - beganNanos, TimeUnit.SECONDS.toNanos(1)));
@@ -219,9 +245,10 @@ public final class RestoreCommand {
                 .put("leasePolicy", call.flags().string("leases"))
                 .put("startRevision", restored.startRevision())
                 .put("compactRevision", compacted, compacted < 0 ? "none" : Long.toString(compacted));
+        summary.texts("members", restored.cluster().peers());
         String clusterId = Long.toHexString(restored.clusterId());
         // A sole member gets a new id each time.
-        if (call.flags().bool("dry-run") && restore.cluster().members().size() == 1) {
+        if (call.flags().bool("dry-run") && restored.cluster().members().size() == 1) {
             summary.forPrograms("clusterId", clusterId);
         } else {
             summary.put("clusterId", clusterId);

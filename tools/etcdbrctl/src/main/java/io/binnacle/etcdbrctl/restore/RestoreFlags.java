@@ -21,6 +21,10 @@ import java.util.stream.Stream;
 public final class RestoreFlags {
     static final String UNUSED = "has no effect, as changes are replayed without a server";
 
+    static final String PEER_URLS = "initial-advertise-peer-urls";
+    static final String USUAL_NAME = "default";
+    static final String USUAL_PEER_URL = "http://localhost:2380";
+
     static final Flag ACCEPT = Flag.bool(
             "accept",
             "this cluster replaces its original: later restores take its backups; with --once, false makes a drill");
@@ -31,7 +35,6 @@ public final class RestoreFlags {
 
     private static final String REPLAY_DIR = "restoration-temp-snapshots-dir";
     private static final String QUOTA = "embedded-etcd-quota-bytes";
-    private static final String PEER_URLS = "initial-advertise-peer-urls";
 
     private RestoreFlags() {}
 
@@ -52,18 +55,18 @@ public final class RestoreFlags {
                         .letter('d')
                         .offeringDirectories(),
                 Flag.string("wal-dir", "the member's --wal-dir, if it has one").offeringDirectories(),
-                Flag.of(FlagType.STRING, "name", "default", "the member's name"),
+                Flag.of(FlagType.STRING, "name", USUAL_NAME, "the member's name"),
                 Flag.of(
                         FlagType.STRING,
                         "initial-cluster",
-                        "default=http://localhost:2380",
-                        "the members of the restored cluster, as name=url,name=url"),
+                        USUAL_NAME + "=" + USUAL_PEER_URL,
+                        "the restored cluster, as name=url,name=url; restore --name takes the backup's"),
                 Flag.of(
                         FlagType.STRING,
                         "initial-cluster-token",
                         MemberIds.DEFAULT_TOKEN,
                         "the restored cluster's token"),
-                Flag.of(FlagType.STRINGS, PEER_URLS, "http://localhost:2380", "the member's peer URLs"),
+                Flag.of(FlagType.STRINGS, PEER_URLS, USUAL_PEER_URL, "the member's peer URLs"),
                 Flag.of(
                                 FlagType.STRING,
                                 REPLAY_DIR,
@@ -109,14 +112,17 @@ public final class RestoreFlags {
         }
         if (flags.string("data-dir").isEmpty()) throw Options.invalid("--data-dir is empty");
         Once once = flags.has("once") ? Once.read(flags) : Once.NONE;
+        boolean fillsIn = flags.has(Founders.ALL.name()) && !once.isNamed();
         // A pod begins alone, under ids that no volume of an earlier cluster has.
         return new RestoreSettings(
                 console.file(flags.string("data-dir")),
                 flags.string("wal-dir").isEmpty() ? null : console.file(flags.string("wal-dir")),
                 flags.string("name"),
-                once.isNamed() ? flags.string("name") + "=" + peerUrls : flags.string("initial-cluster"),
+                once.isNamed()
+                        ? flags.string("name") + "=" + peerUrls
+                        : fillsIn && wantsBackupsMembers(flags) ? "" : flags.string("initial-cluster"),
                 once.isNamed() ? UUID.randomUUID().toString() : flags.string("initial-cluster-token"),
-                peerUrls,
+                fillsIn && !flags.given(PEER_URLS) ? "" : peerUrls,
                 flags.given(REPLAY_DIR) ? console.file(flags.string(REPLAY_DIR)) : null,
                 (int) Math.min(FETCHERS_MAX, flags.number("max-fetchers")),
                 flags.bool("skip-hash-check"),
@@ -125,6 +131,12 @@ public final class RestoreFlags {
                 LeasePolicy.read(flags),
                 once,
                 claim(flags, itself));
+    }
+
+    /** etcd's default name stands for its default cluster, which has one member on localhost. */
+    private static boolean wantsBackupsMembers(FlagValues flags) {
+        return !flags.given("initial-cluster")
+                && (flags.bool(Founders.ALL.name()) || !flags.string("name").equals(USUAL_NAME));
     }
 
     private static RestoreSettings.Claim claim(FlagValues flags, boolean itself) throws CommandFailure {

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Where and how to restore.
  *
  * @param walDir the member's log directory, or null for the usual one
- * @param initialCluster the new cluster, as {@code name=url,name=url}
+ * @param initialCluster the new cluster, as {@code name=url,name=url}; empty for the voters in the backup
  * @param token the new cluster's token
- * @param peerUrls the member's peer URLs, separated by commas
+ * @param peerUrls the member's peer URLs, separated by commas; empty for those that the cluster lists
  * @param replayDir where to replay; null for inside the data directory
  * @param fetchers the number of parallel downloads
  * @param skipHashCheck whether to accept a base with a wrong checksum or none

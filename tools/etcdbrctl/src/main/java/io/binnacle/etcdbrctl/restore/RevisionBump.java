@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 final class RevisionBump {
     /** The margin for revisions that never reached the archive: a week of 1,500 writes a second. */
     private static final long STEP = 1_000_000_000;
-    /** For this long after one member's restore, a restore of the same revision is taken for another member's. */
+    /**
+     * For this long after one member's restore, a restore of the same revision is taken for another member's, unless
+     * this member has already served that cluster.
+     */
     private static final Duration SAME_CLUSTER = Duration.ofHours(1);
 
     private final Archive archive;
@@ -29,12 +32,14 @@ final class RevisionBump {
     /**
      * The number of revisions to add.
      *
+     * @param replaced the revision of the data that the restore replaces, or 0
      * @param oneOfSeveral whether other members of the cluster are restored by other runs
      */
-    long amount(RestoreSettings.Bump bump, Replayed past, boolean oneOfSeveral, Instant now) throws IOException {
+    long amount(RestoreSettings.Bump bump, Replayed past, long replaced, boolean oneOfSeveral, Instant now)
+            throws IOException {
         return switch (bump) {
             case RestoreSettings.Bump.By(long revisions) -> checked(past, revisions);
-            case RestoreSettings.Bump.PastAll() -> start(past, oneOfSeveral, now) - past.revision();
+            case RestoreSettings.Bump.PastAll() -> start(past, replaced, oneOfSeveral, now) - past.revision();
         };
     }
 
@@ -46,7 +51,7 @@ final class RevisionBump {
         return revisions;
     }
 
-    private long start(Replayed past, boolean oneOfSeveral, Instant now) throws IOException {
+    private long start(Replayed past, long replaced, boolean oneOfSeveral, Instant now) throws IOException {
         Catalog catalog = archive.catalog();
         long highest = Math.max(past.revision(), highestStored(catalog));
         List<Fact.Restored> restores = catalog.restores();
@@ -55,6 +60,7 @@ final class RevisionBump {
             boolean same = last.timeline() == past.plan().timeline()
                     && last.revision() == past.plan().revision();
             if (same
+                    && replaced <= last.newRevision()
                     && last.newRevision() > highest + STEP
                     && now.isBefore(last.time().plus(SAME_CLUSTER))) {
                 warnings.accept("starting at revision " + last.newRevision() + " like the member restored at "
@@ -62,6 +68,7 @@ final class RevisionBump {
                 return last.newRevision();
             }
         }
+        highest = Math.max(highest, replaced);
         for (Fact.Restored restore : restores) highest = Math.max(highest, restore.newRevision());
         // A round number, so that members agree even if the archive grows between their restores.
         return (highest / STEP + 2) * STEP;

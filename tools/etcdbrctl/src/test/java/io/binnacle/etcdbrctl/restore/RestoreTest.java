@@ -246,6 +246,55 @@ final class RestoreTest {
     }
 
     @Test
+    void thePrintedCommandJoinsTheSameClusterOrLeavesTheOldDataAlone() throws IOException {
+        JsonNode first = site.run(TWO + "--name a -d a.etcd --to-revision 60 --leases drop")
+                .json();
+        assertThat(first.get("otherMembers")).hasSize(1);
+        String printed = first.at("/otherMembers/0/command").asText().replaceFirst("^etcdbrctl ", "");
+        assertThat(site.run(printed).json().get("clusterId")).isEqualTo(first.get("clusterId"));
+        assertThat(site.database("b.etcd")).hasSameBinaryContentAs(site.database("a.etcd"));
+
+        int recorded = site.archive().catalog().restores().size();
+        for (String other :
+                List.of("--to-revision 59", "--bump-revision 7", "--initial-cluster b=http://127.0.0.1:2")) {
+            assertThat(site.run(printed + " " + other).failure()).contains("would found cluster");
+        }
+        assertThat(site.database("b.etcd")).hasSameBinaryContentAs(site.database("a.etcd"));
+        assertThat(site.archive().catalog().restores()).hasSize(recorded);
+    }
+
+    @Test
+    void theRevisionPassesThatOfTheReplacedDataWhichNoStoreKnows() throws IOException {
+        site.run("compact --to-revision 22 --snapshot-file saved.db").json();
+        for (long start : List.of(2_000_000_000L, 4_000_000_000L)) {
+            assertThat(site.run("restore -d d --snapshot-file saved.db").number("startRevision"))
+                    .isEqualTo(start);
+        }
+    }
+
+    @Test
+    void onlyARestoreThatAsksForTheInstalledMemberReplacesIt() throws IOException {
+        String onHost = TWO + "--host-root host ";
+        assertThat(site.run(onHost + "--accept").failure()).contains("give its --data-dir");
+        Path settings =
+                Files.createDirectories(site.root.resolve("host/etc/etcd")).resolve("etcd.env");
+        Files.writeString(settings, "#ETCD_NAME=b\nETCD_NAME=\"a\"\nETCD_WAL_DIR=/logs/a\n");
+
+        site.run("restore --host-root host").json();
+        site.run(onHost + "--name b").json();
+        assertThat(site.root.resolve("host/var")).doesNotExist();
+
+        assertThat(site.run(onHost + "--accept")
+                        .json()
+                        .at("/otherMembers/0/command")
+                        .asText())
+                .contains("--name=b")
+                .doesNotContain("-dir=");
+        assertThat(site.database("host/var/lib/etcd")).exists();
+        assertThat(site.root.resolve("host/logs/a")).isDirectoryContaining("glob:**0.wal");
+    }
+
+    @Test
     void aMomentIsFoundByTimeOrByAKeysLastChange() throws IOException {
         Site.Run before = site.run("restore --dry-run --before-change-of /leased");
         assertThat(before.number("revision")).isEqualTo(64);
@@ -313,7 +362,7 @@ final class RestoreTest {
                 "--timeline 9", "no timeline 9",
                 "--bump-revision 5 --mark-compacted=false", "only together",
                 "--leases some", "keep or drop",
-                "--name x", "couldn't find local name",
+                "--name x --initial-cluster a=http://127.0.0.1:1", "couldn't find local name",
                 "--all-members --initial-cluster ../a=http://127.0.0.1:1", "cannot name a directory",
                 "--store-prefix none", "no backup");
         refusals.forEach((flags, reason) ->
