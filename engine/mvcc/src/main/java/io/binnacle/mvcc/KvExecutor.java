@@ -162,24 +162,16 @@ public final class KvExecutor {
     /** Builds a small response immediately and a large one as the client consumes it. */
     static Outcome answer(ViewReads state, long revision, List<RangeBody.Part> parts, Bytes tail) {
         long length = tail.length();
-        boolean fits = true;
-        for (RangeBody.Part part : parts) {
-            length += part.lengthBytes();
-            fits &= part.read().fits();
-        }
-        if (fits && length > state.view().wholeBytesMax()) {
+        for (RangeBody.Part part : parts) length += part.lengthBytes();
+        if (length > state.view().limits().wholeBytes()) {
             Check.that(state.view().acquire(), "range read from a released view");
             return Outcome.Done.read(revision, new RangeBody(state, parts, tail, length));
         }
-        ProtoWriter out = new ProtoWriter(fits ? (int) length : 0);
+        ProtoWriter out = new ProtoWriter((int) length);
         for (RangeBody.Part part : parts) {
-            if (fits) {
-                out.raw(part.head());
-                part.read().write(out);
-            }
-            part.read().close();
+            out.raw(part.head());
+            part.read().write(out);
         }
-        if (!fits) return new Outcome.Refused(KvRefusal.NO_SORT_MEMORY);
         out.raw(tail);
         return Outcome.Done.read(revision, new ResponseBody.Whole(out.take()));
     }
@@ -228,7 +220,6 @@ public final class KvExecutor {
             writer.beginResponse(Kind.RANGE, header, read.bodyBytes());
             parts.add(new RangeBody.Part(head.toBytes(), read));
             head.reset();
-            if (!read.fits()) break; // the request will be rejected
         }
         return answer(state, state.revision(), parts, Bytes.EMPTY);
     }

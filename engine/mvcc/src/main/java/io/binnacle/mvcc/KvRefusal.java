@@ -19,8 +19,6 @@ public enum KvRefusal {
     COMPACTED,
     /** The revision has not been written yet. */
     FUTURE_REVISION,
-    /** There is not enough sort memory, which is shared with other reads. */
-    NO_SORT_MEMORY,
     /** A range stream was asked to sort. */
     STREAM_SORT,
     /** A range stream was asked to filter by revision. */

@@ -1,7 +1,6 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.base.Check;
-import io.binnacle.base.HeapShares;
 import java.util.function.Consumer;
 
 /**
@@ -11,7 +10,6 @@ import java.util.function.Consumer;
  *     ({@code --compaction-batch-limit})
  * @param compactionPauseNanos the pause after each batch ({@code --compaction-sleep-interval})
  * @param compacted called on the apply thread when each compaction finishes; must not block
- * @param sortBytesMax the total memory available to sorted reads
  * @param limits limits on the work done between yields, and similar bounds
  */
 public record MvccConfig(
@@ -19,7 +17,6 @@ public record MvccConfig(
         long compactionPauseNanos,
         StoreCounts counts,
         Consumer<CompactionEnd> compacted,
-        long sortBytesMax,
         StoreLimits limits) {
 
     /** etcd's defaults: 1000 revisions, 10 ms. */
@@ -30,23 +27,17 @@ public record MvccConfig(
         this(compactionBatchRevisions, compactionPauseNanos, new StoreCounts(), end -> {});
     }
 
-    /** Gives sorted reads their share of the heap, and uses the production limits. */
+    /** Uses the production limits. */
     public MvccConfig(
             int compactionBatchRevisions,
             long compactionPauseNanos,
             StoreCounts counts,
             Consumer<CompactionEnd> compacted) {
-        this(
-                compactionBatchRevisions,
-                compactionPauseNanos,
-                counts,
-                compacted,
-                HeapShares.PROCESS.responseBytes(),
-                StoreLimits.DEFAULT);
+        this(compactionBatchRevisions, compactionPauseNanos, counts, compacted, StoreLimits.DEFAULT);
     }
 
     public MvccConfig with(StoreLimits others) {
-        return new MvccConfig(compactionBatchRevisions, compactionPauseNanos, counts, compacted, sortBytesMax, others);
+        return new MvccConfig(compactionBatchRevisions, compactionPauseNanos, counts, compacted, others);
     }
 
     public MvccConfig {

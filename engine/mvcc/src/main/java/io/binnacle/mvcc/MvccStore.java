@@ -29,7 +29,6 @@ public final class MvccStore {
     private final Backend backend;
     private final CompactionWork compaction;
     private final StoreCounts counts;
-    private final SortMemory sortMemory;
     private final StoreLimits limits;
     private final CompactionHashes hashes = new CompactionHashes();
     private long revision;
@@ -44,7 +43,6 @@ public final class MvccStore {
         this.revision = progress.revision();
         this.compactRevision = Math.max(progress.finished(), progress.scheduled());
         this.counts = config.counts();
-        this.sortMemory = new SortMemory(config.sortBytesMax());
         this.limits = config.limits();
         this.compaction = new CompactionWork(index, backend, config, hashes, progress);
     }
@@ -102,7 +100,7 @@ public final class MvccStore {
     /** Returns a view that is not meant to be published, and that the caller must release. */
     public MvccView privateView() {
         Check.that(!open, "view requested inside a transaction");
-        return new MvccView(revision, compactRevision, index.view(), backend.view(), sortMemory, limits.wholeBytes());
+        return new MvccView(revision, compactRevision, index.view(), backend.view(), limits);
     }
 
     /**

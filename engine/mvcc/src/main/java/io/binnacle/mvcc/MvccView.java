@@ -17,22 +17,14 @@ public final class MvccView {
     private final long compactRevision;
     private final IndexView index;
     private final BackendView backend;
-    private final SortMemory sortMemory;
-    private final int wholeBytesMax;
+    private final StoreLimits limits;
 
-    MvccView(
-            long revision,
-            long compactRevision,
-            IndexView index,
-            BackendView backend,
-            SortMemory sortMemory,
-            int wholeBytesMax) {
+    MvccView(long revision, long compactRevision, IndexView index, BackendView backend, StoreLimits limits) {
         this.revision = revision;
         this.compactRevision = compactRevision;
         this.index = index;
         this.backend = backend;
-        this.sortMemory = sortMemory;
-        this.wholeBytesMax = wholeBytesMax;
+        this.limits = limits;
     }
 
     /** The latest revision in this view. */
@@ -55,13 +47,8 @@ public final class MvccView {
         return backend;
     }
 
-    SortMemory sortMemory() {
-        return sortMemory;
-    }
-
-    /** Responses up to this size are built immediately; larger ones are built as the client consumes them. */
-    int wholeBytesMax() {
-        return wholeBytesMax;
+    StoreLimits limits() {
+        return limits;
     }
 
     /**

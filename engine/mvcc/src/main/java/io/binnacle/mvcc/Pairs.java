@@ -1,10 +1,11 @@
 package io.binnacle.mvcc;
 
+import io.binnacle.api.wire.ProtoReader;
+import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.IndexCursor;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.index.KeyRevision;
-import java.util.List;
 
 /** The pairs of a range response in order, without their values. Can be iterated more than once. */
 sealed interface Pairs {
@@ -85,36 +86,56 @@ sealed interface Pairs {
         }
     }
 
-    /** One pair of a sorted response. */
-    record Item(Bytes key, KeyRevision revision) {}
-
-    /** Pairs in a custom sort order. */
+    /**
+     * The result of a {@link Sort}. It is packed and refers to no view, since it lasts as long as the client takes to
+     * read. Its keys are empty unless they were packed too.
+     */
     final class Sorted implements Pairs {
-        private final List<Item> items;
-        private int at = -1;
+        private final Bytes packed;
+        private final ProtoReader in;
+        private final KeyRevision revision = new KeyRevision();
+        private Bytes key = Bytes.EMPTY;
 
-        Sorted(List<Item> items) {
-            this.items = items;
+        Sorted(Bytes packed) {
+            this.packed = packed;
+            this.in = new ProtoReader(packed);
+        }
+
+        static void pack(ProtoWriter out, Bytes key, KeyRevision revision) {
+            out.varint(key.length());
+            out.raw(key);
+            out.varint(revision.main());
+            out.varint(revision.sub());
+            out.varint(revision.create());
+            out.varint(revision.version());
+            out.varint(revision.length());
+        }
+
+        int heapBytes() {
+            return packed.array().length;
         }
 
         @Override
         public boolean next() {
-            return ++at < items.size();
+            if (in.atEnd()) return false;
+            key = in.bytes();
+            revision.put(in.varint(), (int) in.varint(), in.varint(), in.varint(), (int) in.varint(), false);
+            return true;
         }
 
         @Override
         public Bytes key() {
-            return items.get(at).key();
+            return key;
         }
 
         @Override
         public KeyRevision revision() {
-            return items.get(at).revision();
+            return revision;
         }
 
         @Override
         public void rewind() {
-            at = -1;
+            in.reset(packed);
         }
 
         @Override

@@ -30,6 +30,7 @@ public final class RangeBody implements ResponseBody {
     private final Bytes tail;
     private final ProtoWriter scratch = new ProtoWriter(FIELD_HEAD_BYTES);
     private final long lengthBytes;
+    private final int sortedBytes;
     private long left;
     private Bytes head = Bytes.EMPTY;
     private Bytes record = Bytes.EMPTY;
@@ -46,6 +47,8 @@ public final class RangeBody implements ResponseBody {
         this.state = state;
         this.parts = parts;
         this.lengthBytes = lengthBytes;
+        this.sortedBytes =
+                parts.stream().mapToInt(part -> part.read().sortedBytes()).sum();
         this.left = lengthBytes;
     }
 
@@ -56,7 +59,7 @@ public final class RangeBody implements ResponseBody {
 
     @Override
     public int loadedBytes() {
-        return loadedBytes;
+        return closed ? 0 : sortedBytes + loadedBytes;
     }
 
     /**
@@ -86,26 +89,21 @@ public final class RangeBody implements ResponseBody {
     /**
      * Switches to a newer view, which the caller must hold, and releases the old one.
      *
-     * @return false if the body still holds a shared resource: either the old view, because the revision being read is
-     *     compacted in the newer one, or sort memory
+     * @return false if the body keeps the old view, because the revision being read is compacted in the newer one
      */
     public boolean moveTo(MvccView newer) {
         if (closed) return true;
-        boolean readable = true;
-        boolean sorted = false;
         for (Part each : parts) {
-            readable &= each.read().readableIn(newer);
-            sorted |= each.read().sorted();
+            if (!each.read().readableIn(newer)) return false;
         }
         MvccView before = state.view();
-        if (!readable) return false;
         if (newer != before) {
             Check.that(newer.acquire(), "the view is already released");
             state.moveTo(newer);
             if (pairs != null && !partEnded) pairs.moved();
             before.release();
         }
-        return !sorted;
+        return true;
     }
 
     @Override
@@ -162,8 +160,6 @@ public final class RangeBody implements ResponseBody {
         if (closed) return;
         closed = true;
         record = Bytes.EMPTY;
-        loadedBytes = 0;
-        for (Part each : parts) each.read().close();
         state.view().release();
         onClose.run();
     }

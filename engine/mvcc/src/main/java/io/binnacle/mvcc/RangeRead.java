@@ -9,22 +9,13 @@ import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.IndexCursor;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.index.KeyRevision;
-import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One range request against one state. The first pass uses only the index to determine the response's pairs and size;
- * the second pass writes them. Not thread-safe. Must be closed, because sorting holds memory that other reads need.
+ * the second pass writes them. Not thread-safe.
  */
-final class RangeRead implements AutoCloseable {
-
-    private static final int TARGET_VERSION = 1;
-    private static final int TARGET_CREATE = 2;
-    private static final int TARGET_MOD = 3;
-    private static final int TARGET_VALUE = 4;
-
-    /** A sort holds this much of each value, and reads the rest again where two begin alike. */
-    private static final int SORTED_BYTES_MAX = 256;
+final class RangeRead {
 
     /** In place of a number of live keys: the read has to count them. */
     static final long UNCOUNTED = -1;
@@ -38,8 +29,6 @@ final class RangeRead implements AutoCloseable {
     private final int lastSub;
     private final long liveKeys;
     private final boolean bare;
-    private SortMemory.@Nullable Share sorting;
-    private boolean tooMuch;
     private @Nullable Pairs pairs;
     private boolean more;
     private long count;
@@ -55,7 +44,7 @@ final class RangeRead implements AutoCloseable {
         this.keys = KeyRange.of(request.key(), request.rangeEnd());
         this.bytesMax = bytesMax;
         this.at = request.revision() <= 0 ? state.revision() : request.revision();
-        this.bare = request.keysOnly() && request.sortTarget() != TARGET_VALUE;
+        this.bare = request.keysOnly() && request.sortTarget() != Sort.TARGET_VALUE;
     }
 
     /** Validates the revision, checking for a future revision before a compacted one. */
@@ -105,14 +94,12 @@ final class RangeRead implements AutoCloseable {
             count = countAll();
             return;
         }
-        boolean sorted =
-                request.sortTarget() != RequestCheck.TARGET_KEY || request.sortOrder() == RequestCheck.ORDER_DESCEND;
+        boolean sorted = Sort.isNeeded(request);
         if (sorted) {
             findSorted();
         } else {
             findInKeyOrder();
         }
-        if (tooMuch) return;
         boolean all = !more && !RequestCheck.filtered(request) && !sorted;
         if (all) {
             count = pairsFound;
@@ -154,50 +141,10 @@ final class RangeRead implements AutoCloseable {
         long limit = request.limit();
         // With no sort order specified, etcd sorts only the keys it would have returned unsorted, plus one.
         long fetchMax = fetchAll || limit <= 0 || limit == Long.MAX_VALUE ? Long.MAX_VALUE : limit + 1;
-        Pairs.Walked walked = walk(fetchMax);
-        SortMemory.Share memory = state.sortMemory().new Share();
-        sorting = memory;
-        FirstPairs first = new FirstPairs(order(), limit > 0 ? limit : Long.MAX_VALUE, memory);
-        while (walked.next()) {
-            tooMuch = !first.add(candidate(walked));
-            if (tooMuch) return;
-        }
-        more = first.more();
-        Pairs.Sorted sorted = new Pairs.Sorted(first.inOrder());
-        measure(sorted);
-        pairs = sorted;
-    }
-
-    private FirstPairs.Candidate candidate(Pairs walked) {
-        KeyRevision revision = walked.revision().copy();
-        Bytes value = request.sortTarget() == TARGET_VALUE ? value(revision) : Bytes.EMPTY;
-        Bytes start = value.slice(0, Math.min(value.length(), SORTED_BYTES_MAX));
-        return new FirstPairs.Candidate(walked.key(), revision, start.compact());
-    }
-
-    private Bytes value(KeyRevision revision) {
-        return KeyValue.value(state.load(revision));
-    }
-
-    private int compareValues(FirstPairs.Candidate one, FirstPairs.Candidate other) {
-        int order = one.value().compareTo(other.value());
-        if (order != 0 || one.value().length() < SORTED_BYTES_MAX) return order;
-        return value(one.revision()).compareTo(value(other.revision()));
-    }
-
-    /** The requested order, with ties broken by key. */
-    private Comparator<FirstPairs.Candidate> order() {
-        Comparator<FirstPairs.Candidate> order = switch (request.sortTarget()) {
-            case TARGET_VERSION ->
-                Comparator.comparingLong(pair -> pair.revision().version());
-            case TARGET_CREATE ->
-                Comparator.comparingLong(pair -> pair.revision().create());
-            case TARGET_MOD -> Comparator.comparingLong(pair -> pair.revision().main());
-            case TARGET_VALUE -> this::compareValues;
-            default -> Comparator.comparing(FirstPairs.Candidate::key);
-        };
-        if (request.sortOrder() == RequestCheck.ORDER_DESCEND) order = order.reversed();
-        return order.thenComparing(FirstPairs.Candidate::key);
+        Sort sort = new Sort(state, request);
+        pairs = sort.of(walk(fetchMax), bare);
+        more = sort.more();
+        measure(pairs);
     }
 
     private void measure(Pairs found) {
@@ -232,14 +179,11 @@ final class RangeRead implements AutoCloseable {
     }
 
     /** Keys-only results come from the index, which does not store the lease. */
-    private static KeyValue bareRecord(Pairs found) {
+    private KeyValue bareRecord(Pairs found) {
         KeyRevision revision = found.revision();
-        return new KeyValue(found.key(), revision.create(), revision.main(), revision.version(), Bytes.EMPTY, 0);
-    }
-
-    /** Whether there was enough sort memory; if not, there is no result. */
-    boolean fits() {
-        return !tooMuch;
+        Bytes key =
+                found.key().isEmpty() ? KeyValue.decode(state.load(revision)).key() : found.key();
+        return new KeyValue(key, revision.create(), revision.main(), revision.version(), Bytes.EMPTY, 0);
     }
 
     /** Whether the second pass would give the same result on a newer view. */
@@ -256,9 +200,9 @@ final class RangeRead implements AutoCloseable {
         return kind;
     }
 
-    /** Whether this read holds shared sort memory until it is closed. */
-    boolean sorted() {
-        return sorting != null;
+    /** The heap that the order of its pairs takes. */
+    int sortedBytes() {
+        return pairs instanceof Pairs.Sorted sorted ? sorted.heapBytes() : 0;
     }
 
     /** The pairs, positioned before the first; null for a count-only request. */
@@ -313,11 +257,5 @@ final class RangeRead implements AutoCloseable {
     /** Writes the fields after the pairs. Previous pairs have none. */
     void writeTotals(ProtoWriter out) {
         if (kind == Kind.RANGE) new ResponseWriter(out).rangeTotals(more, count);
-    }
-
-    @Override
-    public void close() {
-        if (sorting != null) sorting.release();
-        sorting = null;
     }
 }

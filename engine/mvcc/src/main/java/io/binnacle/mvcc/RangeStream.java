@@ -98,18 +98,12 @@ public final class RangeStream {
                 request.countOnly() ? RangeRead.of(state, chunk) : RangeRead.piece(state, chunk, 2 * requestBytesMax);
         boolean allPairs = sent == 0 && !read.more() && !request.countOnly();
         sent += read.pairsFound();
-        if (allPairs && request.sortTarget() != RequestCheck.TARGET_KEY) return sortedWhole(state);
+        if (allPairs && request.sortTarget() != RequestCheck.TARGET_KEY) { // as in etcd, one message is sorted
+            return new Message(lastBody(state, RangeRead.of(state, request)), true, headerRevision);
+        }
         boolean budgetSpent = request.limit() > 0 && read.pairsFound() >= budget;
         boolean last = request.countOnly() || !read.more() || budgetSpent;
         return new Message(last ? lastBody(state, read) : body(read), last, headerRevision);
-    }
-
-    /** A range that fits into one message is sorted by the request's target, as in etcd. */
-    private Step sortedWhole(ViewReads state) {
-        try (RangeRead read = RangeRead.of(state, request)) {
-            if (!read.fits()) return new Failed(KvRefusal.NO_SORT_MEMORY);
-            return new Message(lastBody(state, read), true, headerRevision);
-        }
     }
 
     /** Estimates in logarithmic time how many keys {@link #next} will visit, to help decide where to run it. */

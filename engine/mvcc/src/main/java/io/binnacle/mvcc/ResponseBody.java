@@ -17,7 +17,7 @@ public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.
     /** The next chunk, of 1 to {@code maxBytes} bytes; empty once the body is exhausted. */
     Bytes next(int maxBytes);
 
-    /** The size of the stored value that a body produced on demand currently keeps in memory. */
+    /** What a body that is produced on demand keeps in memory now: one stored value, and the order of a sort. */
     default int loadedBytes() {
         return 0;
     }

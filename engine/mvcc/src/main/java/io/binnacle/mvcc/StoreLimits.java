@@ -1,6 +1,7 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.HeapShares;
 import io.binnacle.mvcc.index.KeyIndex;
 
 /**
@@ -12,11 +13,13 @@ import io.binnacle.mvcc.index.KeyIndex;
  * @param turnKeys keys an entry reads before yielding
  * @param wholeBytes read responses up to this size are built immediately; larger ones are built as the client consumes
  *     them
+ * @param copiedBytes keys and values that the sorts of one request copy; they read further ones again
  */
-public record StoreLimits(int leafKeys, int turnChanges, int turnKeys, int wholeBytes) {
+public record StoreLimits(int leafKeys, int turnChanges, int turnKeys, int wholeBytes, long copiedBytes) {
 
     /** The production limits. */
-    public static final StoreLimits DEFAULT = new StoreLimits(KeyIndex.LEAF_KEYS, 512, 4096, 64 << 10);
+    public static final StoreLimits DEFAULT =
+            new StoreLimits(KeyIndex.LEAF_KEYS, 512, 4096, 64 << 10, Sort.copyBytesMax(HeapShares.PROCESS.sortBytes()));
 
     /** Checks that the limits allow progress. */
     public StoreLimits {

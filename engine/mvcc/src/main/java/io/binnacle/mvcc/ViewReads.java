@@ -18,6 +18,7 @@ final class ViewReads implements ReadState {
     private MvccView view;
     private BackendView.@Nullable RevisionReader values;
     private int visited;
+    private long copiedBytes;
 
     /** Creates a reader that cannot be cancelled. */
     ViewReads(MvccView view) {
@@ -61,9 +62,11 @@ final class ViewReads implements ReadState {
         return goOn.getAsBoolean();
     }
 
-    /** The memory budget for sorted reads. */
-    SortMemory sortMemory() {
-        return view.sortMemory();
+    /** Counts more or fewer bytes that a {@link Sort} copies. Returns false, and does not, if they are too many. */
+    boolean copies(int moreBytes) {
+        if (copiedBytes + moreBytes > view.limits().copiedBytes()) return false;
+        copiedBytes += moreBytes;
+        return true;
     }
 
     MvccView view() {

@@ -113,6 +113,15 @@ public final class WriteAnswer implements AutoCloseable {
         return keysToVisit;
     }
 
+    /** What {@link #read} {@linkplain Sort#pairsHeld holds} while it sorts. */
+    public long sortedPairs(MvccView view) {
+        long pairs = 0;
+        for (Step step : steps) {
+            if (step.read() != null) pairs += Sort.pairsHeld(view, step.read().request());
+        }
+        return pairs;
+    }
+
     /** A read-only request for the stored values that {@link #read} loads. See {@link ColdValues}. */
     public Op storedValues() {
         List<Op> ranges = new ArrayList<>();
@@ -144,10 +153,7 @@ public final class WriteAnswer implements AutoCloseable {
             Step step = steps.get(at);
             DeferredRead deferred = step.read();
             if (deferred == null) continue;
-            RangeRead read =
-                    RangeRead.of(state, step.kind(), deferred.request(), deferred.lastSub(), deferred.liveKeys());
-            reads[at] = read;
-            if (!read.fits()) break; // the response will be refused
+            reads[at] = RangeRead.of(state, step.kind(), deferred.request(), deferred.lastSub(), deferred.liveKeys());
         }
         List<RangeBody.Part> parts = new ArrayList<>(1);
         Bytes tail = layOut(reads, parts);

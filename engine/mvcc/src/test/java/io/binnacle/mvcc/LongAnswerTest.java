@@ -28,14 +28,14 @@ class LongAnswerTest {
 
     private static final int KEYS = 100;
     private static final int VALUE_BYTES = 10_000;
-    /** Enough for most of the keys, or for three values. */
-    private static final int SORT_BYTES_MAX = 30_000;
+    /** Enough for the starts of three values, or for all keys. */
+    private static final int COPIED_BYTES_MAX = 1000;
 
     private static final Bytes ALL = Bytes.of(new byte[1]);
 
     private final MvccStore store = MvccStore.restore(
             new ModelBackend(),
-            new MvccConfig(1000, 0, new StoreCounts(), end -> {}, SORT_BYTES_MAX, StoreLimits.DEFAULT),
+            new MvccConfig(1000, 0).with(new StoreLimits(32, 512, 4096, 64 << 10, COPIED_BYTES_MAX)),
             (key, lease) -> {});
     private final KvExecutor executor = new KvExecutor(store, new NoLeases());
     private MvccView view = store.view();
@@ -140,15 +140,51 @@ class LongAnswerTest {
     }
 
     @Test
-    void aSortedReadHoldsOnlyWhatItMayAnswer() throws Exception {
-        for (int round = 0; round < 50; round++) { // each read frees its memory for the next
-            RangeResponse least = RangeResponse.parseFrom(rest(body(KvExecutor.range(view, sorted(2)))));
-            assertThat(least.getKvsList())
-                    .extracting(pair -> pair.getKey().toStringUtf8())
-                    .containsExactly("k099", "k098");
-            assertThat(least.getMore()).isTrue();
-            assertThat(KvExecutor.range(view, sorted(0))).isEqualTo(new Outcome.Refused(KvRefusal.NO_SORT_MEMORY));
-        }
+    void theIndexTellsHowManyPairsASortHolds() {
+        long before = view.revision();
+        executor.deleteRange(new DeleteRange(key(10), key(KEYS), false), false);
+        publish();
+        Range earlier = new Range(ALL, ALL, 0, before, 1, 4, false, false, false, 0, 0, 0, 0);
+        Txn nested = new Txn(List.of(), List.of(sorted(2), all(0)), List.of(sorted(50)));
+
+        assertThat(Sort.pairsHeld(view, all(0))).isZero();
+        assertThat(Sort.pairsHeld(view, earlier)).isEqualTo(KEYS);
+        assertThat(Sort.pairsHeld(view, new Txn(List.of(), List.of(sorted(0)), List.of(nested))))
+                .isEqualTo(10 + 2 + 10);
+    }
+
+    @Test
+    void aSortedResponseKeepsAFewBytesForEachPairAndNoView() throws Exception {
+        MvccView asked = view;
+        RangeBody slow = (RangeBody) body(KvExecutor.range(view, sorted(0)));
+        put(0, (byte) 0);
+
+        assertThat(slow.loadedBytes()).isBetween(KEYS, 16 * KEYS);
+        assertThat(slow.moveTo(view)).isTrue();
+        assertThat(asked.acquire()).as("held by anybody").isFalse();
+        assertThat(RangeResponse.parseFrom(rest(slow)).getKvsList())
+                .extracting(pair -> (int) pair.getValue().byteAt(0))
+                .hasSize(KEYS)
+                .isSorted();
+    }
+
+    @Test
+    void sortedKeysComeFromTheStoreIfTheyWereNotCopied() throws Exception {
+        Bytes longKey = Bytes.utf8("l".repeat(300));
+        executor.put(new Put(longKey, Bytes.utf8("value"), 0, false, false, false));
+        publish();
+        Range keys = new Range(ALL, ALL, 0, 0, 2, 0, false, true, false, 0, 0, 0, 0);
+        Txn twice = new Txn(List.of(), List.of(keys, keys), List.of());
+
+        TxnResponse response = TxnResponse.parseFrom(rest(body(KvExecutor.readTxn(view, twice))));
+
+        assertThat(response.getResponses(1)).isEqualTo(response.getResponses(0));
+        assertThat(response.getResponses(1).getResponseRange().getKvsList())
+                .hasSize(KEYS + 1)
+                .allMatch(pair -> pair.getValue().isEmpty())
+                .extracting(pair -> pair.getKey().toStringUtf8())
+                .startsWith(longKey.toUtf8(), "k099")
+                .endsWith("k001", "k000");
     }
 
     @Test

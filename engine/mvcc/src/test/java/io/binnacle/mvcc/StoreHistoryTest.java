@@ -105,7 +105,8 @@ class StoreHistoryTest {
                             4 + random.nextInt(5),
                             1 + random.nextInt(4),
                             1 + random.nextInt(8),
-                            64 << random.nextInt(10));
+                            64 << random.nextInt(10),
+                            random.nextInt(400));
             this.requests = new RandomRequests(random, steps > 100 ? 200 : 6);
             open();
         }

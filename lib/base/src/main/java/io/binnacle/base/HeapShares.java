@@ -60,9 +60,9 @@ public record HeapShares(long heapBytes) {
         return heapBytes / 16;
     }
 
-    /** For sorted reads, and again for large requests that wait for a leader. This overlaps the other shares. */
-    public long responseBytes() {
-        return heapBytes / 8;
+    /** For sorts while they are computed. That is brief, so this overlaps the other shares. */
+    public long sortBytes() {
+        return heapBytes / 4;
     }
 
     /**

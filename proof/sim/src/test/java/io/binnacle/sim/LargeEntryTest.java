@@ -19,7 +19,7 @@ final class LargeEntryTest {
     private static final long WRITE_EVERY_NANOS = 4_000_000;
     /** Pauses for up to 40 ms after every two changes; at most eight batches may wait for the log. */
     private static final Bounds SLOW = new Bounds(
-            new MemberLimits(new StoreLimits(8, 2, 4096, 64 << 10), 8, 5000),
+            new MemberLimits(new StoreLimits(8, 2, 4096, 64 << 10, 1 << 20), 8, 5000),
             10_000,
             4 << 20,
             40_000_000,

@@ -8,16 +8,23 @@ import org.jspecify.annotations.Nullable;
 public final class IndexView {
 
     private final Node root;
+    private final int keys;
     private final long heapBytes;
 
-    IndexView(Node root, long heapBytes) {
+    IndexView(Node root, int keys, long heapBytes) {
         this.root = root;
+        this.keys = keys;
         this.heapBytes = heapBytes;
     }
 
     /** About the heap that the keys take, with their histories and their attachments to leases. */
     public long heapBytes() {
         return heapBytes;
+    }
+
+    /** The number of deleted keys that no compaction has removed yet. */
+    public int deletedKeys() {
+        return keys - root.live;
     }
 
     /** The number of keys whose newest revision is a put. */

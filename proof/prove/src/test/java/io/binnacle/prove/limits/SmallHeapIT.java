@@ -27,6 +27,7 @@ import io.binnacle.prove.wire.Outcome;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
@@ -37,9 +38,11 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -149,21 +152,40 @@ final class SmallHeapIT {
     }
 
     @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aMemberSurvivesJsonRequestsThatNeverEnd(@TempDir Path temp) throws Exception {
         byte[] request = http1(Read.json("unfinished", "{\"key\":\"" + "A".repeat(VALUE_BYTES)));
-        try (Node member = Node.serving(smallHeap(), temp)) {
-            while (sockets.size() < 2 * REQUESTS) {
-                try {
-                    sockets.add(connect(member.clientPort()));
-                    sockets.getLast().setSendBufferSize(64 << 10); // so that the write waits for the member to read
-                    sockets.getLast().getOutputStream().write(request, 0, request.length - 1);
-                } catch (SocketException disconnected) {
-                    assertServes(member, "after it closed a connection");
+        byte[] unfinished = Arrays.copyOf(request, request.length - 1);
+        CountDownLatch closed = new CountDownLatch(10); // several times what the budget holds
+        try (Node member = Node.serving(smallHeap(), temp);
+                ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+            try {
+                while (sockets.size() < 2 * REQUESTS) {
+                    Socket socket = connect(member.clientPort());
+                    sockets.add(socket);
+                    socket.setSoTimeout(0);
+                    senders.execute(() -> sendUntilClosed(socket, unfinished, closed));
                 }
-            }
 
-            assertServes(member, "unfinished JSON requests");
+                do {
+                    assertServes(member, "unfinished JSON requests");
+                } while (!closed.await(100, TimeUnit.MILLISECONDS));
+                assertServes(member, "after it closed connections");
+            } finally {
+                closeSockets();
+            }
         }
+    }
+
+    /** Counts down once either side has closed the connection. */
+    private static void sendUntilClosed(Socket socket, byte[] bytes, CountDownLatch closed) {
+        try {
+            socket.getOutputStream().write(bytes);
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (IOException reset) {
+            // one of the two ways in which it is closed
+        }
+        closed.countDown();
     }
 
     @Test

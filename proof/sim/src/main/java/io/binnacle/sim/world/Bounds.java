@@ -27,8 +27,11 @@ public record Bounds(
     /** Picks random limits for each process run. No response may depend on them. */
     static Bounds draw(SplittableRandom random) {
         if (random.nextInt(5) == 0) return WIDE;
-        StoreLimits store = new StoreLimits(
-                4 + random.nextInt(29), 2 << random.nextInt(9), 8 << random.nextInt(10), 1 << (10 + random.nextInt(7)));
+        int leafKeys = 4 + random.nextInt(29);
+        int turnChanges = 2 << random.nextInt(9);
+        int turnKeys = 8 << random.nextInt(10);
+        int wholeBytes = 1 << (10 + random.nextInt(7));
+        StoreLimits store = new StoreLimits(leafKeys, turnChanges, turnKeys, wholeBytes, wholeBytes / 16);
         MemberLimits member = new MemberLimits(store, 8 << random.nextInt(6), 100L << random.nextInt(7));
         return new Bounds(
                 member,

@@ -6,20 +6,11 @@ import io.binnacle.rpc.Call;
 /** A unary call whose request has been read, so that admission can weigh it and hold it back. Owned by its loop. */
 public interface HeldCall extends Call {
 
-    /** Hears how a call has ended. */
-    @FunctionalInterface
-    interface Ending {
-        void ended(boolean succeeded);
-    }
-
     /** When the call arrived, by its loop's clock. */
     long beganNanos();
 
     Bytes requestMessage();
 
-    /** Adds a listener that hears, once, that the call has finished or was cancelled. */
-    void onEnd(Ending listener);
-
-    /** Tells those listeners now. */
-    void tellEnd(boolean succeeded);
+    /** Adds a listener that hears, once, that the call has finished or was cancelled, or that its write is applied. */
+    void onEnd(Runnable listener);
 }

@@ -115,13 +115,13 @@ public final class Identities {
         }
     }
 
-    /** The wait of {@link #whenKnown}. The callback also runs if the call has ended meanwhile. */
+    /** The wait of {@link #whenKnown}. For a stream, the callback also runs if it has ended meanwhile. */
     public void await(Call call, Runnable then) {
         long giveUpNanos = call.loop().nanoTime() + member.setup().timing().requestTimeoutNanos();
-        member.raft()
-                .readBarrier(
-                        () -> call.loop().execute(then),
-                        why -> call.loop().execute(() -> lookAgain(call, giveUpNanos, then)));
+        BarrierWait.begin(
+                member.raft(),
+                call,
+                why -> call.loop().execute(why == null ? then : () -> lookAgain(call, giveUpNanos, then)));
     }
 
     /** Whether this member can validate the call's token now. */

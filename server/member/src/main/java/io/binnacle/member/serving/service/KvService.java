@@ -14,6 +14,7 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.serving.admission.WriteAdmission;
@@ -26,6 +27,7 @@ import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.Outcome;
 import io.binnacle.mvcc.RequestCheck;
+import io.binnacle.mvcc.Sort;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -63,8 +65,12 @@ public final class KvService {
 
     /** Creates the service for a member. Reads of more than {@code loopKeysMax} keys run off the event loops. */
     public KvService(Services services, Offload offload, int loopKeysMax) {
+        this(services, new LongReads(offload, loopKeysMax, HeapShares.PROCESS.sortBytes()));
+    }
+
+    KvService(Services services, LongReads longReads) {
         this.services = services;
-        this.longReads = new LongReads(offload, loopKeysMax);
+        this.longReads = longReads;
         this.admission = new WriteAdmission(services.member(), services.space());
         this.writes = new Writes(services, longReads);
     }
@@ -134,15 +140,18 @@ public final class KvService {
         Published now = services.member().database().hold();
         try {
             if (Services.refused(call, now.auth().mayRead(who, request.key(), request.rangeEnd()))) return;
+            long sorted = Sort.pairsHeld(now.kv(), request);
+            if (Services.refused(call, longReads.sortRefusal(sorted))) return;
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readRange(call, request, true))) return;
             long began = call.loop().nanoTime();
             long keys = KvExecutor.keysToVisit(now.kv(), request);
-            if (longReads.onLoop(now.kv(), keys)) {
+            if (longReads.onLoop(now.kv(), Math.max(keys, sorted))) {
                 replyRange(call, request, keys, KvExecutor.range(now.kv(), request), began);
             } else {
                 longReads.answer(
                         call,
                         now.kv(),
+                        sorted,
                         wanted -> KvExecutor.range(now.kv(), request, wanted),
                         outcome -> replyRange(call, request, keys, outcome, began));
             }
@@ -226,12 +235,15 @@ public final class KvService {
             // even if it touches no key
             if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
             if (Services.refused(call, denied)) return;
+            long sorted = Sort.pairsHeld(now.kv(), request);
+            if (Services.refused(call, longReads.sortRefusal(sorted))) return;
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readTxn(call, request, true))) return;
             ReadReply reply = new ReadReply(services, call, () -> readTxn(call, request, false), () -> {});
-            if (longReads.onLoop(now.kv(), KvExecutor.keysToVisit(now.kv(), request))) {
+            if (longReads.onLoop(now.kv(), Math.max(KvExecutor.keysToVisit(now.kv(), request), sorted))) {
                 reply.send(KvExecutor.readTxn(now.kv(), request));
             } else {
-                longReads.answer(call, now.kv(), wanted -> KvExecutor.readTxn(now.kv(), request, wanted), reply::send);
+                longReads.answer(
+                        call, now.kv(), sorted, wanted -> KvExecutor.readTxn(now.kv(), request, wanted), reply::send);
             }
         } finally {
             now.kv().release();

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * Manages a large response while the client reads it. Once a second the response moves to the latest view, so that it
  * does not stop the database from reusing space freed since. If its revision has been compacted it keeps its old view,
- * just as a sorted response keeps its memory, but only for a limited time. Runs on the call's event loop.
+ * but only for a limited time. Runs on the call's event loop.
  */
 final class LongAnswer {
 

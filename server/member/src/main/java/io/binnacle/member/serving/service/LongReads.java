@@ -3,22 +3,44 @@ package io.binnacle.member.serving.service;
 import io.binnacle.api.kv.Op;
 import io.binnacle.base.Check;
 import io.binnacle.io.Offload;
+import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.mvcc.ColdValues;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.Outcome;
 import io.binnacle.mvcc.RangeBody;
+import io.binnacle.mvcc.Sort;
 import io.binnacle.rpc.Call;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs reads that are long or wait for the disk off the event loops, for as long as their clients keep waiting.
- *
- * @param offload runs the reads
- * @param loopKeysMax reads of up to this many keys run on the event loop
+ * Runs reads that are long or wait for the disk off the event loops, for as long as their clients keep waiting. Those
+ * that sort take turns there, within one share of the heap. Thread-safe.
  */
-record LongReads(Offload offload, int loopKeysMax) {
+final class LongReads {
+
+    private final Offload offload;
+    private final int loopKeysMax;
+    private final int sortBytesMax;
+    private final Semaphore sortBytes;
+
+    /** Reads of up to {@code loopKeysMax} keys run on the event loop. */
+    LongReads(Offload offload, int loopKeysMax, long sortBytesMax) {
+        this.offload = offload;
+        this.loopKeysMax = loopKeysMax;
+        this.sortBytesMax = (int) Math.min(sortBytesMax, Integer.MAX_VALUE);
+        this.sortBytes = new Semaphore(this.sortBytesMax, /* fair= */ true);
+    }
+
+    /** Null if sorts of so many {@linkplain Sort#pairsHeld pairs} fit their share, having it to themselves. */
+    @Nullable
+    Refusal sortRefusal(long pairs) {
+        return pairs <= Sort.pairsMax(sortBytesMax) ? null : Refusal.NO_SORT_MEMORY;
+    }
 
     /** Whether a read of about this many keys should run on its event loop, if {@link #loadsFirst} has seen it. */
     boolean onLoop(MvccView view, long keys) {
@@ -38,17 +60,38 @@ record LongReads(Offload offload, int loopKeysMax) {
         return true;
     }
 
-    /** Like {@link #read}, and brings the values of a long response into memory before the loop sends them. */
-    void answer(UnaryCall call, MvccView view, Function<BooleanSupplier, Outcome> read, Consumer<Outcome> then) {
-        Function<BooleanSupplier, Outcome> preloading = read.andThen(outcome -> {
+    /**
+     * Like {@link #read}, and brings the values of a long response into memory before the loop sends them.
+     *
+     * @param sortedPairs what the read {@linkplain Sort#pairsHeld holds} while it sorts
+     */
+    void answer(
+            UnaryCall call,
+            MvccView view,
+            long sortedPairs,
+            Function<BooleanSupplier, Outcome> read,
+            Consumer<Outcome> then) {
+        Function<BooleanSupplier, Outcome> preloading = wanted -> {
+            Outcome outcome = sortedPairs == 0 ? read.apply(wanted) : inTurn(sortedPairs, () -> read.apply(wanted));
             if (view.backend().isCold()
                     && outcome instanceof Outcome.Done done
                     && done.body() instanceof RangeBody body) {
                 body.preload(call::wanted);
             }
             return outcome;
-        });
+        };
         read(call, view, call::wanted, preloading, then);
+    }
+
+    /** A sort holds its share only while it computes, so this waits for no client. */
+    private Outcome inTurn(long sortedPairs, Supplier<Outcome> sort) {
+        int bytes = (int) Math.min(Sort.bytes(sortedPairs), sortBytesMax);
+        sortBytes.acquireUninterruptibly(bytes);
+        try {
+            return sort.get();
+        } finally {
+            sortBytes.release(bytes);
+        }
     }
 
     /**

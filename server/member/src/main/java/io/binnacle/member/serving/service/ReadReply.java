@@ -10,8 +10,8 @@ import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
 
 /**
- * Sends the outcome of a read once the server's buffers have room for it. A read holds no values while it waits: a
- * large response has not loaded them yet, and a small one is dropped and read again. Runs on the call's event loop.
+ * Sends the outcome of a read once the server's buffers have room for it. A read holds no memory while it waits: a
+ * response that has loaded nothing yet is kept, and any other is dropped and read again. Runs on the call's event loop.
  *
  * @param again repeats the read
  * @param sent runs once the response has been handed to the transport
@@ -22,37 +22,33 @@ record ReadReply(Services services, UnaryCall call, Runnable again, Runnable sen
     private static final int HELD_BYTES_MAX = 2 << 20;
 
     void send(Outcome outcome) {
-        if (outcome instanceof Outcome.Done done && done.body() instanceof RangeBody ranges && !isTooLong(done)) {
-            sendWhenThereIsRoom(done.headerRevision(), ranges);
-            attend(ranges);
-        } else {
-            sendOrRepeat(outcome);
-        }
+        send(outcome, /* mayKeep= */ true);
     }
 
-    /** Drops even a large response if there is no room, so that not even its view is held during the wait. */
+    /** Drops every response for which there is no room, so that not even its view is held during the wait. */
     void sendOrRepeat(Outcome outcome) {
+        send(outcome, /* mayKeep= */ false);
+    }
+
+    private void send(Outcome outcome, boolean mayKeep) {
         switch (outcome) {
-            case Outcome.Refused(KvRefusal why) -> Services.refuse(call, KvRefusals.of(why));
+            case Outcome.Refused(KvRefusal why) -> {
+                Services.refuse(call, KvRefusals.of(why));
+                sent.run();
+            }
             case Outcome.Done done
-            when isTooLong(done) -> {
+            when done.body() instanceof RangeBody && lengthBytes(done) > Call.MESSAGE_BYTES_MAX -> {
                 done.body().close();
                 call.finish(RefusalStatus.answerTooLong(lengthBytes(done), Call.MESSAGE_BYTES_MAX));
+                sent.run();
             }
             case Outcome.Done done -> {
-                if (!admits(done.body(), again)) {
-                    done.body().close();
-                    return;
-                }
-                services.reply(call, done.headerRevision(), done.body());
-                if (done.body() instanceof RangeBody ranges) attend(ranges);
+                ResponseBody body = done.body();
+                reply(done.headerRevision(), body, mayKeep && body instanceof RangeBody && body.loadedBytes() == 0);
+                if (body instanceof RangeBody ranges)
+                    LongAnswer.attend(services.member().database()::hold, call, ranges);
             }
         }
-        sent.run();
-    }
-
-    private boolean isTooLong(Outcome.Done done) {
-        return done.body() instanceof RangeBody && lengthBytes(done) > Call.MESSAGE_BYTES_MAX;
     }
 
     private long lengthBytes(Outcome.Done done) {
@@ -60,17 +56,13 @@ record ReadReply(Services services, UnaryCall call, Runnable again, Runnable sen
                 + done.body().lengthBytes();
     }
 
-    private void sendWhenThereIsRoom(long revision, RangeBody ranges) {
-        if (!admits(ranges, () -> sendWhenThereIsRoom(revision, ranges))) return;
-        services.reply(call, revision, ranges);
-        sent.run();
-    }
-
-    private boolean admits(ResponseBody body, Runnable later) {
-        return call.admits(Math.min(body.lengthBytes(), HELD_BYTES_MAX), later);
-    }
-
-    private void attend(RangeBody ranges) {
-        LongAnswer.attend(services.member().database()::hold, call, ranges);
+    private void reply(long revision, ResponseBody body, boolean keep) {
+        long heldBytes = Math.min(body.lengthBytes(), HELD_BYTES_MAX) + body.loadedBytes();
+        if (call.admits(heldBytes, keep ? () -> reply(revision, body, keep) : again)) {
+            services.reply(call, revision, body);
+            sent.run();
+        } else if (!keep) {
+            body.close();
+        }
     }
 }

@@ -12,14 +12,13 @@ import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.HeapShares;
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.replication.consensus.LinearizableRead;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.safety.autopilot.space.SpaceGuard;
 import io.binnacle.member.serving.admission.AnonymousCalls;
+import io.binnacle.member.serving.admission.BarrierWait;
 import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.serving.admission.IndexMemory;
 import io.binnacle.member.serving.admission.RefusalStatus;
-import io.binnacle.member.serving.admission.WaitingRequests;
 import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Member;
@@ -59,19 +58,11 @@ public final class Services {
     private final SpaceGuard space;
     private final IndexMemory memory;
     private final TrafficCounters traffic;
-    private final WaitingRequests waiting;
     private final ClientRequests clients = new ClientRequests();
 
     /** Takes the member, how to identify callers, and the limits. Calls over {@code slowNanos} are logged. */
     public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps, long slowNanos) {
-        this(
-                member,
-                identities,
-                maxRequestBytes,
-                maxTxnOps,
-                slowNanos,
-                HeapShares.PROCESS.indexBytes(),
-                HeapShares.PROCESS.responseBytes());
+        this(member, identities, maxRequestBytes, maxTxnOps, slowNanos, HeapShares.PROCESS.indexBytes());
     }
 
     Services(
@@ -80,9 +71,7 @@ public final class Services {
             int maxRequestBytes,
             int maxTxnOps,
             long slowNanos,
-            long indexBytes,
-            long waitingBytes) {
-        this.waiting = new WaitingRequests(waitingBytes);
+            long indexBytes) {
         this.member = member;
         this.identities = identities;
         this.maxRequestBytes = maxRequestBytes;
@@ -92,10 +81,6 @@ public final class Services {
         this.memory = new IndexMemory(member, space, indexBytes);
         this.ends = new CallEnds(member.clock(), slowNanos);
         this.traffic = new TrafficCounters(identities);
-    }
-
-    WaitingRequests waiting() {
-        return waiting;
     }
 
     CallEnds ends() {
@@ -452,29 +437,13 @@ public final class Services {
      * round is needed.
      */
     void afterBarrier(Call call, Runnable then) {
-        if (!waiting.begin(call)) return;
-        member.raft().readBarrier(new LinearizableRead() {
-            @Override
-            public void ready() {
-                resume(call, then);
-            }
-
-            @Override
-            public void refused(Refusal why) {
-                resume(call, () -> refuse(call, why));
+        BarrierWait.begin(member.raft(), call, why -> {
+            Runnable next = why == null ? then : () -> refuse(call, why);
+            if (call.loop().inLoop()) {
+                next.run();
+            } else {
+                call.loop().execute(next);
             }
         });
-    }
-
-    private void resume(Call call, Runnable then) {
-        if (call.loop().inLoop()) {
-            waiting.end(call);
-            then.run();
-        } else {
-            call.loop().execute(() -> {
-                waiting.end(call);
-                then.run();
-            });
-        }
     }
 }

@@ -37,7 +37,7 @@ final class UnaryCall implements ForwardingCall, HeldCall {
     private long responseBytes;
     private Reading reading = Reading.NOTHING;
     private boolean over;
-    private @Nullable Ending ending;
+    private @Nullable Runnable ending;
     private volatile boolean left;
 
     /** The kind of read a call performs without going through the Raft log. */
@@ -62,21 +62,21 @@ final class UnaryCall implements ForwardingCall, HeldCall {
     }
 
     @Override
-    public void onEnd(Ending listener) {
-        Ending earlier = ending;
+    public void onEnd(Runnable listener) {
+        Runnable earlier = ending;
         ending = earlier == null
                 ? listener
-                : succeeded -> {
-                    earlier.ended(succeeded);
-                    listener.ended(succeeded);
+                : () -> {
+                    earlier.run();
+                    listener.run();
                 };
     }
 
-    @Override
-    public void tellEnd(boolean succeeded) {
-        Ending listener = ending;
+    /** Tells those listeners now. */
+    void tellEnd() {
+        Runnable listener = ending;
         ending = null;
-        if (listener != null) listener.ended(succeeded);
+        if (listener != null) listener.run();
     }
 
     @Override
@@ -123,7 +123,7 @@ final class UnaryCall implements ForwardingCall, HeldCall {
         public void cancelled(Status why) {
             // a proposal cannot be withdrawn; the ended call ignores its outcome
             call.left = true;
-            call.tellEnd(false);
+            call.tellEnd();
         }
     }
 
@@ -135,14 +135,7 @@ final class UnaryCall implements ForwardingCall, HeldCall {
             return;
         }
         ambiguous = verdict instanceof StrictWalk.Reencode;
-        if (services.identities().isKnown(call)) {
-            handle();
-        } else if (services.waiting().begin(this)) {
-            services.identities().await(call, () -> {
-                services.waiting().end(this);
-                if (!ended()) handle();
-            });
-        }
+        services.identities().whenKnown(this, this::handle);
     }
 
     private void handle() {
@@ -174,7 +167,7 @@ final class UnaryCall implements ForwardingCall, HeldCall {
 
     @Override
     public void finish(Status status, Metadata trailers) {
-        tellEnd(status.ok());
+        tellEnd();
         call.finish(status, trailers);
         if (over) return;
         over = true;

@@ -14,12 +14,12 @@ record WriteReply(Services services, LongReads longReads, UnaryCall call, WriteA
     /** The write is done, so admission lets others pass it however long its client takes to read. */
     void begin() {
         call.trace().reaches("Receive raft result");
-        call.tellEnd(true);
+        call.tellEnd();
         if (call.ended()) {
             answer.close();
             return;
         }
-        call.onEnd(succeeded -> answer.close());
+        call.onEnd(answer::close);
         inTurn();
     }
 
@@ -43,10 +43,11 @@ record WriteReply(Services services, LongReads longReads, UnaryCall call, WriteA
             boolean mayBeCold = !loaded && view.backend().isCold();
             if (mayBeCold && longReads.loadsFirst(call, view, answer.storedValues(), () -> read(true))) return;
             ReadReply reply = new ReadReply(services, call, this::inTurn, () -> {});
-            if (longReads.onLoop(view, answer.keysToVisit())) {
+            long sorted = answer.sortedPairs(view);
+            if (longReads.onLoop(view, Math.max(answer.keysToVisit(), sorted))) {
                 reply.sendOrRepeat(answer.read(view, () -> true));
             } else {
-                longReads.answer(call, view, wanted -> answer.read(view, wanted), reply::send);
+                longReads.answer(call, view, sorted, wanted -> answer.read(view, wanted), reply::send);
             }
         } finally {
             view.release();

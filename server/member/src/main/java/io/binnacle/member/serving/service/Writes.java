@@ -14,6 +14,7 @@ import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Permissions;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.mvcc.MvccView;
+import io.binnacle.mvcc.Sort;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import java.net.URLEncoder;
@@ -57,12 +58,18 @@ final class Writes {
     }
 
     /**
-     * Proposes a write, unless the heap could not hold it. Old values that it compares or keeps, or whose lease it
+     * Proposes a write, unless the heap could not hold it or its sorts. Old values that it compares or keeps, or whose lease it
      * needs, are brought into memory first, because all later entries would wait while apply reads them.
      */
     void propose(UnaryCall call, Op write, Kind kind, Bytes request, UnaryOperator<Outcome> mapper) {
         Identity who = services.identify(call);
         if (who == null) return;
+        Refusal unsortable =
+                longReads.sortRefusal(Sort.pairsHeld(member.published().kv(), write));
+        if (unsortable != null && isPermitted(who, write)) {
+            Services.refuse(call, unsortable);
+            return;
+        }
         Runnable propose = () -> propose(call, who, write, kind, request, mapper);
         boolean mayWait = member.published().kv().backend().isCold() && loadingBytes.get() < LOADING_BYTES_MAX;
         if (!mayWait || !isPermitted(who, write) || !loadsFirst(call, write, request.length(), propose)) propose.run();

@@ -64,7 +64,7 @@ class FullMemoryTest {
         var briefTokens = new MemberSetup.Apply(SimMember.setup(1).apply().slowNanos(), false, SECOND);
         member = sim.start(SimMember.emptyDisk(), SimMember.setup(briefTokens));
         Identities identities = new Identities(member, new TokenScheme.Simple(new SecureRandom()), false);
-        Services services = new Services(member, identities, 1 << 20, 128, Long.MAX_VALUE, MEMORY_BYTES, MEMORY_BYTES);
+        Services services = new Services(member, identities, 1 << 20, 128, Long.MAX_VALUE, MEMORY_BYTES);
         methods.addAll(new KvService(services, Runnable::run, 1_000).methods());
         methods.addAll(new LeaseService(services, sim.leases()).methods());
         Passwords passwords = new Passwords(Runnable::run, new SecureRandom(), 4, 1);

@@ -20,6 +20,8 @@ import io.binnacle.base.Check;
 import io.binnacle.base.Code;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.member.serving.admission.RefusalStatus;
+import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
@@ -34,6 +36,9 @@ import org.junit.jupiter.api.Test;
 class LongReadsTest {
 
     private static final int LARGE_KEYS = 17;
+    /** Enough for about a hundred pairs. */
+    private static final int SORT_BYTES = 15_000;
+
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
     private static final RangeRequest EVERYTHING =
             RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();
@@ -46,7 +51,8 @@ class LongReadsTest {
     LongReadsTest() throws Exception {
         member = sim.start();
         Services services = TestCall.services(member, 4 << 20, 20_000, Long.MAX_VALUE);
-        methods.addAll(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
+        methods.addAll(
+                new KvService(services, new LongReads(aside::add, KvService.LOOP_KEYS_MAX, SORT_BYTES)).methods());
         methods.addAll(new MaintenanceService(services, aside::add, unused -> {}).methods());
         for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);
     }
@@ -75,6 +81,13 @@ class LongReadsTest {
         assertThat(done(begin("Put", put)).status).isEqualTo(Status.OK);
     }
 
+    private static RangeRequest get(String key) {
+        return RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setSerializable(true)
+                .build();
+    }
+
     private static RequestOp read(RangeRequest range) {
         return RequestOp.newBuilder().setRequestRange(range).build();
     }
@@ -87,10 +100,7 @@ class LongReadsTest {
 
     @Test
     void aShortReadWaitsForTheNextTurnOnceItsConnectionHasUsedItsSlice() {
-        RangeRequest get = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("absent"))
-                .setSerializable(true)
-                .build();
+        RangeRequest get = get("absent");
         TxnRequest txn = TxnRequest.newBuilder().addSuccess(read(get)).build();
 
         Map.of("Range", get, "Txn", txn).forEach((name, request) -> {
@@ -113,13 +123,9 @@ class LongReadsTest {
     }
 
     private TestCall getBehindABacklog(String key) {
-        RangeRequest get = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key))
-                .setSerializable(true)
-                .build();
         TestCall call = new TestCall();
         call.loop().hasBacklog = true;
-        method("Range").handler().start(call).message(Bytes.of(get.toByteArray()));
+        method("Range").handler().start(call).message(Bytes.of(get(key).toByteArray()));
         return call;
     }
 
@@ -184,13 +190,46 @@ class LongReadsTest {
                 .extracting(Status::message)
                 .asString()
                 .matches("grpc: trying to send message larger than max \\(22639\\d{5} vs\\. 2147483647\\)");
-        SlowClient written = done(begin(
-                "Range",
-                RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("written"))
-                        .build()));
+        SlowClient written = done(begin("Range", get("written")));
         assertThat(RangeResponse.parseFrom(written.taken.toByteArray()).getCount())
                 .isEqualTo(1);
+    }
+
+    private static TxnRequest writeAndSort(String key, int sorts) {
+        TxnRequest.Builder txn = TxnRequest.newBuilder().addSuccess(write(key));
+        RangeRequest descending = EVERYTHING.toBuilder()
+                .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                .build();
+        for (int sort = 0; sort < sorts; sort++) txn.addSuccess(read(descending));
+        return txn.build();
+    }
+
+    @Test
+    void aWriteWhoseSortsCannotFitIsRefusedBeforeItTakesEffect() throws Exception {
+        long revision = member.published().kv().revision();
+
+        assertThat(done(begin("Txn", writeAndSort("refused", 10))).status)
+                .isEqualTo(RefusalStatus.of(Refusal.NO_SORT_MEMORY));
+
+        put("later", new byte[1]);
+        assertThat(member.published().kv().revision()).isEqualTo(revision + 1);
+    }
+
+    @Test
+    void sortedResponsesThatNobodyReadsFailNoWrite() throws Exception {
+        for (int unread = 0; unread < 20; unread++) {
+            assertThat(done(begin("Txn", writeAndSort("written", 5))).status).isEqualTo(Status.OK);
+        }
+
+        SlowClient last = done(begin("Txn", writeAndSort("written", 1)));
+        last.take(Long.MAX_VALUE);
+        assertThat(TxnResponse.parseFrom(last.taken.toByteArray())
+                        .getResponses(1)
+                        .getResponseRange()
+                        .getKvsList())
+                .extracting(pair -> pair.getKey().toStringUtf8())
+                .hasSize(LARGE_KEYS + 1)
+                .startsWith("written", "large9");
     }
 
     @Test
