@@ -94,13 +94,12 @@ public final class Budget {
     /** Grants what fits, in turn. The caller tells the owners once it has left the lock. */
     private List<Runnable> advance() {
         blocked = false;
-        if (queue.isEmpty()) return List.of();
         List<Runnable> granted = new ArrayList<>(0);
         for (Share next = nextInTurn(); next != null; next = nextInTurn()) {
             granted.add(next.waiting.getFirst().grant(false));
             if (!next.waiting.isEmpty()) queue.addLast(next);
         }
-        return List.copyOf(granted);
+        return granted;
     }
 
     private @Nullable Share nextInTurn() {

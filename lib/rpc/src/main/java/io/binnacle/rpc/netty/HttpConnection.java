@@ -207,7 +207,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             return true;
         }
         bodyEnded = false;
-        keepAlive = HttpUtil.isKeepAlive(request);
+        // What follows a CONNECT may be meant for a tunnel, and must not pass for a request.
+        keepAlive = HttpUtil.isKeepAlive(request) && !request.method().equals(HttpMethod.CONNECT);
         codec.headOnly(request.method().equals(HttpMethod.HEAD));
         NettyExchange next =
                 new NettyExchange(this, request, request.protocolVersion().equals(HttpVersion.HTTP_1_0));

@@ -134,7 +134,10 @@ class HttpTest {
         assertThat(talk("GET http://x/version HTTP/1.1\r\nHost: a\r\n\r\n")).endsWith("\r\n\r\nv1");
         assertThat(talk("OPTIONS * HTTP/1.1\r\nHost: x\r\n\r\n"))
                 .isEqualTo("HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n");
-        assertThat(talk("CONNECT x:1 HTTP/1.1\r\nHost: x\r\n\r\n")).startsWith("HTTP/1.1 404 Not Found\r\n");
+        assertThat(talk("CONNECT x:1 HTTP/1.1\r\nHost: x\r\n\r\nGET /version HTTP/1.1\r\nHost: a\r\n\r\n"))
+                .startsWith("HTTP/1.1 404 Not Found\r\n")
+                .contains("connection: close")
+                .doesNotContain("200 OK");
     }
 
     @Test

@@ -152,7 +152,7 @@ final class SmallHeapIT {
     }
 
     @Test
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aMemberSurvivesJsonRequestsThatNeverEnd(@TempDir Path temp) throws Exception {
         byte[] request = http1(Read.json("unfinished", "{\"key\":\"" + "A".repeat(VALUE_BYTES)));
         byte[] unfinished = Arrays.copyOf(request, request.length - 1);

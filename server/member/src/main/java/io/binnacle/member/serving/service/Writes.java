@@ -58,8 +58,8 @@ final class Writes {
     }
 
     /**
-     * Proposes a write, unless the heap could not hold it or its sorts. Old values that it compares or keeps, or whose lease it
-     * needs, are brought into memory first, because all later entries would wait while apply reads them.
+     * Proposes a write, unless the heap could not hold it or its sorts. Old values that it compares or keeps, or whose
+     * lease it needs, are brought into memory first, because all later entries would wait while apply reads them.
      */
     void propose(UnaryCall call, Op write, Kind kind, Bytes request, UnaryOperator<Outcome> mapper) {
         Identity who = services.identify(call);
