@@ -71,10 +71,6 @@
     <module>proof/prove</module>
     <module>proof/jetcd</module>
     <module>proof/bench</module>
-    <module>packages/relocations/ctl.xml</module>
-    <module>packages/relocations/utl.xml</module>
-    <module>packages/relocations/proof.xml</module>
-    <module>packages/relocations/proof-jetcd.xml</module>
     <module>proof/releases</module>
   </modules>
 

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>binnacle-releases</artifactId>
   <name>Binnacle releases</name>
-  <description>Checks that the classes, artifacts, commands, routes and metrics of every release are still there.</description>
+  <description>Checks that the classes, commands, routes and metrics of the last release are still there.</description>
   <properties>
     <java.release>25</java.release>
     <!-- This module has only tests. -->
@@ -59,25 +59,12 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Only to have its jar built first: a former name leads to it. -->
-    <dependency>
-      <groupId>io.binnacle</groupId>
-      <artifactId>binnacle-jetcd</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <mvn>${maven.home}/bin/mvn</mvn>
-            <downloaded>${settings.localRepository}</downloaded>
-          </systemPropertyVariables>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -1,7 +1,6 @@
 {{- $name := include "binnacle.fullname" . | quote }}
 {{- $account := include "binnacle.serviceAccount" . }}
-{{- /* With --reuse-values, a release of an earlier chart has no default for these two. */}}
-{{- if dig "create" true .Values.serviceAccount }}
+{{- if .Values.serviceAccount.create }}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -9,7 +8,7 @@ kind: ServiceAccount
 metadata: {{ merge $own (include "binnacle.metadata" (list . "") | fromYaml).metadata | toJson }}
 automountServiceAccountToken: false
 {{- end }}
-{{- if dig "create" true (.Values.rbac | default dict) }}
+{{- if .Values.rbac.create }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -43,7 +43,7 @@ public final class WalReading {
     private long termAtSnapshot;
     /**
      * Whether an entry up to the snapshot has replaced all {@link #entries}. They count again if a later entry follows
-     * them, since etcd and earlier releases revive them at a start.
+     * them, since etcd revives them at a start.
      */
     private boolean replaced;
 

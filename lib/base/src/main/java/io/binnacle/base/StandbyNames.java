@@ -14,7 +14,7 @@ public final class StandbyNames {
     private static final String MARK = "@standby";
     private static final String URL = "[a-z]++://[\\w.:%\\[\\]-]++";
 
-    /** Earlier releases left the URLs out, and published them as client URLs. */
+    /** A stored member list may have names without the URLs, which it then lists as client URLs. */
     private static final Pattern MARKED =
             Pattern.compile("(?:(" + URL + "(?:\\+" + URL + ")*+)/)?(.*)" + MARK, Pattern.DOTALL);
 

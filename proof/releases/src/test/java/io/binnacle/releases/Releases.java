@@ -6,30 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
-/** The recorded releases. */
+/** What the last release has promised to programs. */
 final class Releases {
-    /** For {@code MethodSource}. */
-    static final String ALL = "io.binnacle.releases.Releases#all";
 
     private Releases() {}
 
-    static List<Path> all() throws IOException {
-        try (Stream<Path> found = Files.list(Path.of("recorded"))) {
-            return found.sorted().toList();
-        }
-    }
-
-    /** The lines of this file in all releases that have it. */
     static SortedSet<String> promised(String file) throws IOException {
-        SortedSet<String> lines = new TreeSet<>();
-        for (Path release : all()) {
-            if (Files.exists(release.resolve(file))) lines.addAll(Files.readAllLines(release.resolve(file)));
-        }
+        SortedSet<String> lines = new TreeSet<>(Files.readAllLines(Path.of("promised", file)));
         assertThat(lines).as(file).isNotEmpty();
         return lines;
     }

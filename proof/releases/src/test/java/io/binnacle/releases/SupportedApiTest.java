@@ -9,14 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** A program that was built against the supported classes of a release still compiles and links. */
+/** A program that was built against the supported classes of the last release still compiles and links. */
 class SupportedApiTest {
     private static final String MEMBER = "io.binnacle.server.boot.EmbeddedMember";
     private static final List<String> MAIN_CLASSES = List.of(
@@ -25,10 +23,7 @@ class SupportedApiTest {
             "io.binnacle.etcdutl.Etcdutl",
             "io.binnacle.etcdbrctl.Etcdbrctl",
             "io.binnacle.cli.Binnacle",
-            "io.binnacle.console.Main",
-            "io.binnacle.server.boot.Etcd",
-            "io.binnacle.ctl.Etcdctl",
-            "io.binnacle.utl.Etcdutl");
+            "io.binnacle.console.Main");
 
     private static final String SAMPLE = """
         public class A implements Cloneable, Comparable<java.util.Map<A, A>> {
@@ -39,20 +34,16 @@ class SupportedApiTest {
         }\
         """;
 
-    private static List<String> today = List.of();
-
-    /** Also leaves today's signatures in {@code target}, from where a release records them. */
-    @BeforeAll
-    static void list() throws IOException {
+    @Test
+    void everySignatureOfTheLastReleaseIsStillThere() throws IOException {
         List<String> classes = new ArrayList<>(List.of(MEMBER));
         classes.addAll(classesOf("server/embedded", "io.binnacle.embedded"));
         classes.addAll(classesOf("server/junit", "io.binnacle.junit"));
         String classPath = System.getProperty("java.class.path");
-        today = Stream.concat(
-                        Signatures.of(classPath, classes).stream(), Signatures.ofMain(classPath, MAIN_CLASSES).stream())
-                .sorted()
-                .toList();
-        Files.write(Path.of("target/api.txt"), today);
+        List<String> today = new ArrayList<>(Signatures.of(classPath, classes));
+        today.addAll(Signatures.ofMain(classPath, MAIN_CLASSES));
+
+        Releases.assertKept("api.txt", today);
     }
 
     private static List<String> classesOf(String module, String name) throws IOException {
@@ -62,17 +53,6 @@ class SupportedApiTest {
                     .map(file -> file.replaceFirst("\\.class$", ""))
                     .toList();
         }
-    }
-
-    @ParameterizedTest
-    @MethodSource(Releases.ALL)
-    void everySignatureOfAReleaseIsStillThere(Path release) throws IOException {
-        List<String> released = Files.readAllLines(release.resolve("api.txt"));
-
-        assertThat(released).isNotEmpty();
-        assertThat(lost(released, today))
-                .as("lost since %s", release.getFileName())
-                .isEmpty();
     }
 
     @ParameterizedTest

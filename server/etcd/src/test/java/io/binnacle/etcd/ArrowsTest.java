@@ -45,7 +45,7 @@ class ArrowsTest {
 
     private static final String MEMBER = "io.binnacle.member.";
     private static final String PEER_PROTOCOL = "member.replication.transport.http";
-    private static final String MODULE = "<module>(?!packages/relocations/)(.+)</module>";
+    private static final String MODULE = "<module>(.+)</module>";
     /** A source's own package, and then those that it imports. */
     private static final Pattern PACKAGE =
             Pattern.compile("(?m)^(?:package|import|import static) ([a-z0-9.]+)(?:;|\\.[A-Z])");

@@ -191,7 +191,7 @@ final class Probe implements AutoCloseable {
         try {
             autopilot = AutopilotStatus.parse(HttpPage.get(transport, AutopilotStatus.PATH, client.token(), nanos));
         } catch (IOException unserved) {
-            return; // an earlier release has no such page
+            return; // it may refuse this user, or have stopped since its metrics were read
         }
     }
 

@@ -110,7 +110,7 @@ public final class Scrape {
                 gauge("binnacle_hash_outvoted") == 1,
                 gauge("binnacle_unexpected_errors_recent") == 1,
                 descriptors <= 0 ? 0 : gauge("process_open_fds") * 100 / descriptors,
-                indexPercent(),
+                (long) (sum(MEMORY_USED) * 100),
                 gauge("process_resident_memory_bytes"),
                 ids("etcd_network_active_peers", "Remote"),
                 ids("etcd_network_snapshot_send_inflights_total", "To"),
@@ -133,17 +133,6 @@ public final class Scrape {
     private MemberMetrics.@Nullable Volume volume() {
         long size = gauge("binnacle_disk_size_bytes");
         return size <= 0 ? null : new MemberMetrics.Volume(gauge("binnacle_disk_free_bytes"), size);
-    }
-
-    /** Earlier releases have only the limit, which leaves out what a large lease needs to expire. */
-    private long indexPercent() {
-        if (series.containsKey(MEMORY_USED)) return (long) (sum(MEMORY_USED) * 100);
-        long max = indexBytes("binnacle_limit_max");
-        return max <= 0 ? 0 : indexBytes("binnacle_limit_used") * 100 / max;
-    }
-
-    private long indexBytes(String series) {
-        return by(series, "limit").getOrDefault("index_bytes", 0.0).longValue();
     }
 
     /** What a page of {@code etcdbrctl} says; null unless that process takes the backups. */

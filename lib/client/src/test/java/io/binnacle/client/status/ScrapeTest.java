@@ -62,9 +62,7 @@ class ScrapeTest {
             etcd_network_active_peers{Local="1",Remote="ee"} 0
             process_open_fds 95
             process_max_fds 100
-            binnacle_limit_max{limit="index_bytes"} 2.0E8
-            binnacle_limit_used{limit="index_bytes"} 1.7E8
-            binnacle_limit_used{limit="connections"} 9
+            binnacle_memory_used_ratio 0.85
             """).vitals();
 
         assertThat(vitals.logSyncs()).isEqualTo(new MemberMetrics.Timing(5, 0.25));
@@ -74,10 +72,8 @@ class ScrapeTest {
     }
 
     @Test
-    void aMembersOwnWordOnItsMemoryCountsBeforeItsLimit() {
+    void aMemberSaysHowFullItsMemoryIs() {
         Scrape scrape = scrape(ID + """
-            binnacle_limit_max{limit="index_bytes"} 100
-            binnacle_limit_used{limit="index_bytes"} 30
             binnacle_memory_used_ratio 0.885
             binnacle_memory_full 1
             """);

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public final class PackagesProof {
     /** The first part makes the release, which the others use. */
-    public static final int PARTS = 16;
+    public static final int PARTS = 15;
 
     private static final String NEEDS_CACHE = "--env=BINNACLE_JAVA_OPTS=-XX:AOTMode=on";
     /** Makes a minimal system of this machine's release, from this machine's package sources. */
@@ -69,7 +69,7 @@ public final class PackagesProof {
             case 2 -> new DebProof(podman, debian, release.directory()).run(commit());
             case 3 -> new ImageProof(podman, release).run();
             case 4 -> archives();
-            case 5 -> new UpgradeProof(podman, debian, release).run(directory, UpgradeProof.OLDER, commit());
+            case 5 -> new UpgradeProof(podman, debian, release).run(directory, commit());
             case 6 -> new ImageProof(podman, release).onArm(directory);
             case 7 -> owner.useFromJava();
             case 8 -> owner.push();
@@ -80,11 +80,9 @@ public final class PackagesProof {
             }
             case 11 -> new HostTakeoverProof(podman, debian, release, realEtcd()).run();
             case 12 ->
-                new ImageTakeoverProof(podman, directory, release, realEtcd())
-                        .run(UpgradeProof.earlier(directory, UpgradeProof.OLDER));
+                new ImageTakeoverProof(podman, directory, release, realEtcd()).run(UpgradeProof.earlier(directory));
             case 13 -> new DockerProof(directory, release).run();
             case 14 -> Shell.run("lintian --allow-root --fail-on error \"$1\"/*_amd64.deb", release.directory());
-            case 15 -> new UpgradeProof(podman, debian, release).run(directory, UpgradeProof.LAST, commit());
             default -> owner.buildAgain();
         }
     }

@@ -5,12 +5,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Three hosts under systemd go from the Debian package of an earlier build to the release's, one by one, and back. */
+/** Three hosts under systemd go from the Debian package of the last release to the new one, one by one, and back. */
 record UpgradeProof(Podman podman, Path debian, Built release) {
-    /** The commit of the release before the last. */
-    static final String OLDER = "8bd07f9";
     /** The commit of the last release. */
-    static final String LAST = "dcf553f";
+    private static final String LAST = "730d938";
 
     private static final String ENDPOINTS = "127.0.0.1:2379,127.0.0.2:2379,127.0.0.3:2379";
     /** Runs etcd's own client, which starts quickly. */
@@ -22,19 +20,19 @@ record UpgradeProof(Podman podman, Path debian, Built release) {
         touch /run/stopped
         """;
 
-    /** The Debian package and the images of the build of this commit, which are built once. */
-    static Built earlier(Path scratch, String commit) {
-        Path earlier = Repository.root().resolve("proof/prove/target/" + commit);
+    /** The Debian package and the images of the last release, which are built once. */
+    static Built earlier(Path scratch) {
+        Path earlier = Repository.root().resolve("proof/prove/target/" + LAST);
         Shell.run("""
             ! compgen -G "$2/*-shell.oci.tar" || exit 0
             git clone --quiet . "$1" && git -C "$1" checkout --quiet "$3" && "$1/packages/build" --out "$2" deb image
-            """, scratch.resolve(commit), earlier, commit);
+            """, scratch.resolve(LAST), earlier, LAST);
         return new Built(earlier);
     }
 
-    /** Goes from the build of the commit {@code from} to the release, whose version must contain {@code commit}. */
-    void run(Path scratch, String from, String commit) {
-        Built earlier = earlier(scratch, from);
+    /** Goes from the last release to the new one, whose version must contain {@code commit}. */
+    void run(Path scratch, String commit) {
+        Built earlier = earlier(scratch);
         Container client = podman.boot(debian, "--env=ETCDCTL_ENDPOINTS=" + ENDPOINTS);
         List<Container> hosts = IntStream.rangeClosed(1, 3)
                 .mapToObj(number -> host(number, client, earlier.directory()))
@@ -44,7 +42,7 @@ record UpgradeProof(Podman podman, Path debian, Built release) {
         podman.run("exec", "--detach", client.id(), "bash", "-c", WRITER);
         awaitWrites(client);
         for (Container host : hosts) install(host, "/mnt/release", commit, client);
-        for (Container host : hosts) install(host, "/mnt/earlier", "(commit " + from, client);
+        for (Container host : hosts) install(host, "/mnt/earlier", "(commit " + LAST, client);
         client.await("touch /run/stop && [ -e /run/stopped ]");
         for (String endpoint : ENDPOINTS.split(",", -1)) {
             Claim.equal(

@@ -22,13 +22,18 @@ final class HttpCasesIT {
     private static final String HALF_CLOSE =
             "whether an answer has begun before the client closes its side is a matter of time";
 
-    private static final String CONNECT = "etcd closes the connection unless an old Go built it, as for some recordings";
+    private static final String CONNECT =
+            "etcd closes the connection unless an old Go built it, as for some recordings";
 
     private static final Map<String, String> DIFFERENT_RAW = Map.of(
-            "connect", CONNECT,
-            "watch-chunked", "etcd waits for the end of the request's body before it answers",
-            "keepalive-stream", "the same",
-            "watch-half-close", HALF_CLOSE);
+            "connect",
+            CONNECT,
+            "watch-chunked",
+            "etcd waits for the end of the request's body before it answers",
+            "keepalive-stream",
+            "the same",
+            "watch-half-close",
+            HALF_CLOSE);
 
     @Test
     @FullTest
@@ -44,7 +49,8 @@ final class HttpCasesIT {
     @Test
     @FullTest
     void realEtcdAnswersRecordedBytesEqually(@TempDir Path temp) throws Exception {
-        var unsteady = Map.of("watch-progress", "two answers in either order", "watch-half-close", HALF_CLOSE, "connect", CONNECT);
+        var unsteady = Map.of(
+                "watch-progress", "two answers in either order", "watch-half-close", HALF_CLOSE, "connect", CONNECT);
         assertThat(runRaw(temp, Needs.etcd37().server(), unsteady)).isEmpty();
     }
 

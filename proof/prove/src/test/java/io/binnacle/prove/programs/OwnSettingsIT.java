@@ -91,7 +91,7 @@ final class OwnSettingsIT {
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         Repository.root().resolve("server/etcd/target/dist/lib") + "/*",
-                        "io.binnacle.server.boot.Etcd"));
+                        "io.binnacle.etcd.Etcd"));
         try (Node member = Node.serving(java, temp.resolve("data"))) {
             assertThat(member.process().log().lines())
                     .anyMatch(line -> line.contains("unrecognized environment") && line.contains("BINNACLE_MISSPELT"));

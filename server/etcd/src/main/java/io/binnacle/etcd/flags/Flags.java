@@ -179,7 +179,7 @@ public final class Flags {
         return flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** Maps flags from earlier releases to their current equivalents; see {@link OldFlags#take}. */
+    /** Maps flags from earlier releases of etcd to their current equivalents; see {@link OldFlags#take}. */
     public void takeOldNames(BiConsumer<String, String> onOldName) throws ConfigError {
         OldFlags.take(values, onOldName);
     }

@@ -157,7 +157,7 @@ final class Recovery {
     /** Step 4. Always writes the log, since an interrupted run may already have moved a separate one into place. */
     private Outcome swap() throws IOException, CommandFailure {
         String[] noted = Files.readString(marker).split("\n", 3);
-        String oldTerm = noted.length < 3 ? "0" : noted[2]; // releases up to dcf553f note none
+        String oldTerm = noted.length < 3 ? "0" : noted[2]; // a stored note may have none
         if (noted.length < 2 || !oldTerm.matches("[0-9]{1,18}")) throw new IOException(marker + " is damaged");
         InitialCluster cluster;
         long revision;

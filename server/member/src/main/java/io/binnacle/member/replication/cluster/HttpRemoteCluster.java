@@ -6,7 +6,6 @@ import io.binnacle.member.replication.transport.RemoteCluster;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.replication.transport.http.PeerAnswer.Answered;
 import io.binnacle.member.state.commands.Member;
-import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -147,7 +146,7 @@ public final class HttpRemoteCluster implements RemoteCluster {
     /** Makes one blocking request. */
     private PeerAnswer get(String url, String path, long timeoutNanos) {
         CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
-        calls.call(List.of(url), "GET", path, Metadata.EMPTY, Bytes.EMPTY, timeoutNanos, answer::complete);
+        calls.call(List.of(url), "GET", path, PeerHttp.ANY_LIST, Bytes.EMPTY, timeoutNanos, answer::complete);
         try {
             return answer.get(2 * timeoutNanos, TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {

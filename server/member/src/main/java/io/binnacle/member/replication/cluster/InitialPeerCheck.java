@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 public final class InitialPeerCheck {
 
     private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
-    /** Earlier releases can send a snapshot whose database is behind its index. */
+    /** Earlier releases of etcd can send a snapshot whose database is behind its index. */
     private static final SemVer OLDEST = new SemVer(3, 5, 5);
 
-    /** The state and settings of this member that older releases treat differently. */
+    /** The state and settings of this member that older releases of etcd treat differently. */
     record Local(boolean users, boolean alarm, int learnersMax, boolean v2, boolean standby) {}
 
     private InitialPeerCheck() {}

@@ -103,16 +103,11 @@ public final class PeerHttp {
         Bytes list = list(member.membership().members());
         if (!member.isStandby()) {
             exchange.respond(200, ofCluster(JSON), list);
-        } else if (takesAnyList(exchange.headers())) {
+        } else if (exchange.headers().get(READS_MARK) != null) {
             exchange.respond(200, ofCluster(JSON.and(Metadata.of(STANDBY, "true"))), list);
         } else {
             errorOfCluster(exchange, 503, "a standby's member list may be out of date; ask a voter");
         }
-    }
-
-    /** Earlier builds do not send {@link #ANY_LIST}. Unlike etcd, they name no user agent. */
-    static boolean takesAnyList(Metadata headers) {
-        return headers.get(READS_MARK) != null || headers.get("user-agent") == null;
     }
 
     private static Bytes list(List<Member> members) {

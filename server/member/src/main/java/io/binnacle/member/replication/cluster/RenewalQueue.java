@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * The renewals of all streams on their way to the leader of one term. A renewal leaves at once if few requests are in
  * flight. Otherwise it waits, and leaves with all that wait. It never joins a request that has left.
  *
- * <p>A leader that answers 404 is etcd or an earlier release, and cannot become another program within its term. It
+ * <p>A leader that answers 404 is etcd, and cannot become another program within its term. It
  * gets a request for each renewal. Thread-safe; each callback runs once, on any thread.
  */
 final class RenewalQueue {

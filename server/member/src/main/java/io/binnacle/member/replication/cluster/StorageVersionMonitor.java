@@ -33,7 +33,7 @@ final class StorageVersionMonitor extends Duty {
         boolean taken = member.applying().onApply(() -> {
             SemVer stored = StorageVersion.of(member.database().backend());
             if (stored != null && stored.isSameMinor(cluster)) return;
-            // Wait for the snapshot: an older release cannot read the log from before the downgrade, and operators stop
+            // Wait for the snapshot: an older etcd cannot read the log from before the downgrade, and operators stop
             // this member as soon as they see the lower storage version.
             if (stored != null && cluster.isBelow(stored) && member.applying().snapshotPending()) return;
             LOG.atInfo()

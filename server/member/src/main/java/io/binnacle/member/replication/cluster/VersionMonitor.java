@@ -62,7 +62,7 @@ public abstract class VersionMonitor extends Duty {
             repeatIn(0);
         }
 
-        /** A follower that may have peers on earlier releases asks once, for the warnings that this logs. */
+        /** A follower that may have peers on earlier versions asks once, for the warnings that this logs. */
         @Override
         protected void round() {
             SemVer version = member.membership().clusterVersion();

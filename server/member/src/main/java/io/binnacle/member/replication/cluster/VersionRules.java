@@ -21,7 +21,7 @@ final class VersionRules {
 
     /**
      * The patch release a member should be upgraded to before it shares a log with this server; null if no upgrade is
-     * needed. Older releases apply some writes that this server rejects (database full, permission denied), after which
+     * needed. Older etcds apply some writes that this server rejects (database full, permission denied), after which
      * their data diverges.
      */
     static @Nullable SemVer patchNeeded(SemVer server) {

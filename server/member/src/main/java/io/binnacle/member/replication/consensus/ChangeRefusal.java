@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>etcd's protocol has no such message. This one travels as a rejected heartbeat response, which nobody else sends,
  * with the request id and the name of the reason as its context. Only a leader of the message's term acts on a
- * heartbeat response, and that is the sender. So etcd and earlier releases ignore it, and their callers time out.
+ * heartbeat response, and that is the sender. So etcd ignores it, and its callers time out.
  */
 record ChangeRefusal(long requestId, Refusal why) {
 

@@ -244,8 +244,9 @@ final class PeerCheck {
      * Finds out whether a restore separates the two logs. A member predates another's restore if it knows an applied
      * index of that other member, but not its restore number.
      *
-     * <p>Earlier releases pass on indexes without restore numbers, so one more sign is needed: the index is beyond the
-     * restored log, the restored member has never heard of the other, or the conflict was found before.
+     * <p>A stored {@code guard.json} may have indexes without restore numbers, so one more sign is needed: the
+     * index is beyond the restored log, the restored member has never heard of the other, or the conflict was found
+     * before.
      */
     private Lineage lineage(long id, Peer peer, PeerReport report) {
         boolean knownConflict = peer.lineage != Lineage.SHARED;

@@ -6,7 +6,7 @@ import io.binnacle.member.state.health.LogEnd;
 import java.io.IOException;
 
 /**
- * What a member tells its peers on {@link ProgressRoute}. Earlier releases send only the first two parts.
+ * What a member tells its peers on {@link ProgressRoute}.
  *
  * @param stale whether it runs on a copy or on a disk that was rolled back, and has not caught up
  * @param starting whether it has not served since it started

@@ -62,7 +62,7 @@ public final class HashPoll {
         ask(members, HashHttp.PATH, new JsonObject(), revision, then);
     }
 
-    /** The same for the slice that begins at a revision. etcd and older releases refuse that, and read nothing. */
+    /** The same for the slice that begins at a revision. etcd refuses that, and reads nothing. */
     public void askSlice(List<Member> members, long revision, long from, Consumer<List<PeerHash>> then) {
         ask(members, HashHttp.SLICE_PATH, new JsonObject().put("from", from), revision, then);
     }

@@ -256,13 +256,4 @@ class PeerAnswersTest {
                 .isInstanceOf(Reply.Unreachable.class);
         assertThat(this.<Long>told(then -> broken.renewLease(self, 1, 1, then))).isInstanceOf(Reply.Unreachable.class);
     }
-
-    @Test
-    void aStandbysListIsForThoseWhoAskForItAndForEarlierBuildsButNotForEtcd() {
-        assertThat(PeerHttp.takesAnyList(Metadata.of("User-Agent", "Go-http-client/1.1")))
-                .isFalse();
-        assertThat(PeerHttp.takesAnyList(Metadata.of("User-Agent", "any", "X-Binnacle-Reads-Standby", "true")))
-                .isTrue();
-        assertThat(PeerHttp.takesAnyList(Metadata.EMPTY)).isTrue();
-    }
 }

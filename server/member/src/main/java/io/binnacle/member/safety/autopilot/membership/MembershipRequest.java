@@ -32,7 +32,7 @@ sealed interface MembershipRequest {
      * @param lost whose old data the asker has
      * @param replaces the id to remove, once the asker has noted that on its disk; without it, nothing is removed
      * @param resumes whether an earlier request may have removed that id
-     * @param nonce of its {@link AddressProof}; empty from an earlier release, which has none
+     * @param nonce of its {@link AddressProof}
      */
     record Replace(
             String name,

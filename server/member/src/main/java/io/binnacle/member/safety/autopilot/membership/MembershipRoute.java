@@ -56,10 +56,6 @@ public final class MembershipRoute implements HttpHandler {
     }
 
     private void withAddress(MembershipRequest.Replace asker, Runnable step, Consumer<MembershipResponse> then) {
-        if (asker.nonce().isEmpty()) {
-            step.run();
-            return;
-        }
         probe(asker.peerUrls(), AddressProof.PATH, response -> {
             if (new AddressProof(asker.nonce()).isIn(response)) {
                 step.run();
