@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
  * The last section of {@code docs/proof.md}: one commit above one table, with a row for every proof. A row that was run
  * on other commits names them. Not thread-safe.
  *
- * <p>Every part that fails gets a row in a second table. The failure is open until somebody writes its cause into that
- * row. While it is open, it outlives every repeat and every new table, and its proof does not hold. This goes for all
- * failures, since a failure's text does not show for certain whether data was lost.
+ * <p>Every part that fails gets a row in a second table, until a commit that explains the failure deletes it. The row
+ * outlives every repeat and every new table, and its proof does not hold meanwhile. This goes for all failures, since a
+ * failure's text does not show for certain whether data was lost.
  */
 final class RunTable {
     static final String HOLDS = "holds";
@@ -27,22 +27,17 @@ final class RunTable {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\| (.*) \\|$");
 
     private static final String FAILURES_START = "| failed proof";
-    private static final String FAILURES = FAILURES_START + " | seed | commit | what failed | cause |\n";
-    private static final String OPEN = "not shown";
+    private static final String FAILURES = FAILURES_START + " | seed | commit | what failed |\n";
     private static final int TEXT_MAX = 240;
     private static final String TEMPORARY_FOLDER =
             "(?<![\\w/])" + Pattern.quote(Path.of(System.getProperty("java.io.tmpdir")) + "/") + "[\\w-]+";
 
-    private record Failure(String proof, String seed, String commit, String what, String cause) {
+    private record Failure(String proof, String seed, String commit, String what) {
         static Failure read(String row) {
             String[] cells = row.strip().split("\\s*\\|\\s*", -1);
-            if (cells.length != 7)
-                throw new IllegalArgumentException("docs/proof.md: a failure needs five cells: " + row);
-            return new Failure(cells[1].replace("`", ""), cells[2], cells[3], cells[4], cells[5]);
-        }
-
-        boolean isOpen() {
-            return cause.isEmpty() || cause.regionMatches(true, 0, OPEN, 0, OPEN.length());
+            if (cells.length != 6)
+                throw new IllegalArgumentException("docs/proof.md: a failure needs four cells: " + row);
+            return new Failure(cells[1].replace("`", ""), cells[2], cells[3], cells[4]);
         }
 
         /** A failure of our server under further options also counts against the proof's plain row. */
@@ -51,7 +46,7 @@ final class RunTable {
         }
 
         String row() {
-            return "| " + String.join(" | ", "`" + proof + "`", seed, commit, what, cause) + " |\n";
+            return "| " + String.join(" | ", "`" + proof + "`", seed, commit, what) + " |\n";
         }
     }
 
@@ -84,11 +79,10 @@ final class RunTable {
         }
     }
 
-    /** Makes this the table of that commit. Of another commit's table, only the open failures stay. */
+    /** Makes this the table of that commit. Of another commit's table, only the failures stay. */
     void moveTo(String proved) {
         if (commit.equals(proved)) return;
         commit = proved;
-        failures.removeIf(failure -> !failure.isOpen());
         clear();
         failures.forEach(this::refute);
     }
@@ -104,7 +98,7 @@ final class RunTable {
                 .replace('|', '/')
                 .replace('`', '\'');
         String what = "`" + (text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text) + "`";
-        Failure failure = new Failure(proof, Long.toString(seed), onCommit, what, OPEN);
+        Failure failure = new Failure(proof, Long.toString(seed), onCommit, what);
         failures.add(failure);
         refute(failure); // the run may be ended before it gives a verdict, and an earlier one must not stand then
     }
@@ -115,10 +109,9 @@ final class RunTable {
 
     /** Records that so much of the count has held, and returns the verdict. */
     String put(String proof, long seed, int count, int held, String commits) {
-        List<Failure> own =
+        List<Failure> open =
                 failures.stream().filter(failure -> failure.refutes(proof)).toList();
-        List<Failure> open = own.stream().filter(Failure::isOpen).toList();
-        String verdict = own.isEmpty() ? HOLDS : HOLDS + " after a failure whose cause is named below";
+        String verdict = HOLDS;
         if (!open.isEmpty()) {
             verdict = "REFUTED: %s (seed %s); cause not shown. %d of %d have held"
                     .formatted(
@@ -126,7 +119,7 @@ final class RunTable {
                             open.stream().map(Failure::seed).distinct().collect(Collectors.joining(", ")),
                             held,
                             count);
-        } else if (held < count) { // its failure was given a cause, or was removed, while the run went on
+        } else if (held < count) { // its failure was removed while the run went on
             verdict = "REFUTED: only %d of %d have held".formatted(held, count);
         }
         rows.put(proof, extent(seed, count) + verdict + (commits.equals(commit) ? "" : ", run on " + commits));
@@ -152,7 +145,7 @@ final class RunTable {
             |---|---:|---:|---|
             """.formatted(commit));
         rows.forEach((proof, cells) -> page.append("| `" + proof + "` | " + cells + " |\n"));
-        if (!failures.isEmpty()) page.append("\n" + FAILURES + "|---|---:|---|---|---|\n");
+        if (!failures.isEmpty()) page.append("\n" + FAILURES + "|---|---:|---|---|\n");
         failures.forEach(failure -> page.append(failure.row()));
         return page.toString();
     }

@@ -59,7 +59,7 @@ class RunTableTest {
         assertThat(table.put("kill", 1, 300, 300, "bbb"))
                 .isEqualTo("REFUTED: `round 3: 7 writes lost / 'k'` (seed 11); cause not shown. 300 of 300 have held");
         assertThat(table.put("swap", 1, 100, 100, "bbb")).isEqualTo("holds");
-        assertThat(table.page()).endsWith("| `kill` | 11 | aaa | `round 3: 7 writes lost / 'k'` | not shown |\n");
+        assertThat(table.page()).endsWith("| `kill` | 11 | aaa | `round 3: 7 writes lost / 'k'` |\n");
         assertThat(new RunTable(table.page(), "bbb").page()).isEqualTo(table.page());
     }
 
@@ -84,14 +84,12 @@ class RunTableTest {
     }
 
     @Test
-    void aFailureWhoseCauseIsNamedStaysOnlyInItsOwnTable() {
-        RunTable table = new RunTable(pageWithAFailure().replace("| not shown |", "| a clash of ports |"), "aaa");
+    void aProofCanHoldAgainOnceItsFailureIsDeleted() {
+        RunTable table = new RunTable(pageWithAFailure().replaceAll("(?m)^\\| `kill` \\| 11 .*\n", ""), "aaa");
 
-        assertThat(table.put("kill", 1, 300, 300, "aaa")).isEqualTo("holds after a failure whose cause is named below");
-        assertThat(table.page()).contains("7 writes lost", "a clash of ports");
-        table.moveTo("bbb");
-        assertThat(table.put("kill", 1, 300, 300, "bbb")).isEqualTo("holds");
-        assertThat(table.page()).doesNotContain("7 writes lost");
+        assertThat(table.verdict("kill", 1, 300)).isEmpty();
+        assertThat(table.put("kill", 1, 300, 300, "aaa")).isEqualTo("holds");
+        assertThat(table.page()).isEqualTo(pageOfAaa());
     }
 
     @Test
@@ -119,16 +117,9 @@ class RunTableTest {
     }
 
     @Test
-    void aCapitalLetterNamesNoCause() {
-        RunTable table = new RunTable(pageWithAFailure().replace("| not shown |", "| Not shown. |"), "aaa");
-
-        assertThat(table.put("kill", 1, 300, 300, "aaa")).startsWith("REFUTED");
-    }
-
-    @Test
     void aFailureThatWasEditedOutOfShapeIsNotDropped() {
-        assertThatThrownBy(() -> new RunTable(pageWithAFailure().replace("| not shown |", "|"), "aaa"))
-                .hasMessageContainingAll("five cells", "7 writes lost");
+        assertThatThrownBy(() -> new RunTable(pageWithAFailure().replace("| 11 |", "|"), "aaa"))
+                .hasMessageContainingAll("four cells", "7 writes lost");
     }
 
     @Test
@@ -144,7 +135,7 @@ class RunTableTest {
     void noProofOfTheRealPageHoldsBesideAnOpenFailure() throws IOException {
         String page = Files.readString(Repository.root().resolve("docs/proof.md"));
         assertThat(new RunTable(page, "aaa").page()).isEqualTo(page);
-        Pattern.compile("(?m)^(\\| `[^`]+` \\|).*\\| not shown[^|]*\\|$")
+        Pattern.compile("(?m)^(\\| `[^`]+` \\|) \\d+ \\| \\w+ \\| `.*` \\|$")
                 .matcher(page)
                 .results()
                 .forEach(open -> assertThat(page)
