@@ -20,7 +20,9 @@ prod.restore_backup("--to-revision=2", "--accept")
 prod.start().up()
 
 watcher = http.client.HTTPConnection("127.0.0.1", prod.port, timeout=30)
-watcher.request("POST", "/v3/watch", json.dumps({"create_request": {"key": b64("/config"), "start_revision": seen + 1}}))
+watcher.request(
+    "POST", "/v3/watch", json.dumps({"create_request": {"key": b64("/config"), "start_revision": seen + 1}})
+)
 stream = watcher.getresponse()
 stream.readline()
 prod.write("/config", "new")

@@ -100,7 +100,7 @@ final class SharedSettings {
         ServiceFile file = ServiceFile.of(call, "etcdbrctl.env");
         try {
             if (file.exists()) variables.putAll(file.variables());
-            return variables;
+            return Map.copyOf(variables);
         } catch (IOException e) {
             if (STORE_NAMES.stream().noneMatch(call.flags()::given)) {
                 Log.of(call).warn(Log.describe(e) + ": for the backup service's store, use sudo or give --store");

@@ -90,7 +90,8 @@ final class DebProof {
     private void backUp() {
         system.sh("dpkg -i /mnt/binnacle-etcdbrctl_*amd64.deb; systemctl start etcdbrctl-once.service");
         system.sh("runuser -u etcd -- etcdbrctl verify --store-folder /var/lib/etcdbrctl");
-        system.sh("systemctl enable etcdbrctl.service etcdbrctl-once.timer");
+        system.sh("systemctl start etcdbrctl-drill.service");
+        system.sh("systemctl enable etcdbrctl.service etcdbrctl-once.timer etcdbrctl-drill.timer");
     }
 
     private void upgrade() {
