@@ -9,6 +9,7 @@ import { JOBS } from "./jobs.js";
 import { OBJECTS } from "./objects.js";
 import { OUTAGE } from "./outage.js";
 import { PLAIN_KEYS } from "./plainKeys.js";
+import { REQUESTS } from "./requests.js";
 import { SAFETY } from "./safety.js";
 import { SNAPSHOT } from "./snapshot.js";
 import { STORY } from "./story.js";
@@ -51,6 +52,7 @@ describe("in Chromium", { concurrency: 2 }, () => {
     };
     suite(`on ${server}`, start, { ...STORY, ...BROWSING, ...SAFETY, ...UNDO, ...JOBS, ...OUTAGE });
     if (server === "etcd") suite("on a plain store", () => start("empty"), DAILY);
+    else suite("on an empty store", () => start("empty"), REQUESTS);
   }
 
   const keys = `--encryption-config=${SHOP_KEYS}`;

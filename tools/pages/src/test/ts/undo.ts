@@ -12,10 +12,10 @@ async function keysOf(member: Member, namespace: string, revision?: number) {
 }
 
 export const UNDO: Claims = {
-  "the deletion of a namespace's own key plans all of it, and names what lay outside": async ({ ui }) => {
+  "the deletion of a namespace's own key plans all of it, with counts by kind": async ({ ui }) => {
     const page = await ui.open("/history?key=/registry/namespaces/staging");
     await link(page, "Put back").click();
-    await shows(card(page, "Plan"), "Values of revision 953", "deployments", "/registry/ipaddresses/");
+    await shows(card(page, "Plan"), "Values of revision 953", /By kind: .*deployments 1/);
   },
 
   "a namespace that Kubernetes deleted is put back with the mouse": async ({ ui, member }) => {

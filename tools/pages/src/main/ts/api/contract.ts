@@ -41,12 +41,13 @@ export type Bucket = {
 };
 export type Burst = {
   kind: "created" | "updated" | "terminating" | "deleted";
-  group: "all" | "prefix" | "namespace" | "wholeNamespace";
+  group: "all" | "kind" | "namespace" | "wholeNamespace";
   name: Key;
   first: number;
   last: number;
   time: Time | null;
   count: number;
+  requests: number;
   partial: boolean;
 };
 export type Change = {
@@ -83,6 +84,7 @@ export type Choices = {
   leased: number;
   kinds: Record<string, number>;
   overwrites: boolean;
+  racesControllers: boolean;
   omitted: number;
   omittedKeys: PlannedKey[];
 };
@@ -331,6 +333,11 @@ export type Progress = {
   done: number;
   total: number;
 };
+export type Request = {
+  count: number;
+  prefix: Key;
+  keys: Key[];
+};
 export type Revision = {
   revision: number;
   time: Time | null;
@@ -341,6 +348,7 @@ export type Revision = {
   about: Time | null;
   manager: string | null;
   summary: string;
+  request: Request | null;
 };
 export type RewrittenKey = {
   key: Key;
@@ -461,6 +469,7 @@ export type Timeline = {
 };
 export type UndoPlan = {
   sentence: string;
+  byKind: string;
   shown: Shown;
   liveRevision: number;
   added: number;
@@ -469,7 +478,8 @@ export type UndoPlan = {
   unchanged: number;
   newerKept: number;
   shortfall: number;
-  rest: string | null;
+  losses: string[];
+  wholeDeletion: string | null;
   keys: PlannedKey[];
   choices: Choices;
   id: string | null;
@@ -489,6 +499,7 @@ export type Usage = {
   historyBytes: number;
   historyFrom: number;
   estimatedBytes: number;
+  uncountedBytes: number;
   file: FileParts | null;
   shares: Share[];
   largest: LargeKey[];

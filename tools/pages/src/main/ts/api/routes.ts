@@ -24,6 +24,8 @@ export interface UndoChoice {
   withHeld?: boolean;
   /** Also those that had a lease only then. */
   withLeased?: boolean;
+  /** Without waiting for kube-controller-manager to stop. */
+  whileControllersRun?: boolean;
   /** One on each line, as are the kinds. */
   withoutKeys?: string;
   withoutKinds?: string;
@@ -49,6 +51,10 @@ interface ChangeFilter {
   fold?: boolean;
   /** Reads values for the summaries that are not known yet. */
   summaries?: boolean;
+  /** One row for all that a revision deleted. */
+  byRequest?: boolean;
+  /** How many rows of the newest revision an earlier page has shown. */
+  skip?: number;
 }
 
 interface At {
@@ -80,7 +86,7 @@ export interface Routes {
   "GET /api/access": [At, api.Access];
   "GET /api/history": [At & { key: Key; limit?: number }, api.History];
   "GET /api/authors": [{ key: Key; revision: number }, api.Authors];
-  /** The key at two moments. For one revision's change, from is that revision - 1. */
+  /** The key at two moments. For one revision's change, from is that revision - 1. At 0, no key exists. */
   "GET /api/diff": [{ key: Key; from: Moment; to?: Moment; reveal?: boolean; managedFields?: boolean }, api.Diff];
   /** The pod that had this key at the moment, or last before it. */
   "GET /api/life": [At & { key: Key }, api.Life];
@@ -94,7 +100,8 @@ export interface Routes {
   /**
    * Give one of key, prefix and namespace, and either a moment or the revisions of a deletion, such as 12-15. With
    * neither, a key's or namespace's last deletion is undone, or the last one up to until. Instead, undo names an applied
-   * plan or a list of revisions to reverse. Writes nothing, so it needs no --allow-writes. May answer 202.
+   * plan or a list of revisions to reverse. That and a deletion need no key, and then mean all of theirs. Writes
+   * nothing, so it needs no --allow-writes. May answer 202.
    */
   "POST /api/undo/plan": [
     At &

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import type { Moment } from "../api/contract";
 import { type Query, queryOf } from "../api/query";
+import { ZONE } from "../ui/format";
 
 // The address is the state of every view. The application renders anew when it changes, so components just read it.
 
@@ -13,9 +14,13 @@ export function choice<T extends string>(name: string, words: readonly T[]): T |
   return words.find((word) => word === param(name));
 }
 
+/** A time as the pages show it, which is in their zone. */
+const WITHOUT_ZONE = /(^|[ T])\d\d?:\d\d(:\d\d(\.\d+)?)?$/;
+
 /** The moment that all pages show, or another one in the address. Undefined means the present. */
 export function moment(name = "at"): Moment | undefined {
   const text = param(name);
+  if (text && WITHOUT_ZONE.test(text)) return `${text} ${ZONE}`;
   return text && /^\d+$/.test(text) ? Number(text) : text || undefined;
 }
 

@@ -62,11 +62,13 @@ export function Health() {
 function Overview({ cluster }: { cluster: Cluster }) {
   const { status } = cluster;
   const tone = TONES[cluster.verdict];
+  const leader = status?.members.find(({ id }) => id !== null && id === status.leader);
   return (
     <>
       <p class={`verdict row ${tone}`} role="status">
         <Icon name={TONE_ICONS[tone]} />
         {cluster.sentence}
+        {leader && status?.voters !== 1 && ` The leader is ${leader.name || leader.id}.`}
       </p>
       <Figures cluster={cluster} />
       {cluster.findings.length > 0 && <Findings cluster={cluster} />}

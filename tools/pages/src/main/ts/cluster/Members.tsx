@@ -1,8 +1,10 @@
 import type { Cluster, Member, Status } from "../api/contract";
 import { Badge, type Tone } from "../ui/Badge";
+import { Card } from "../ui/Card";
 import { bytes, count, millis, UNKNOWN } from "../ui/format";
 import { Meter } from "../ui/Meter";
-import { TableCard } from "../ui/Table";
+import { Notice } from "../ui/Notice";
+import { Table } from "../ui/Table";
 import { fullness } from "./Figures";
 
 const TONES: Record<Member["state"], Tone> = {
@@ -34,25 +36,33 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
             {type}
           </Badge>
         ))}
-      <span class="muted">{member.state !== "hidden" && member.error}</span>
     </span>
   );
   return (
-    <TableCard
-      title="Members"
-      rows={status.members}
-      empty="No member answers. Check --endpoints and the certificates."
-      columns={[
-        { title: "Member", cell: ({ name, id }) => <strong title={id ?? ""}>{name || (id ?? UNKNOWN)}</strong> },
-        { title: "Role", cell: role },
-        { title: "State", look: status.members.some(({ error }) => error) ? "wide" : undefined, cell: state },
-        { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
-        { title: "Version", cell: (member) => <Program member={member} /> },
-        { title: "Lag", look: "figure", cell: behind },
-        { title: "Mean disk sync", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
-        { title: "Space", look: "figure", cell: (member) => <Used member={member} /> },
-      ]}
-    />
+    <Card title="Members">
+      <Table
+        label="Members"
+        rows={status.members}
+        empty="No member answers. Check --endpoints and the certificates."
+        columns={[
+          { title: "Member", cell: ({ name, id }) => <strong title={id ?? ""}>{name || (id ?? UNKNOWN)}</strong> },
+          { title: "Role", cell: role },
+          { title: "State", cell: state },
+          { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
+          { title: "Version", cell: (member) => <Program member={member} /> },
+          { title: "Lag", look: "figure", cell: behind },
+          { title: "Mean disk sync", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
+          { title: "Space", look: "figure", cell: (member) => <Used member={member} /> },
+        ]}
+      />
+      {status.members
+        .filter(({ error, state }) => error && state !== "hidden")
+        .map(({ name, id, endpoint, error }) => (
+          <Notice key={id ?? endpoint} tone="warn">
+            <strong>{name || (id ?? endpoint)}</strong>: {error}
+          </Notice>
+        ))}
+    </Card>
   );
 }
 

@@ -1,4 +1,4 @@
-import type { Changes, Timeline } from "../api/contract";
+import type { Changes, Moment, Timeline } from "../api/contract";
 import type { Query } from "../api/query";
 import { useApi } from "../api/useApi";
 import { useAbout, useLive } from "../app/about";
@@ -14,7 +14,7 @@ import { ChangeTable } from "./ChangeTable";
 
 const KINDS = ["created", "updated", "terminating", "deleted"] as const;
 
-const narrow = (filter: Query) => go(changed({ ...filter, until: null }));
+const narrow = (filter: Query) => go(changed({ ...filter, until: null, skip: null }));
 
 export function AllChanges({ timeline }: { timeline: Timeline }) {
   const { kubernetes } = useAbout();
@@ -25,11 +25,12 @@ export function AllChanges({ timeline }: { timeline: Timeline }) {
     resource: param("resource"),
   };
   const until = moment("until");
+  const skip = until === undefined ? 0 : Number(param("skip") ?? 0);
   const live = useLive() && until === undefined;
   const fold = kubernetes && !param("routine");
   const changes = useApi(
     "GET /api/changes",
-    { ...filter, fold, summaries: true, since: since(), at: until ?? moment(), limit: 100 },
+    { ...filter, fold, summaries: true, byRequest: true, skip, since: since(), at: until ?? moment(), limit: 100 },
     { again: ({ pending }) => (pending || live) && 2000 },
   );
   const { data } = changes;
@@ -63,8 +64,8 @@ export function AllChanges({ timeline }: { timeline: Timeline }) {
       <Await for={changes}>{(one) => <ChangeTable key={changes.loading} changes={one.changes} />}</Await>
       {(until !== undefined || data?.more) && (
         <div class="toolbar pager">
-          {until !== undefined && <Button href={changed({ until: null })}>Newest</Button>}
-          {data?.more && <Button href={changed({ until: olderThan(data.changes) })}>Older</Button>}
+          {until !== undefined && <Button href={changed({ until: null, skip: null })}>Newest</Button>}
+          {data?.more && <Button href={changed(olderThan(data.changes, until, skip))}>Older</Button>}
         </div>
       )}
     </section>
@@ -98,7 +99,9 @@ function Gaps({ changes: { stalled, unlisted, changes } }: { changes: Changes })
   return (
     <>
       {stalled && <Notice tone="warn">Changes do not arrive just now. {sentence(stalled)}</Notice>}
-      {unlisted > 0 && <Notice>This list lacks {plural(unlisted, "key")} of large deletions.</Notice>}
+      {unlisted > 0 && (
+        <Notice>A filter does not find {plural(unlisted, "key")} of large deletions, which are only counted.</Notice>
+      )}
       {since() && !changes.every(isDated) && (
         <Notice>Changes without a time were made before the console started, and may be older than this span.</Notice>
       )}
@@ -106,8 +109,11 @@ function Gaps({ changes: { stalled, unlisted, changes } }: { changes: Changes })
   );
 }
 
-/** Where the next page begins. It repeats the last revision, which the limit may have cut, unless that is all. */
-function olderThan(changes: { revision: number }[]): number {
-  const last = changes.at(-1)?.revision ?? 1;
-  return changes[0]?.revision === last ? last - 1 : last;
+/** Where the next page begins: in the last revision, after the rows that were shown of it. */
+function olderThan(changes: { revision: number }[], until: Moment | undefined, skip: number): Query {
+  const last = changes.at(-1)?.revision;
+  return {
+    until: last,
+    skip: changes.filter(({ revision }) => revision === last).length + (last === until ? skip : 0),
+  };
 }

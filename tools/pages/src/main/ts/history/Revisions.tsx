@@ -1,8 +1,9 @@
-import type { History, Key, Revision } from "../api/contract";
+import type { History, Key, Revision, Timeline } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { useAbout, useLive } from "../app/about";
 import { changed, link, moment, param } from "../app/router";
 import { useFeed } from "../keys/useFeed";
+import { shownFrom, useTimeline } from "../time/timeline";
 import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
 import { Empty } from "../ui/Empty";
@@ -19,9 +20,11 @@ import { DiffPane } from "./DiffPane";
 export function Revisions({ name }: { name: Key }) {
   const version = useFeed(useLive()).versionOf(name);
   const history = useApi("GET /api/history", { key: name, at: moment("until") ?? moment() }, { version });
+  const timeline = useTimeline();
   const nothing = (
     <Empty icon="history" title="No revision of this key is known">
-      It never existed, or its history is compacted. With <code>--store-folder</code> the backups are searched too.
+      It never existed, or its history is compacted. With <code>--snapshot</code> or <code>--store-folder</code>, those
+      are searched too.
     </Empty>
   );
   return (
@@ -34,7 +37,9 @@ export function Revisions({ name }: { name: Key }) {
             <Deleter history={data} chosen={chosen} />
             <div class="panes">
               <RevisionList history={data} chosen={chosen} />
-              <Change name={name} revision={chosen} all={data.revisions} />
+              <Await for={timeline}>
+                {(spans) => <Change name={name} revision={chosen} all={data.revisions} timeline={spans} />}
+              </Await>
             </div>
           </>
         );
@@ -86,20 +91,45 @@ function RevisionList({ history: { revisions, next, compacted }, chosen }: { his
   );
 }
 
-function Change({ name, revision, all }: { name: Key; revision: number; all: Revision[] }) {
+/** A value outlasts its revision, so each side is read where it is still kept. From 0, the whole value is shown. */
+function sidesOf(revision: number, all: Revision[], timeline: Timeline): { from: number; to: number; title: string } {
+  const title = `Revision ${revision}`;
+  const index = all.findIndex((one) => one.revision === revision);
+  const to = index < 0 ? revision : shownFrom(timeline, revision);
+  if (index < 0 || shownFrom(timeline, revision - 1) < revision) return { from: revision - 1, to, title };
+  if (all[index]?.kind === "created") return { from: 0, to, title };
+  const before = all[index + 1]?.revision;
+  if (before === undefined) return { from: 0, to, title: `${title}, whose earlier value is compacted` };
+  return { from: shownFrom(timeline, before), to, title: `${title}, compared with ${before}` };
+}
+
+function Change({
+  name,
+  revision,
+  all,
+  timeline,
+}: {
+  name: Key;
+  revision: number;
+  all: Revision[];
+  timeline: Timeline;
+}) {
+  const { from, to, title } = sidesOf(revision, all, timeline);
   const { source, kubernetesPrefix } = useAbout();
   const kind = all.find((one) => one.revision === revision)?.kind;
   const deleted = kind === "deleted";
   const undo =
     deleted || kind === "terminating"
       ? { ...lostWith(name, kubernetesPrefix), at: null, until: revision }
-      : { key: name, at: revision };
-  const at = deleted ? revision - 1 : revision;
+      : { key: name, at: to };
+  const at = deleted ? from : to;
   return (
-    <DiffPane name={name} from={revision - 1} to={revision} title={`Revision ${revision}`}>
-      <Button icon="clock" href={link("/keys", { key: name, at })}>
-        {deleted ? "Last value" : "Whole value"}
-      </Button>
+    <DiffPane name={name} from={from} to={to} title={title}>
+      {at > 0 && (
+        <Button icon="clock" href={link("/keys", { key: name, at })}>
+          {deleted ? "Last value" : "Whole value"}
+        </Button>
+      )}
       {source !== "snapshot" && (
         <Button icon="undo" href={link("/undo", undo)}>
           Put back

@@ -11,6 +11,7 @@ import { Confirm } from "../ui/Dialog";
 import { Checkbox } from "../ui/Form";
 import { count, plural } from "../ui/format";
 import { Notice } from "../ui/Notice";
+import { FILE_BYTES_MAX } from "../undo/importLimit";
 
 function save(name: string, content: BlobPart): void {
   const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
@@ -40,9 +41,16 @@ function ExportDialog({ subject, onClose }: { subject: Subject; onClose: () => v
   const [reveal, setReveal] = useState(false);
   const file = useApi("GET /api/export", { ...subject, reveal });
   const name = subject.namespace ?? (subject.prefix || "all keys");
+  const large = new Blob([file.data?.text ?? ""]).size > FILE_BYTES_MAX;
   const [noun, ending, use] = subject.namespace
     ? ["object", "yaml", "YAML for kubectl create"]
-    : ["key", "json", "JSON for an import"];
+    : [
+        "key",
+        "json",
+        large
+          ? "JSON for the command binnacle import, since it is too large for the Import page"
+          : "JSON for an import",
+      ];
   const run = () => {
     if (file.data) save(`${name}-${file.data.shown.revision}.${ending}`, file.data.text);
     onClose();

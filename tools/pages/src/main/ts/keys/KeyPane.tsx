@@ -12,7 +12,7 @@ import { Empty } from "../ui/Empty";
 import { bytes, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { Tabs } from "../ui/Tabs";
-import { EditButtons } from "./Editing";
+import { DeleteDialog, EditDialog } from "./Editing";
 import { BytesButton } from "./Export";
 import { KeyTabs } from "./KeyTabs";
 import { ManagedFieldsButton, RevealButton, showsManagedFields } from "./Toggles";
@@ -25,13 +25,20 @@ export function KeyPane({ name, version }: { name: Key; version: number }) {
   const as = choice("as", ["yaml", "json", "hex"]);
   const pair = useApi("GET /api/key", { key: name, at, as, reveal, managedFields: showsManagedFields() }, { version });
   const editable = writable && live && pair.data?.editable != null;
+  // The dialogs stay open whatever becomes of the key.
+  const [open, setOpen] = useState<{ dialog: "edit" | "delete"; pair: Pair }>();
+  const close = () => {
+    setOpen(undefined);
+    pair.retry();
+  };
   const heading = useRef<HTMLHeadingElement>(null);
   const wasEditable = useRef(editable);
   // A deletion, or an edit that adds a secret, removes the button that had the focus.
   useLayoutEffect(() => {
+    if (open) return;
     if (wasEditable.current && document.activeElement === document.body) heading.current?.focus();
     wasEditable.current = editable;
-  }, [editable]);
+  }, [editable, open]);
   const missing = (
     <Empty icon="history" title={at === undefined ? "This key does not exist" : "This key did not exist then"}>
       If it was deleted, <a href={link("/history", { key: name })}>its revisions</a> show when, and can bring it back.
@@ -57,7 +64,16 @@ export function KeyPane({ name, version }: { name: Key; version: number }) {
               {data.value.object && <ManagedFieldsButton />}
               {(data.value.masked || reveal) && <RevealButton revealed={reveal} onChange={setReveal} />}
               <div class="actions">
-                {editable && <EditButtons pair={data} onWritten={pair.retry} />}
+                {editable && (
+                  <>
+                    <Button icon="edit" onClick={() => setOpen({ dialog: "edit", pair: data })}>
+                      Edit
+                    </Button>
+                    <Button icon="trash" onClick={() => setOpen({ dialog: "delete", pair: data })}>
+                      Delete
+                    </Button>
+                  </>
+                )}
                 {at !== undefined && source !== "snapshot" && (
                   <Button icon="undo" href={link("/undo", { key: name })}>
                     Put back
@@ -76,6 +92,8 @@ export function KeyPane({ name, version }: { name: Key; version: number }) {
           </>
         )}
       </Await>
+      {open?.dialog === "edit" && <EditDialog pair={open.pair} latest={pair} onClose={close} />}
+      {open?.dialog === "delete" && <DeleteDialog pair={open.pair} onClose={close} />}
     </>
   );
 }

@@ -11,8 +11,8 @@ export function useParts<T>(lines: T[]): [shown: T[], more: ComponentChildren] {
   if (lines.length <= limit) return [lines, null];
   const more = (
     <p class="nothing">
-      <Button onClick={() => setLimit(limit + LINES_AT_ONCE)}>Show more</Button> {plural(lines.length - limit, "line")}{" "}
-      left
+      <Button onClick={() => setLimit(limit + LINES_AT_ONCE)}>Show more</Button>{" "}
+      <Button onClick={() => setLimit(lines.length)}>Show all</Button> {plural(lines.length - limit, "line")} left
     </p>
   );
   return [lines.slice(0, limit), more];

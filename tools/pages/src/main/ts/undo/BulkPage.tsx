@@ -6,11 +6,10 @@ import { Field, Form } from "../ui/Form";
 import { bytes } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { Page } from "../ui/Page";
+import { FILE_BYTES_MAX } from "./importLimit";
 import { Plan } from "./Plan";
 
 const HINT = "Nothing is written until you confirm";
-/** The server takes 4 MiB, and quoting may double the text. */
-const FILE_BYTES_MAX = 2_000_000;
 
 /** Deletes or copies a prefix, or imports a file, by a plan as an undo has. */
 export function BulkPage() {

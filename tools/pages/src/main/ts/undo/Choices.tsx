@@ -18,8 +18,8 @@ function toggled(text: string | undefined, line: string): string {
 
 /** The groups of keys that a plan can take in or leave out. */
 export function Choices({ plan, choice, onChange }: Props) {
-  const { existing, recreated, held, leased, kinds, overwrites } = plan.choices;
-  const option = (name: "withHeld" | "withLeased" | "replaceRecreated", text: string) => (
+  const { existing, recreated, held, leased, kinds, overwrites, racesControllers } = plan.choices;
+  const option = (name: "withHeld" | "withLeased" | "replaceRecreated" | "whileControllersRun", text: string) => (
     <Checkbox look="toolbar" checked={choice[name] ?? false} onChange={(on) => onChange({ ...choice, [name]: on })}>
       {text}
     </Checkbox>
@@ -48,6 +48,8 @@ export function Choices({ plan, choice, onChange }: Props) {
           "withHeld",
           `Also change ${plural(held, "key")} on a living lease, which may take a lock from its holder`,
         )}
+      {racesControllers &&
+        option("whileControllersRun", "Write while kube-controller-manager runs, which may delete objects again")}
       {Object.keys(kinds).length > 1 && (
         <details class="folded">
           <summary>Choose among {plural(Object.keys(kinds).length, "kind")}</summary>

@@ -65,14 +65,15 @@ function Result({ result, plan, verb }: Applied) {
   if (result instanceof CallError)
     return <Notice tone="bad">{sentence(result.message)} Make a new plan for the rest, or undo this one.</Notice>;
   const { written, skipped, skips } = result;
-  const { shortfall, rest } = plan;
+  const { shortfall, losses } = plan;
+  const partial = losses.length > 0 || plan.choices.omittedKeys.some(({ omission }) => omission === "declined");
   const done = plan.keys
     .filter(({ key }) => !skips.some((skip) => skip.key === key))
     .map(({ key, change }): Row => ({ key, text: change === "removed" ? "deleted" : "written", tone: "good" }));
   const omitted = plan.choices.omittedKeys.map(
     ({ key, omission }): Row => ({ key, text: `left out: ${OMISSIONS[omission ?? "declined"]}`, tone: "plain" }),
   );
-  const planned = shortfall > 0 ? [...omitted, ...done] : [...done, ...omitted];
+  const planned = shortfall > 0 || partial ? [...omitted, ...done] : [...done, ...omitted];
   const isEvent = ({ key }: Row) => key.startsWith(`${kubernetesPrefix}events/`);
   const events = planned.every(isEvent) ? [] : planned.filter(isEvent);
   const rows = [
@@ -81,12 +82,12 @@ function Result({ result, plan, verb }: Applied) {
   ];
   return (
     <>
-      <Notice tone={skipped + shortfall > 0 || rest ? "warn" : "good"}>
+      <Notice tone={skipped + shortfall > 0 || partial ? "warn" : "good"}>
         {plan.removed === 0 ? verb : plan.added + plan.changed === 0 ? "Deleted" : `${verb} or deleted`}{" "}
         {plural(written, "key")}.{skipped > 0 && ` Left alone: ${count(skipped)}. Make a new plan for those.`}
         {shortfall > 0 && ` The plan left out ${plural(shortfall, "key")}.`}
-        {rest && ` ${sentence(rest)}`}
       </Notice>
+      <Losses plan={plan} />
       <Rows label="Result by key" rows={rows} />
       {events.length > 0 && (
         <details class="folded">
@@ -97,6 +98,22 @@ function Result({ result, plan, verb }: Applied) {
           <Rows label="Events" rows={events} />
         </details>
       )}
+    </>
+  );
+}
+
+/** What stays lost after a plan. The rest of a request comes first, with the way to it. */
+export function Losses({ plan: { losses, wholeDeletion } }: { plan: UndoPlan }) {
+  return (
+    <>
+      {losses.map((loss, index) => (
+        <Notice key={loss} tone="warn">
+          {sentence(loss)}{" "}
+          {index === 0 && wholeDeletion && (
+            <a href={link("/undo", { deletion: wholeDeletion, at: null })}>Undo all of it</a>
+          )}
+        </Notice>
+      ))}
     </>
   );
 }

@@ -17,7 +17,7 @@ import { Checkbox } from "../ui/Form";
 import { clock, count, plural, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { Choices, KeyChoice } from "./Choices";
-import { showOutcome } from "./Outcome";
+import { Losses, showOutcome } from "./Outcome";
 import { rowsOf } from "./rows";
 
 type Subject = Takes<"POST /api/undo/plan">;
@@ -114,11 +114,12 @@ function Summary({ plan, subject }: { plan: UndoPlan; subject: Subject }) {
           <span class="muted">It does not touch {plural(plan.unchanged + plan.newerKept, "other key")}.</span>
         )}
       </p>
-      {plan.id === null && plan.choices.omitted + plan.shortfall === 0 && (
+      {plan.byKind && <p class="plan-sentence muted">{plan.byKind}</p>}
+      {plan.id === null && plan.choices.omitted + plan.shortfall + plan.losses.length === 0 && (
         <Notice tone="good">There is nothing to write. The cluster has these values already.</Notice>
       )}
       {plan.danger && <Notice tone="bad">{sentence(plan.danger)}</Notice>}
-      {plan.rest && <Notice tone="warn">{sentence(plan.rest)}</Notice>}
+      <Losses plan={plan} />
       {plan.warnings.map((warning) => (
         <Notice key={warning} tone="warn">
           {sentence(warning)}
@@ -172,8 +173,14 @@ function Apply({ plan, id, word, verb, done, onClose }: ApplyProps) {
       onClose={onClose}
     >
       <p>
-        {plan.sentence} The cluster is <strong>{name}</strong>. A key that has changed since the plan is left alone.
+        {plan.sentence} The cluster is <strong>{name}</strong>. A key that has changed since the plan is left alone.{" "}
       </p>
+      {plan.choices.racesControllers && apply.running && (
+        <Notice>
+          To see that kube-controller-manager has stopped takes about 15 seconds. Closing this does not cancel the
+          write.
+        </Notice>
+      )}
       {plan.removed > 0 && (
         <label class="field">
           <span>

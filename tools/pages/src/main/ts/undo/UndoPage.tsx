@@ -37,6 +37,17 @@ export function UndoPage() {
       </Page>
     );
   }
+  const deletion = param("deletion");
+  if (deletion && !named) {
+    return (
+      <Page
+        title="Undo a deletion"
+        hint={`All that was deleted in revision ${deletion}. Nothing is written until you confirm`}
+      >
+        <Plan key={deletion} subject={{ deletion }} />
+      </Page>
+    );
+  }
   const tabs = SCOPES.filter((one) => kubernetes || one !== "namespace").map((one) => ({
     title: TITLES[one],
     href: link("/undo", { scope: one }),
@@ -46,7 +57,7 @@ export function UndoPage() {
     [scope]: name,
     at,
     until: moment("until"),
-    deletion: param("deletion"),
+    deletion,
     deleteNewer: at === undefined ? undefined : param("deleteNewer") !== undefined,
     onlyMissing: param("onlyMissing") !== undefined,
   };

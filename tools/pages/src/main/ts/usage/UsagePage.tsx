@@ -1,7 +1,8 @@
+import { useEffect } from "preact/hooks";
 import type { Usage } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { useAbout, useLive } from "../app/about";
-import { choice, link, moment, param } from "../app/router";
+import { changed, choice, go, link, moment, param } from "../app/router";
 import { Await } from "../ui/Await";
 import { bytes, count, percent } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
@@ -21,7 +22,7 @@ export function UsagePage() {
   );
 }
 
-/** Kubernetes' keys all have one prefix, so their kinds tell more at first sight. */
+/** Kubernetes' keys all have one prefix, so their kinds tell more at first sight, unless other keys outweigh them. */
 function Division() {
   const { kubernetes } = useAbout();
   const live = useLive();
@@ -34,6 +35,11 @@ function Division() {
   };
 
   const usage = useApi("GET /api/usage", { ...slice, at: moment() }, { again: () => live && 15_000 });
+  const hides =
+    !(param("by") ?? slice.kind ?? slice.namespace) && usage.data && usage.data.uncountedBytes > usage.data.liveBytes;
+  useEffect(() => {
+    if (hides) go(changed({ by: "prefix" }), "replace");
+  }, [hides]);
   return (
     <Await for={usage}>
       {(data) => (
@@ -41,7 +47,9 @@ function Division() {
           {data.file && <FileBar file={data.file} />}
           <dl class="stats">
             <Stat label={slice.by === "prefix" ? "Keys" : "Kubernetes' keys"} value={count(data.keys)} />
-            <Stat label="Live data" value={bytes(data.liveBytes)} />
+            <Stat label="Live data" value={bytes(data.liveBytes)}>
+              {data.uncountedBytes > 0 && `Other keys have ${bytes(data.uncountedBytes)}`}
+            </Stat>
             <Stat label="History" value={bytes(data.historyBytes)}>
               {data.estimatedBytes > 0
                 ? `${bytes(data.estimatedBytes)} of it is estimated, from before revision ${data.historyFrom}`

@@ -34,6 +34,8 @@ final class QueryFlags {
             "withLeased",
             "with-held",
             "withHeld",
+            "while-controllers-run",
+            "whileControllersRun",
             "show-secrets",
             "reveal");
     private static final Map<String, String> LISTS =

@@ -38,7 +38,6 @@ import java.nio.file.Files;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +65,8 @@ final class WriteCommands {
                     Shows how a key, a prefix or a namespace differs from the past, asks, and writes the old values.
                     Without --at, the past is the newest snapshot that has it. A key that changes meanwhile is left alone.
                     A namespace or a deletion gets back only the keys that are missing.
-                    Exits with 1 if it leaves out a key that you named.\
+                    Objects that return with their owners wait until kube-controller-manager has stopped.
+                    Exits with 1 if a key that you named or that the same request deleted, or a volume, stays lost.\
                     """)
                 .example("binnacle put-back --endpoints 10.0.0.1:2379 --snapshot night.db.gz --namespace shop")
                 .flags(
@@ -79,6 +79,7 @@ final class WriteCommands {
                         Consent.OVERWRITE,
                         Consent.REPLACE_RECREATED,
                         Consent.DELETE_NEWER,
+                        Consent.WHILE_CONTROLLERS_RUN,
                         Flag.bool("with-leased", "also put back the keys that had a lease"),
                         Flag.of(FlagType.STRINGS, "without-kind", "", "leave out these kinds, such as pods"))
                 .exactly(0)
@@ -130,19 +131,23 @@ final class WriteCommands {
         Query query = QueryFlags.read(call.flags());
         long subjects =
                 Stream.of("key", "prefix", "namespace").filter(query::has).count();
-        if (subjects > 1 || (subjects == 0 && !query.has("undo")))
+        if (subjects > 1 || (subjects == 0 && !query.has("undo") && !query.has("deletion")))
             throw CommandFailure.of(1, "give one of --etcd-key, --prefix and --namespace");
         long whens = QueryFlags.WHENS.stream().filter(query::has).count();
         if (whens > 1) throw CommandFailure.of(1, "give only one of --at, --deletion and --undo");
         if (whens == 0 && !query.flag("fromSnapshot")) throw CommandFailure.of(1, "say from when: --snapshot or --at");
         try (Source source = SourceFlags.openAt(call, subjects == 0 ? null : subject(call, query), true);
                 Plans plans = new Plans(source, Log.of(call), new PastedFlags(call), (plan, writes) -> {
-                    call.out().line(plan.sentence()).line("Back to " + describe(plan.shown(), source));
+                    printHead(call, plan);
+                    call.out().line("Back to " + describe(plan.shown(), source));
                     print(call, source, writes);
                 })) {
             if (query.has("namespace")) new PrefixSearch(source).widen();
             new PrefixSearch(source).learn();
-            if (query.has("deletion") || query.has("undo")) source.follow();
+            if (query.has("deletion") || query.has("undo")) {
+                if (subjects > 0) source.widen(); // to see what else the same requests deleted
+                source.follow();
+            }
             PlanContract.UndoPlan plan =
                     Preparing.await(() -> new UndoRoutes(source, plans, (_, _) -> null).plan(query));
             apply(call, source, plans, plan);
@@ -159,7 +164,7 @@ final class WriteCommands {
                         : Files.newInputStream(call.console().file(name));
                 Source source = SourceFlags.open(call, null, true);
                 Plans plans = new Plans(source, Log.of(call), new PastedFlags(call), (plan, writes) -> {
-                    call.out().line(plan.sentence());
+                    printHead(call, plan);
                     print(call, source, writes);
                 })) {
             new PrefixSearch(source).learn();
@@ -183,6 +188,15 @@ final class WriteCommands {
         return "revision " + shown.revision()
                 + (shown.time() == null ? "" : " of about " + shown.time().truncatedTo(ChronoUnit.SECONDS))
                 + (saved == null ? "" : ", as in " + saved.name());
+    }
+
+    private static void printHead(Invocation call, PlanContract.UndoPlan plan) {
+        call.out().line(plan.sentence());
+        if (!plan.byKind().isEmpty()) call.out().line(plan.byKind());
+        call.out().flush();
+        Stream.concat(Stream.ofNullable(plan.danger()), Stream.concat(plan.losses().stream(), plan.warnings().stream()))
+                .forEach(warning -> call.err().line("Warning: " + warning));
+        call.err().flush();
     }
 
     private static void print(Invocation call, Source source, PutBack writes) throws IOException {
@@ -217,24 +231,23 @@ final class WriteCommands {
                                 plan.newerKept(),
                                 plan.choices().omitted()))
                 .flush();
-        Stream.concat(
-                        plan.warnings().stream(),
-                        Stream.of(plan.rest(), plan.danger()).filter(Objects::nonNull))
-                .forEach(warning -> call.err().line("Warning: " + warning));
+
         if (flags.bool("dry-run")) return;
         boolean refused = plan.choices().omittedKeys().stream().anyMatch(row -> row.omission() == Omission.UNREADABLE);
-        if (plan.id() == null && refused) throw CommandFailure.of(1, "nothing was written: heed the last warning");
+        if (plan.id() == null && refused) throw CommandFailure.of(1, "nothing was written: " + plan.danger());
         if (plan.id() != null) write(call, source, plans, plan, plan.id());
-        if (plan.shortfall() > 0) throw PutBack.fellShort(plan.shortfall());
+        PutBack.checkWhole(plan.shortfall(), plan.losses());
     }
 
     private static void write(Invocation call, Source source, Plans plans, PlanContract.UndoPlan plan, String id)
             throws IOException, CommandFailure, InterruptedException {
         FlagValues flags = call.flags();
         if (plan.danger() != null && !flags.bool("force"))
-            throw CommandFailure.of(1, "nothing was written: heed the last warning, or add --force");
+            throw CommandFailure.of(1, "nothing was written: " + plan.danger() + ". Heed that, or add --force");
         if (!flags.bool("yes")) Confirmation.require(call, "Write this to " + source.name() + "?");
-        PlanContract.UndoResult result = plans.apply(new Query(Map.of("id", id, "force", "true")));
+        Query confirmed = new Query(Map.of("id", id, "force", "true"));
+        plans.awaitControllers(confirmed);
+        PlanContract.UndoResult result = plans.apply(confirmed);
         result.skips().forEach(skip -> call.out().line("skipped\t" + Keys.text(skip.key()) + "\t" + skip.reason()));
         call.out().line(result.written() + " written, " + result.skipped() + " skipped");
         if (result.skipped() > 0)

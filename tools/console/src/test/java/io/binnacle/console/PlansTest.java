@@ -373,13 +373,15 @@ final class PlansTest extends WithMember {
             console.tree();
             for (int part = 0; part < 240; part++) writer.delete("/jobs/" + part + "/");
             assertThat(loss(console))
-                    .contains("\"/jobs/\",\"first\":" + (whole + 1), "\"count\":120000,\"partial\":false");
+                    .contains(
+                            "\"/jobs/\",\"first\":" + (whole + 1),
+                            "\"count\":120000,\"requests\":240,\"partial\":false");
         }
         writer.call(
                 Rpc.compact(),
                 CompactionRequest.newBuilder().setRevision(whole + 200).build());
         try (RunningConsole late = console()) {
-            assertThat(loss(late)).contains("\"count\":20000,\"partial\":true");
+            assertThat(loss(late)).contains("\"count\":20000,\"requests\":40,\"partial\":true");
         }
     }
 

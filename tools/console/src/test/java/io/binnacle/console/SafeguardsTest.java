@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -126,32 +125,6 @@ final class SafeguardsTest extends WithMember {
     }
 
     @Test
-    void theUndoOfABurstsMainPartNamesTheRestAndTheWholeIsOfferedToo() {
-        writer.put("/app/licence", "");
-        writer.fill(9, at -> "/app/users/" + at, "");
-        Map<String, String> whole = writer.read("/", 0);
-        whole.keySet().forEach(writer::delete);
-        try (RunningConsole console = console("--allow-writes")) {
-            console.get("/api/changes").ok();
-            Map<String, JsonNode> plans = new TreeMap<>();
-            for (JsonNode burst : console.get("/api/timeline").ok().get("bursts")) {
-                if (!burst.get("kind").asText().equals("deleted")) continue;
-                String name = burst.get("name").asText();
-                var subject = Map.of("prefix", name, "deletion", burst.get("first") + "-" + burst.get("last"));
-                plans.put(name, console.plan(subject));
-            }
-            assertThat(plans).containsOnlyKeys("/app/", "/app/users/");
-            assertThat(plans.values().stream().map(plan -> plan.get("added").asInt()))
-                    .containsExactly(10, 9);
-            assertThat(plans.values().stream().map(plan -> plan.get("rest").asText("")))
-                    .containsExactly(
-                            "",
-                            "deleted in the same burst, but left out of this plan: /app/licence. To get those too, undo"
-                                    + " revisions 4-13 under /app/");
-        }
-    }
-
-    @Test
     void anUnreadableKeyFailsTheCommandBehindAThousandOmittedOnes() throws IOException {
         writer.fill(1_000, at -> "/registry/configmaps/shop/" + at, object("old", ""));
         long before = writer.put(SECRET, object("s", ""));
@@ -166,12 +139,11 @@ final class SafeguardsTest extends WithMember {
                 .contains("nothing was written");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theUndoOfABurstLeavesTheDeletionsNearbyAlone(boolean inOneRequest) {
+    @Test
+    void theUndoOfALargeRequestLeavesTheDeletionsNearbyAlone() {
         writer.fill(9, at -> "/app/tenants/acme/" + at, "");
         writer.put("/app/jobs/done", "");
-        for (int at = 0; at < 9; at++) writer.delete("/app/tenants/acme/" + (inOneRequest ? "" : at));
+        writer.delete("/app/tenants/acme/");
         writer.delete("/app/jobs/done");
         try (RunningConsole console = console("--allow-writes")) {
             console.get("/api/changes").ok();

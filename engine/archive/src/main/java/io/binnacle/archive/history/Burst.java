@@ -1,25 +1,35 @@
 package io.binnacle.archive.history;
 
+import io.binnacle.base.Bytes;
 import java.time.Instant;
 
 /**
- * Changes of one kind that came close together.
+ * Whole requests of one kind that came close together, or one request with many keys.
  *
  * @param kind created, updated or deleted
  * @param group the keys they fell on
+ * @param prefix what all those keys begin with
  * @param first the first change; for Kubernetes objects that were deleted, the first mark
  * @param last the last change
- * @param count how many there were
+ * @param count how many changes there were
+ * @param requests how many revisions made them
  * @param requested when the API server says that it began, if it does; otherwise the time of {@code first}
  */
 public record Burst(
-        ChangeLogEntry.Kind kind, Group group, RevisionTime first, RevisionTime last, long count, Instant requested) {
+        ChangeLogEntry.Kind kind,
+        Group group,
+        Bytes prefix,
+        RevisionTime first,
+        RevisionTime last,
+        long count,
+        long requests,
+        Instant requested) {
 
     /**
      * Keys that belong together.
      *
      * @param type how they do
-     * @param name the namespace or prefix; empty for all keys
+     * @param name the namespace, or the prefix of the kind; empty for all keys
      */
     public record Group(Type type, String name) {
         static final Group ALL = new Group(Type.ALL, "");
@@ -29,14 +39,17 @@ public record Burst(
     public enum Type {
         /** All that were looked at. */
         ALL,
-        PREFIX,
+        /** A kind of Kubernetes objects that have no namespace. */
+        KIND,
         NAMESPACE,
         /** A namespace that Kubernetes was told to delete, from the mark on its Namespace object. */
         WHOLE_NAMESPACE
     }
 
-    static Burst of(ChangeLogEntry.Kind kind, Group group, RevisionTime first, RevisionTime last, long count) {
-        return new Burst(kind, group, first, last, count, first.time());
+    static Burst of(Group group, Request request) {
+        RevisionTime first = request.origin();
+        return new Burst(
+                request.kind(), group, request.prefix(), first, request.at(), request.count(), 1, first.time());
     }
 
     /** Begins a deletion with an object's mark. */
@@ -44,12 +57,43 @@ public record Burst(
         ObjectMeta meta = ObjectMeta.read(mark.pair().value());
         Instant requested = meta == null ? null : meta.deletionRequested();
         RevisionTime at = mark.at();
-        return new Burst(ChangeLogEntry.Kind.DELETED, group, at, at, 0, requested == null ? at.time() : requested);
+        return new Burst(
+                ChangeLogEntry.Kind.DELETED,
+                group,
+                Bytes.EMPTY,
+                at,
+                at,
+                0,
+                0,
+                requested == null ? at.time() : requested);
     }
 
     /** This burst with one more change. */
     Burst and(RevisionTime change) {
-        return new Burst(kind, group, first, change, count + 1, requested);
+        long more = requests == 0 || change.revision() != last.revision() ? 1 : 0;
+        return new Burst(kind, group, prefix, first, change, count + 1, requests + more, requested);
+    }
+
+    /** This burst with a later request. */
+    Burst and(Request next) {
+        RevisionTime begin = next.origin().revision() < first.revision() ? next.origin() : first;
+        return new Burst(
+                kind,
+                group,
+                Request.common(prefix, next.prefix()),
+                begin,
+                next.at(),
+                count + next.count(),
+                requests + 1,
+                begin.time());
+    }
+
+    /** Whether it has the last request of another. One of a group has only those that lie wholly in the group. */
+    boolean holds(Burst other) {
+        return kind == other.kind
+                && (group.type == Type.ALL || group.name.equals(other.group.name))
+                && first.revision() <= other.last.revision()
+                && other.last.revision() <= last.revision();
     }
 
     /** The last revision that it has not touched. */

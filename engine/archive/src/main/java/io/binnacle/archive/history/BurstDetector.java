@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the bursts among one group's changes of one kind, by a cumulative sum: each change adds one to a score, which
+ * Finds the bursts among one group's requests of one kind, by a cumulative sum: each of them adds one to a score, which
  * drains at three times the group's usual rate. A run lasts from where the score left zero to its peak. So steady churn
  * makes no burst, however heavy it is, and does not lengthen one.
  */
@@ -21,7 +21,6 @@ final class BurstDetector {
     private static final double LULL_SECONDS_MAX = 60;
     private static final double RATE_RATIO_MIN = 1.5;
 
-    private final ChangeLogEntry.Kind kind;
     private final Burst.Group group;
     private final Consumer<Burst> bursts;
     private long total;
@@ -34,19 +33,19 @@ final class BurstDetector {
 
     private @Nullable Burst runBefore;
 
-    BurstDetector(ChangeLogEntry.Kind kind, Burst.Group group, Consumer<Burst> bursts) {
-        this.kind = kind;
+    BurstDetector(Burst.Group group, Consumer<Burst> bursts) {
+
         this.group = group;
         this.bursts = bursts;
     }
 
-    /** Whether a run has enough changes for a burst. */
+    /** Whether a run or a single request has enough changes to be listed. */
     static boolean couldBeBurst(Burst run) {
         return run.count() >= BURST_SCORE_MIN;
     }
 
-    /** Adds a change. For a graceful deletion, {@code origin} is its mark; otherwise it equals {@code at}. */
-    void add(RevisionTime origin, RevisionTime at) {
+    void add(Request request) {
+        RevisionTime at = request.at();
         if (rising != null && run != null) {
             double usual = total / Math.max(at.elapsedSeconds(), HORIZON_SECONDS_MIN);
             double pause = at.elapsedSeconds() - rising.last().elapsedSeconds();
@@ -55,9 +54,7 @@ final class BurstDetector {
         }
         total++;
         if (rising == null) runBefore = run;
-        RevisionTime first =
-                rising == null || origin.revision() < rising.first().revision() ? origin : rising.first();
-        rising = Burst.of(kind, group, first, at, rising == null ? 1 : rising.count() + 1);
+        rising = rising == null ? Burst.of(group, request) : rising.and(request);
         score++;
         if (score > peak) {
             peak = score;
@@ -89,7 +86,7 @@ final class BurstDetector {
      * burst until its rate is known.
      */
     boolean standsOut(Burst burst, double elapsedSeconds) {
-        double rest = (total - burst.count()) / Math.max(elapsedSeconds - burst.seconds(), 1);
-        return burst.count() / Math.max(burst.seconds(), 1) >= RATE_RATIO_MIN * rest;
+        double rest = (total - burst.requests()) / Math.max(elapsedSeconds - burst.seconds(), 1);
+        return burst.requests() / Math.max(burst.seconds(), 1) >= RATE_RATIO_MIN * rest;
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.archive.history;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.KubernetesKey;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ public sealed interface ChangeLogEntry {
             Kind kind,
             KeyValue pair,
             @Nullable KubernetesKey object) implements ChangeLogEntry {}
+
+    /** A request that deleted keys of the scope also deleted others, of which this is the first. */
+    record Beyond(long revision, long count, Bytes first) implements ChangeLogEntry {}
 
     /** The changes of these revisions cannot be had. */
     record Gap(long first, long last, String reason) implements ChangeLogEntry {}

@@ -101,6 +101,7 @@ public final class DeletionSearch {
             case ChangeLogEntry.Edit edit when scope.shape() == Scope.Shape.KEY -> follow(edit);
             case ChangeLogEntry.Edit edit -> bursts.add(edit);
             case ChangeLogEntry.Gap missing -> gap = missing;
+            case ChangeLogEntry.Beyond unused -> {} // the plan names them
             case ChangeLogEntry.Undated unused -> {} // the stamps tell
         }
     }
@@ -130,9 +131,11 @@ public final class DeletionSearch {
         List<Burst> candidates = new ArrayList<>(significant.stream()
                 .filter(one -> one.equals(newest) || rivals(one, newest))
                 .toList());
-        if (!newest.isWholeNamespace() && !isWithin(HOUR, newest, lastRuns.getLast())) {
-            candidates.add(lastRuns.getLast());
-        }
+        if (newest.isWholeNamespace()) return List.copyOf(candidates);
+        Burst run = lastRuns.getLast();
+        // Nothing tells whether the few requests around a large one belong to it.
+        boolean surrounds = newest.requests() == 1 && run.requests() > 1 && run.holds(newest);
+        if (surrounds || !isWithin(HOUR, newest, run)) candidates.add(run);
         return List.copyOf(candidates);
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.archive.history;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.KubernetesKey;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +23,11 @@ final class EntryEmitter {
 
     private boolean ended;
 
+    /** What the last revision has deleted outside the scope, and whether it has deleted inside. */
+    private ChangeLogEntry.@Nullable Beyond beyond;
+
+    private boolean deletedInside;
+
     EntryEmitter(ChangeLog.Span span, Scope scope, ChangeLog.Visitor visitor) {
         this.span = span;
         this.scope = scope;
@@ -29,6 +35,7 @@ final class EntryEmitter {
     }
 
     void gap(ChangeLogEntry.Gap gap) throws IOException {
+        endRevision();
         if (!ended) visitor.accept(gap);
     }
 
@@ -40,6 +47,7 @@ final class EntryEmitter {
         // The record that bumps a revision has an empty key.
         if (ended || pair.key().isEmpty()) return;
         if (last == null || last.revision() != pair.modRevision()) {
+            endRevision();
             ended = dated && time.isAfter(span.until());
             if (ended || (last == null && time.isBefore(span.since()))) return;
             last = new RevisionTime(pair.modRevision(), time, dated, elapsedSeconds(time, dated));
@@ -47,9 +55,28 @@ final class EntryEmitter {
         }
         if (undated != null && !dated) visitor.accept(undated);
         undated = null;
-        if (!scope.keys().test(pair.key())) return;
+        if (!scope.keys().test(pair.key())) {
+            if (delete) noteBeyond(pair);
+            return;
+        }
+        deletedInside |= delete;
         KubernetesKey object = scope.kubernetes().parse(pair.key());
         visitor.accept(new ChangeLogEntry.Edit(last, ChangeLogEntry.Kind.of(delete, pair, object), pair, object));
+    }
+
+    /** Unrelated Events share a lease, and so expire together. */
+    private void noteBeyond(KeyValue pair) {
+        if (scope.kubernetes().parse(pair.key()) instanceof KubernetesKey object && object.isEvent()) return;
+        beyond = beyond == null
+                ? new ChangeLogEntry.Beyond(
+                        pair.modRevision(), 1, Bytes.of(pair.key().toByteArray()))
+                : new ChangeLogEntry.Beyond(beyond.revision(), beyond.count() + 1, beyond.first());
+    }
+
+    private void endRevision() throws IOException {
+        if (beyond != null && deletedInside) visitor.accept(beyond);
+        beyond = null;
+        deletedInside = false;
     }
 
     private double elapsedSeconds(Instant time, boolean dated) {
@@ -59,7 +86,8 @@ final class EntryEmitter {
         return last.elapsedSeconds() + seconds + (dated ? 0 : REVISION_SECONDS);
     }
 
-    ChangeLog.Extent extent() {
+    ChangeLog.Extent end() throws IOException {
+        endRevision();
         return new ChangeLog.Extent(first, last);
     }
 }

@@ -62,7 +62,7 @@ final class TimelineScan {
             }
         }
         withoutDeltas(span.last());
-        return emitter.extent();
+        return emitter.end();
     }
 
     private void fromDelta(Item delta, DeltaReader changes, long last) throws IOException {

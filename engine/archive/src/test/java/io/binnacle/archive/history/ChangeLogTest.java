@@ -34,6 +34,7 @@ final class ChangeLogTest {
                                 edit.at().revision() + (edit.at().dated() ? " " : "? ") + edit.kind();
                             case ChangeLogEntry.Gap gap -> "gap " + gap.first() + "-" + gap.last() + " " + gap.reason();
                             case ChangeLogEntry.Undated undated -> "undated " + undated.first();
+                            case ChangeLogEntry.Beyond beyond -> "beyond " + beyond.revision();
                         }));
         return lines;
     }

@@ -1,14 +1,18 @@
 package io.binnacle.archive.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.binnacle.archive.catalog.Target;
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -166,5 +170,29 @@ final class DeletionsTest {
         story.idle(120);
         long second = story.delete("/config/b", 50, 1);
         assertThat(starts(Story.ALL)).containsExactly(first, second);
+    }
+
+    @Test
+    void aRequestIsListedWholeAndApartFromADeletionNearby() throws IOException {
+        List<String> keys = new ArrayList<>(List.of("/web-config/db", "/webhook"));
+        IntStream.range(0, 30).forEach(at -> keys.add("/web/k" + at));
+        long request = story.deleteTogether(keys);
+        story.pass(3);
+        story.delete("/web/unrelated");
+        assertThat(bursts())
+                .extracting(Burst::prefix, Burst::count, burst -> burst.last().revision())
+                .containsExactly(tuple(Bytes.utf8("/web"), 32L, request));
+        assertThat(DeletionSearch.find(story.log(), Story.ALL, story.revision(), story.clock.now, unused -> {})
+                        .candidates())
+                .as("the request alone, or with its neighbour")
+                .extracting(Burst::count)
+                .containsExactly(32L, 33L);
+    }
+
+    @Test
+    void aRequestCountsItsEventsAndItsKeysInOtherNamespaces() throws IOException {
+        story.deleteTogether(
+                List.of("/registry/events/a/e", "/registry/pods/a/p", "/registry/pods/a/q", "/registry/pods/b/p"));
+        assertThat(bursts()).extracting(Burst::group, Burst::count).containsExactly(tuple(Burst.Group.ALL, 4L));
     }
 }

@@ -21,7 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A made-up cluster's changes, one a revision, and their backup. */
+/** A made-up cluster's changes, and their backup. */
 final class Story {
     static final Scope ALL = new Scope(unused -> true, Scope.Shape.RANGE, KubernetesPrefixes.USUAL);
 
@@ -48,7 +48,7 @@ final class Story {
     }
 
     long revision() {
-        return changes.size() + 1L;
+        return changes.isEmpty() ? 1 : changes.getLast().pair().modRevision();
     }
 
     void pass(double seconds) {
@@ -79,8 +79,18 @@ final class Story {
         return first;
     }
 
-    private long add(boolean delete, String key, String value, long version) {
+    /** Deletes keys by one request. Such a story must not be read from a base. */
+    long deleteTogether(List<String> keys) {
         long revision = revision() + 1;
+        keys.forEach(key -> add(revision, true, key, "", 0));
+        return revision;
+    }
+
+    private long add(boolean delete, String key, String value, long version) {
+        return add(revision() + 1, delete, key, value, version);
+    }
+
+    private long add(long revision, boolean delete, String key, String value, long version) {
         KeyValue pair = new KeyValue(Bytes.utf8(key), 0, revision, version, Bytes.utf8(value), 0);
         changes.add(new Change(delete, pair, ChronoUnit.NANOS.between(Instant.EPOCH, clock.now)));
         return revision;

@@ -59,8 +59,8 @@ final class KubeApiServer implements AutoCloseable {
         start(line);
     }
 
-    /** Starts the controllers, once the server is ready. */
-    RunningTool startControllers() throws IOException {
+    /** Starts the controllers, once the server is ready. Only elected ones hold a Lease, which a put-back waits for. */
+    RunningTool startControllers(boolean elected) throws IOException {
         Files.writeString(home.resolve("controllers.conf"), """
             current-context: c
             contexts: [{name: c, context: {cluster: c, user: u}}]
@@ -71,7 +71,7 @@ final class KubeApiServer implements AutoCloseable {
                 programs.resolve("kube-controller-manager").toString(),
                 "--kubeconfig=controllers.conf",
                 "--secure-port=0",
-                "--leader-elect=false",
+                "--leader-elect=" + elected,
                 "--flex-volume-plugin-dir=" + home.resolve("plugins")));
     }
 

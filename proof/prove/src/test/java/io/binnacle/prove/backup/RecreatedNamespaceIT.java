@@ -78,7 +78,7 @@ final class RecreatedNamespaceIT {
     @Test
     void noUndoPutBackOrExportReleasesTheNewVolumeOrBreaksAList() throws Exception {
         api.await("/readyz", "ok"::equals);
-        api.startControllers();
+        api.startControllers(/* elected= */ false);
         deploy("old");
         api.run("create configmap by-hand -n shop");
         ToolRun.of(Repository.launcher("etcdctl"), endpoints, "snapshot", "save", snapshot)

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cluster.Node;
+import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.RunningTool;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +36,7 @@ final class SnapshotUndoIT {
         try (Node member = Node.serving(Needs.server(server), setup);
                 KubeApiServer api = new KubeApiServer(Needs.kubernetes(), temp, setup.clientAddress())) {
             api.await("/readyz", "ok"::equals);
-            RunningTool controllers = api.startControllers();
+            RunningTool controllers = api.startControllers(/* elected= */ true);
             populate(api);
             String content = api.run(CONTENT);
             String ids = api.run(IDS);
@@ -43,15 +45,27 @@ final class SnapshotUndoIT {
             ToolRun.of(etcdctl, "compact", Long.toString(member.client().awaitReads()))
                     .output();
 
-            controllers.await(Duration.ZERO); // stops it, as the plan advises
-            ToolRun putBack =
-                    ToolRun.of(binnacle, "put-back", endpoints, "--snapshot", snapshot, "--namespace=shop", "--yes");
-            assertThat(putBack.output() + putBack.stderr()).contains("kube-controller-manager is stopped meanwhile: 6");
-            api.startControllers();
+            RunningTool putBack = new ProcessTool(binnacle)
+                    .start(
+                            List.of("put-back", endpoints, "--snapshot", snapshot, "--namespace=shop", "--yes"),
+                            System.getenv(),
+                            temp,
+                            new byte[0],
+                            false);
+            Waiting.untilText("Waiting for that", EmbeddedWriter.PATIENCE, putBack::errors);
+            assertThat(api.kubectl("get namespace shop").stderr()).contains("NotFound");
+            controllers.await(Duration.ZERO);
+            assertThat(putBack.await(EmbeddedWriter.PATIENCE))
+                    .as(putBack.errors())
+                    .isZero();
+            api.startControllers(/* elected= */ false);
             assertThat(api.run(CONTENT)).contains("cGFzdA==", "web:1").isEqualTo(content);
             api.run("scale deployment web -n shop --replicas=3");
             awaitPods(api, 5);
             assertThat(api.run(IDS)).contains(ids.strip().split(" ", -1));
+            String address = api.run("get service web -n shop -o jsonpath={.spec.clusterIP}")
+                    .strip();
+            api.await("/apis/networking.k8s.io/v1/ipaddresses/" + address, _ -> true);
 
             delete(api);
             ToolRun export =

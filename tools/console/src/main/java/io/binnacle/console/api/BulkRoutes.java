@@ -16,6 +16,7 @@ import io.binnacle.kubernetes.Decoded;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.restore.KeySelection;
+import io.binnacle.toolkit.restore.Remainder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,7 +105,7 @@ public record BulkRoutes(Source source, Plans plans) {
                 source.at(""),
                 () -> pairs(all.tailMap(first)),
                 file.warnings(),
-                null,
+                Remainder.none(),
                 List.of(),
                 Reversal.NONE,
                 UnaryOperator.identity());

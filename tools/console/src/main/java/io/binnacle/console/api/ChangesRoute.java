@@ -1,9 +1,11 @@
 package io.binnacle.console.api;
 
+import io.binnacle.archive.history.Request;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
 import io.binnacle.base.text.ReportText;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.Deletion;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
@@ -13,14 +15,22 @@ import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.KubernetesKey;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The latest changes, newest first. On request they have summaries, and Kubernetes' routine is only counted. */
+/**
+ * The latest changes, newest first. On request they have summaries, Kubernetes' routine is only counted, and all that
+ * one revision deleted is one row, which a filter shows whole or not at all.
+ */
 public record ChangesRoute(Source source) {
     /** How long one request reads values. The next one goes on from there. */
     private static final long READING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(300);
+
+    private static final int NAMED_MAX = 5;
 
     /** The API server notes its compactions here. */
     private static final Bytes COMPACTOR = Bytes.utf8("compact_rev_key");
@@ -36,11 +46,15 @@ public record ChangesRoute(Source source) {
         long compacted = query.flag("summaries") ? source.compacted() : Long.MAX_VALUE;
         long deadline = System.nanoTime() + READING_NANOS_MAX;
         List<Contract.Revision> found = new ArrayList<>();
+        Map<Long, Contract.Request> requests = query.flag("byRequest") ? requests(edits, first, last) : Map.of();
+        long skip = query.number("skip", 0, Long.MAX_VALUE);
+        long shownRequest = 0;
         long folded = 0;
         boolean pending = false;
         for (Edit edit : edits.reversed()) {
             if (found.size() > limit || edit.revision() < first) break;
-            if (!wanted.test(edit)) continue;
+            Contract.Request request = edit.after().exists() ? null : requests.get(edit.revision());
+            if (!wanted.test(edit) || (request != null && edit.revision() == shownRequest)) continue;
             boolean routine = folds && query.text("resource").isEmpty() && isRoutine(edit.key());
             Summary summary = source.summaries().get(edit);
             if (summary == null && !routine && edit.revision() > compacted) {
@@ -50,9 +64,10 @@ public record ChangesRoute(Source source) {
             if (summary == null) summary = Summary.NONE;
             if (routine || (folds && summary.statusOnly())) {
                 folded++;
-            } else {
-                found.add(Contract.Revision.of(edit, source, summary));
+                continue;
             }
+            if (request != null) shownRequest = edit.revision();
+            if (edit.revision() < last || skip-- <= 0) found.add(Contract.Revision.of(edit, source, summary, request));
         }
         long unlisted = source.dropped(first, last).stream()
                 .mapToLong(one -> one.count() - one.sample().size())
@@ -66,6 +81,30 @@ public record ChangesRoute(Source source) {
                 folded,
                 pending,
                 stall == null ? null : stall.getMessage());
+    }
+
+    /** The revisions that deleted several keys. */
+    private Map<Long, Contract.Request> requests(List<Edit> edits, long first, long last) {
+        Map<Long, Contract.Request> requests = new HashMap<>();
+        for (Edit edit : edits) {
+            if (edit.after().exists()) continue;
+            requests.merge(
+                    edit.revision(),
+                    new Contract.Request(1, edit.key(), List.of(edit.key())),
+                    (known, _) -> new Contract.Request(
+                            known.count() + 1,
+                            Request.common(known.prefix(), edit.key()),
+                            known.count() < NAMED_MAX
+                                    ? Stream.concat(known.keys().stream(), Stream.of(edit.key()))
+                                            .toList()
+                                    : known.keys()));
+        }
+        for (Deletion one : source.dropped(first, last)) {
+            requests.computeIfPresent(
+                    one.revision(), (_, sample) -> new Contract.Request(one.count(), one.prefix(), sample.keys()));
+        }
+        requests.values().removeIf(request -> request.count() == 1);
+        return requests;
     }
 
     private boolean isRoutine(Bytes key) {

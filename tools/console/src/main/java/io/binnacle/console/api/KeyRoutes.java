@@ -119,7 +119,10 @@ public record KeyRoutes(Source source, Log log) {
                 .build();
         TxnResponse result = Check.present(source.connection()).call(Rpc.txn(), guarded);
         if (!result.getSucceeded()) {
-            throw new Problem(Problem.Kind.CONFLICT, "somebody has changed the key meanwhile: load it again");
+            boolean creates = query.number("modRevision", 0, Long.MAX_VALUE) == 0;
+            throw new Problem(
+                    Problem.Kind.CONFLICT,
+                    creates ? "a key of that name exists already" : "somebody has changed the key meanwhile");
         }
         long revision = result.getHeader().getRevision();
         log.info(done + " " + Keys.text(key) + " at revision " + revision);

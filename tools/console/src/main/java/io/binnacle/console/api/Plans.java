@@ -20,6 +20,7 @@ import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.Omission;
 import io.binnacle.toolkit.restore.PutBack;
+import io.binnacle.toolkit.restore.Remainder;
 import io.binnacle.toolkit.restore.Revisions;
 import io.binnacle.toolkit.restore.Safeguards;
 import io.binnacle.toolkit.store.Scratch;
@@ -79,7 +80,7 @@ public final class Plans implements Closeable {
      * @param deletes whether selected keys that are not wanted are deleted
      * @param past the moment that the wanted keys and their leases come from
      * @param wanted opens the keys as they should become
-     * @param rest names the keys that went in the same burst and are not selected; null if there are none
+     * @param rest the keys that the same requests deleted and that are not selected
      * @param dangers why the plan needs force
      * @param original gives the key that a key is copied from, or that key itself
      */
@@ -90,7 +91,7 @@ public final class Plans implements Closeable {
             RevisionView past,
             IOSupplier<OrderedPairs> wanted,
             List<String> warnings,
-            @Nullable String rest,
+            Remainder rest,
             List<String> dangers,
             Reversal reversal,
             UnaryOperator<Bytes> original) {
@@ -101,7 +102,7 @@ public final class Plans implements Closeable {
                 RevisionView past,
                 IOSupplier<OrderedPairs> wanted,
                 UnaryOperator<Bytes> original) {
-            this(subject, keys, deletes, past, wanted, List.of(), null, List.of(), Reversal.NONE, original);
+            this(subject, keys, deletes, past, wanted, List.of(), Remainder.none(), List.of(), Reversal.NONE, original);
         }
     }
 
@@ -147,15 +148,19 @@ public final class Plans implements Closeable {
             Rows rows = rows(plan, filter, draft.past);
             String danger = danger(draft, filter, writes);
             String id = writes.changes() == 0 ? null : UUID.randomUUID().toString();
+            PutBack.Risks risks = writes.risks(cluster(), draft.rest);
+            Revisions whole = draft.rest.revisions();
             PlanContract.UndoPlan shown = new PlanContract.UndoPlan(
                     writes.sentence(adds),
+                    writes.byKind(),
                     draft.past.shown(),
                     live.revision(),
                     new Contract.Counts(writes::count),
                     writes.count(Difference.Kind.UNCHANGED),
                     writes.newerKept(),
                     writes.shortfall() + filter.irrecoverable(),
-                    draft.rest,
+                    risks.losses(),
+                    whole == null ? null : whole.toString(),
                     rows.written,
                     new PlanContract.Choices(
                             safeguards.met(Omission.EXISTS),
@@ -164,10 +169,13 @@ public final class Plans implements Closeable {
                             safeguards.met(Omission.LEASED),
                             filter.kinds(),
                             safeguards.overwrites(),
+                            writes.racesControllers(),
                             writes.omitted(),
                             rows.omitted),
                     id,
-                    warnings(draft, filter, plan),
+                    Stream.of(risks.warnings(), draft.warnings, filter.warnings())
+                            .flatMap(List::stream)
+                            .toList(),
                     danger.isEmpty() ? null : danger,
                     command);
             reader.read(shown, writes);
@@ -186,7 +194,8 @@ public final class Plans implements Closeable {
                 choices.flag("replaceRecreated"),
                 deletes,
                 choices.flag("withHeld"),
-                choices.flag("withLeased"));
+                choices.flag("withLeased"),
+                choices.flag("whileControllersRun"));
     }
 
     private String danger(Draft draft, UndoFilter filter, PutBack writes) throws IOException {
@@ -197,16 +206,6 @@ public final class Plans implements Closeable {
                 .flatMap(List::stream)
                 .filter(one -> !one.isEmpty())
                 .collect(Collectors.joining("; "));
-    }
-
-    private List<String> warnings(Draft draft, UndoFilter filter, Plan plan) throws IOException {
-        List<String> warnings = new ArrayList<>(draft.warnings);
-        warnings.addAll(filter.warnings());
-        warnings.addAll(plan.writes.warnings(cluster()));
-        if (!plan.ttls.isEmpty()) {
-            warnings.add("some keys had a lease: one that has ended starts again, for an hour if its time is unknown");
-        }
-        return warnings;
     }
 
     /** The revisions that an applied plan made, as a list of runs. */
@@ -277,19 +276,31 @@ public final class Plans implements Closeable {
         plans.put(id, plan);
     }
 
-    /** Removes the requested plan, so that it is applied only once. */
-    private synchronized Plan take(Query query) throws Problem {
+    private synchronized Plan find(Query query) throws Problem {
         Kept kept = plans.get(query.text("id"));
         if (kept == null || System.nanoTime() - kept.madeNanos > PLAN_NANOS_MAX) {
             throw new Problem(Problem.Kind.CONFLICT, "the plan is used or too old: look at the differences again");
         }
         if (!kept.danger.isEmpty() && !query.flag("force")) throw new Problem(Problem.Kind.CONFLICT, kept.danger);
-        plans.remove(query.text("id"));
         return kept.plan;
+    }
+
+    /** Removes the requested plan, so that it is applied only once. */
+    private synchronized Plan take(Query query) throws Problem {
+        Plan plan = find(query);
+        plans.remove(query.text("id"));
+        return plan;
+    }
+
+    /** For a command, which waits where a page is refused. */
+    public void awaitControllers(Query query) throws IOException {
+        find(query).writes.awaitControllers(cluster(), log::warn);
     }
 
     /** Writes what a plan showed, except the keys that have changed since. */
     public PlanContract.UndoResult apply(Query query) throws IOException {
+        if (!find(query).writes.controllersAllow(cluster()))
+            throw new Problem(Problem.Kind.CONFLICT, PutBack.STOP_CONTROLLERS + ". Then confirm again");
         try (Plan plan = take(query)) {
             if (clusterId() != plan.clusterId) {
                 throw new Problem(Problem.Kind.CONFLICT, "another cluster answers now than when the plan was made");

@@ -20,6 +20,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for a text in keys and in values as the decoder shows them, so never in a secret. */
@@ -51,7 +53,12 @@ public final class SearchRoute implements Route {
         PackedIndex index = values ? moment.indexIfReady() : moment.index();
         if (!searches.tryAcquire()) throw new Problem(Problem.Kind.BUSY, "other searches are running: cancel one");
         try {
-            Pattern pattern = Pattern.compile(text, Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+            // Keys and JSON are shown with their backslashes doubled, and people search for either form.
+            String forms = Stream.of(text.replace("\\", "\\\\"), text, text.replace("\\\\", "\\"))
+                    .distinct()
+                    .map(Pattern::quote)
+                    .collect(Collectors.joining("|"));
+            Pattern pattern = Pattern.compile(forms, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
             Run run = new Run(
                     pattern, reply, index == null ? 0 : index.total(range).keys());
             run.progress();

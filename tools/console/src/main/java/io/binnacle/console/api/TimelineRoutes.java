@@ -5,6 +5,7 @@ import io.binnacle.archive.history.Burst;
 import io.binnacle.archive.history.Bursts;
 import io.binnacle.archive.history.ChangeLog;
 import io.binnacle.archive.history.ChangeLogEntry;
+import io.binnacle.archive.history.Request;
 import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
@@ -20,19 +21,22 @@ import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Span;
 import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Decoder;
-import io.binnacle.toolkit.restore.Revisions;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What changed when: all that a slider over the history needs. */
 public record TimelineRoutes(Source source) {
     private static final int BUCKETS_MAX = 240;
     private static final int BURSTS_MAX = 40;
+
+    /** A burst that begins this near to the first known change may have begun before it. */
+    private static final int EDGE_REVISIONS = 10;
 
     /** The pace that is assumed for revisions without a time, as in the backups' log. */
     private static final double REVISION_SECONDS = 0.1;
@@ -74,43 +78,6 @@ public record TimelineRoutes(Source source) {
                 notes(oldest, reading != null));
     }
 
-    /** The widest burst of deletions that holds those of a prefix in some revisions, or null. */
-    Contract.@Nullable Burst around(Bytes prefix, Revisions span) throws IOException {
-        return bursts(source.spans().getFirst().first(), source.last()).stream()
-                .filter(one -> one.kind() == ChangeLogEntry.Kind.DELETED && one.group() == Burst.Type.PREFIX)
-                .filter(one ->
-                        prefix.startsWith(one.name()) && one.first() <= span.first() && span.last() <= one.last())
-                .max(Comparator.comparingLong(Contract.Burst::count))
-                .orElse(null);
-    }
-
-    /** A deletion that has partly left the journal is joined again. One whose start is not known says so. */
-    private List<Contract.Burst> bursts(long oldest, long last) {
-        List<Deletion> dropped = new ArrayList<>(source.dropped(oldest + 1, last));
-        long unknown = Math.max(oldest, source.firstEdited() - 1);
-        List<Contract.Burst> all = new ArrayList<>();
-        for (Burst found : bursts(source.editsSoFar(oldest + 1, last))) {
-            Contract.Burst burst = describe(found, unknown);
-            Deletion start = dropped.stream()
-                    .filter(one -> burst.kind() == ChangeLogEntry.Kind.DELETED
-                            && one.continuesWith(burst.first(), burst.name()))
-                    .findFirst()
-                    .orElse(null);
-            if (start != null) {
-                dropped.remove(start);
-                all.add(burst(start.and(burst.name(), burst.last(), burst.count())));
-            } else if (burst.group() == Burst.Type.PREFIX
-                    && burst.kind() == ChangeLogEntry.Kind.DELETED
-                    && !source.decoder().prefixes().covers(burst.name())) {
-                all.addAll(BurstFocus.of(burst, source.editsSoFar(burst.first(), burst.last())));
-            } else {
-                all.add(burst);
-            }
-        }
-        return Stream.concat(dropped.stream().map(TimelineRoutes::burst), all.stream())
-                .toList();
-    }
-
     private List<Contract.Bucket> buckets(long first, long last, List<Edit> edits) {
         List<Contract.Bucket> buckets = new ArrayList<>();
         long width = Math.ceilDiv(last - first + 1, BUCKETS_MAX);
@@ -130,8 +97,14 @@ public record TimelineRoutes(Source source) {
         return buckets;
     }
 
-    /** By the rules of {@code etcdbrctl log}. */
-    private List<Burst> bursts(List<Edit> edits) {
+    /** By the rules of {@code etcdbrctl log}. A deletion that has left the journal counts with all its keys. */
+    private List<Contract.Burst> bursts(long oldest, long newest) {
+        List<Edit> edits = new ArrayList<>(source.editsSoFar(oldest + 1, newest));
+        Map<Long, Deletion> dropped =
+                source.dropped(oldest + 1, newest).stream().collect(Collectors.toMap(Deletion::revision, one -> one));
+        edits.removeIf(edit -> dropped.containsKey(edit.revision())); // dropped since the line above
+        dropped.values().forEach(one -> edits.add(one.sample().getFirst()));
+        edits.sort(Comparator.comparingLong(Edit::revision));
         Decoder decoder = source.decoder();
         Bursts bursts = new Bursts();
         RevisionTime first = null;
@@ -139,11 +112,18 @@ public record TimelineRoutes(Source source) {
         for (Edit edit : edits) {
             if (last == null || last.revision() != edit.revision()) last = stamp(edit, last);
             if (first == null) first = last;
-            KeyValue pair =
-                    new KeyValue(edit.key(), 0, edit.revision(), edit.after().version(), Bytes.EMPTY, 0);
-            bursts.add(new ChangeLogEntry.Edit(last, edit.kind(), pair, decoder.key(edit.key())));
+            Deletion whole = dropped.get(edit.revision());
+            if (whole != null) {
+                bursts.add(Request.deletion(last, whole.prefix(), whole.count()));
+            } else {
+                KeyValue pair = new KeyValue(
+                        edit.key(), 0, edit.revision(), edit.after().version(), Bytes.EMPTY, 0);
+                bursts.add(new ChangeLogEntry.Edit(last, edit.kind(), pair, decoder.key(edit.key())));
+            }
         }
-        return bursts.largest(new ChangeLog.Extent(first, last), BURSTS_MAX);
+        return bursts.largest(new ChangeLog.Extent(first, last), BURSTS_MAX).stream()
+                .map(burst -> describe(burst, oldest))
+                .toList();
     }
 
     private static RevisionTime stamp(Edit edit, @Nullable RevisionTime before) {
@@ -157,28 +137,22 @@ public record TimelineRoutes(Source source) {
         return new RevisionTime(edit.revision(), time == null ? Instant.EPOCH : time, time != null, seconds);
     }
 
-    private Contract.Burst describe(Burst burst, long unknown) {
+    private Contract.Burst describe(Burst burst, long oldest) {
+        long first = burst.first().revision();
+        long unknown = first < source.firstEdited() ? oldest : Math.max(oldest, source.firstEdited() - 1);
+        Burst.Type group = burst.group().type();
         return new Contract.Burst(
                 burst.kind(),
-                burst.group().type(),
-                Bytes.of(RawText.bytes(burst.group().name())),
-                burst.first().revision(),
+                group,
+                group == Burst.Type.ALL || group == Burst.Type.KIND
+                        ? burst.prefix()
+                        : Bytes.of(RawText.bytes(burst.group().name())),
+                first,
                 burst.last().revision(),
-                source.time(burst.first().revision()),
+                source.time(first),
                 burst.count(),
-                unknown > 1 && burst.first().revision() - unknown <= Deletion.GAP_REVISIONS_MAX);
-    }
-
-    private static Contract.Burst burst(Deletion deletion) {
-        return new Contract.Burst(
-                ChangeLogEntry.Kind.DELETED,
-                deletion.folder().isEmpty() ? Burst.Type.ALL : Burst.Type.PREFIX,
-                deletion.folder(),
-                deletion.first(),
-                deletion.last(),
-                deletion.sample().getFirst().time(),
-                deletion.count(),
-                deletion.partial());
+                burst.requests(),
+                burst.requests() != 1 && unknown > 1 && first - unknown <= EDGE_REVISIONS);
     }
 
     private List<String> notes(long first, boolean reading) {

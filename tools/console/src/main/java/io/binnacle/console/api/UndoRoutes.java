@@ -5,9 +5,9 @@ import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
-import io.binnacle.console.contract.Contract;
 import io.binnacle.console.contract.PlanContract;
 import io.binnacle.console.source.Backups;
+import io.binnacle.console.source.Deletion;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Origin;
@@ -18,12 +18,12 @@ import io.binnacle.console.source.SnapshotCatalog;
 import io.binnacle.console.source.SnapshotHash;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
-import io.binnacle.kubernetes.Node;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.restore.DeletedKeys;
 import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
+import io.binnacle.toolkit.restore.Remainder;
 import io.binnacle.toolkit.restore.Revisions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +47,10 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         String line(Query query, String when) throws Problem;
     }
 
-    /** Where a plan leads, and the flag that leads there too. */
-    private record Goal(KeySelection keys, RevisionView past, Reversal reversal, String flag) {}
+    /** Where a plan leads, the flag that leads there too, and what it leaves of a deletion. */
+    private record Goal(KeySelection keys, RevisionView past, Reversal reversal, String flag, Remainder rest) {}
 
     private static final List<String> SUBJECTS = List.of("key", "prefix", "namespace");
-    private static final int NAMED_MAX = 10;
 
     /** Compares some keys with the past, and keeps the writes that lead back to it. */
     public PlanContract.UndoPlan plan(Query query) throws IOException {
@@ -77,7 +75,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
             warnings.add("the changes of revisions " + gap + " are in no backup, so these values may be older than"
                     + " the lost ones");
         }
-        if (query.has("namespace")) warnings.addAll(missingOutside(query.text("namespace"), live, past));
+
         if (query.has("namespace")) warnings.addAll(source.decoder().survey().warnings());
         SnapshotCatalog.Saved saved =
                 past.origin() == Origin.SNAPSHOT ? source.snapshots().holding(past.revision()) : null;
@@ -95,30 +93,30 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
                 past,
                 () -> goal.reversal.values().apply(past.pairs(keys.range(), keys.filter())),
                 warnings,
-                rest(query, keys, live),
+                goal.rest,
                 dangers,
                 goal.reversal,
                 UnaryOperator.identity());
         return plans.make(draft, query, "brings back", commands.line(query, goal.flag));
     }
 
-    /** Names the keys that are still gone from the burst around a prefix's deletion; null if there are none. */
-    private @Nullable String rest(Query query, KeySelection keys, RevisionView live) throws IOException {
-        Revisions span = query.has("prefix") ? Revisions.parse(query.text("deletion")) : null;
-        Contract.Burst whole = span == null ? null : new TimelineRoutes(source).around(query.key("prefix"), span);
-        if (span == null || whole == null) return null;
-        NavigableSet<Bytes> gone = new TreeSet<>();
-        for (Edit edit : BurstFocus.deletions(whole, source.editsSoFar(whole.first(), whole.last()))) {
-            if (!keys.contains(edit.key()) || edit.revision() < span.first() || edit.revision() > span.last())
-                gone.add(edit.key());
+    /** Feeds the deletions of some revisions. Those that have left the journal are found by comparison. */
+    private void follow(Remainder rest, Revisions span) throws IOException {
+        for (Deletion one : source.dropped(span.first(), span.last())) {
+            if (!source.canShow(one.revision() - 1) || !source.canShow(one.revision())) {
+                one.sample().forEach(edit -> rest.add(edit.revision(), edit.key()));
+                continue;
+            }
+            try (OrderedPairs before = source.at(one.revision() - 1).pairs(Keys.under(one.prefix()), _ -> true);
+                    OrderedPairs after = source.at(one.revision()).pairs(Keys.under(one.prefix()), _ -> true)) {
+                Difference.each(before, after, key -> {
+                    if (key.isDeletion()) rest.add(one.revision(), key.key());
+                });
+            }
         }
-        if (!gone.isEmpty()) live.each(selection(gone).range(), gone::contains, pair -> gone.remove(pair.key()));
-        if (gone.isEmpty()) return null;
-        return "deleted in the same burst, but left out of this plan: "
-                + gone.stream().limit(NAMED_MAX).map(Keys::text).collect(Collectors.joining(", "))
-                + (gone.size() > NAMED_MAX ? " and " + (gone.size() - NAMED_MAX) + " more" : "")
-                + ". To get those too, undo revisions " + new Revisions(whole.first(), whole.last()) + " under "
-                + Keys.text(whole.name());
+        for (Edit edit : source.editsSoFar(span.first(), span.last())) {
+            if (!edit.after().exists()) rest.add(edit.revision(), edit.key());
+        }
     }
 
     /** {@code undo} is the id of an applied plan, or a list of revisions. */
@@ -133,9 +131,11 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
             runs.add(run);
         }
         RevisionView past = before(runs.getFirst());
-        KeySelection named = SUBJECTS.stream().anyMatch(query::has) ? selection(query, past) : KeySelection.ALL;
+        KeySelection named = selection(query, past);
         Reversal reversal = Reversal.ofChanges(source, named, runs, past.revision());
-        return new Goal(selection(reversal.undone().navigableKeySet()), past, reversal, "--undo=" + list);
+        Remainder rest = new Remainder(named::contains);
+        for (Revisions run : runs) follow(rest, run);
+        return new Goal(selection(reversal.undone().navigableKeySet()), past, reversal, "--undo=" + list, rest);
     }
 
     private Goal goal(Query query) throws IOException {
@@ -157,15 +157,20 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
     }
 
     private Goal moment(Query query, RevisionView past) throws IOException {
-        return new Goal(selection(query, past), past, Reversal.NONE, "--at=" + past.revision());
+        return new Goal(selection(query, past), past, Reversal.NONE, "--at=" + past.revision(), Remainder.none());
     }
 
     /** To delete the newer keys means the whole moment. A namespace's deletion takes all that it held at its mark. */
     private Goal deletion(Query query, Revisions span, RevisionView past) throws IOException {
         boolean whole = query.has("namespace") && !query.has("deletion") && past.revision() == span.first() - 1;
-        if (whole || query.flag("deleteNewer")) return moment(query, past);
         KeySelection keys = selection(query, past);
-        return new Goal(keys, past, Reversal.ofDeletion(source, keys, span, past), "--deletion=" + span);
+        Reversal reversal = whole || query.flag("deleteNewer") ? null : Reversal.ofDeletion(source, keys, span, past);
+        Remainder rest = new Remainder(keys::contains);
+        if (hasSubject(query)) follow(rest, span);
+        if (reversal == null) return new Goal(keys, past, Reversal.NONE, "--at=" + past.revision(), rest);
+        if (!hasSubject(query) && !reversal.lost().isEmpty())
+            keys = selection(new TreeSet<>(reversal.lost().keySet()));
+        return new Goal(keys, past, reversal, "--deletion=" + span, rest);
     }
 
     private Bytes namespaceKey(Query query) throws IOException {
@@ -183,9 +188,15 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
                 .orElse(wanted));
     }
 
+    private static boolean hasSubject(Query query) {
+        return SUBJECTS.stream().anyMatch(query::has);
+    }
+
     private static String subject(Query query) throws Problem {
         List<String> given = SUBJECTS.stream().filter(query::has).toList();
         if (given.isEmpty() && query.has("undo")) return "undo " + Keys.text(query.key("undo"));
+        if (given.isEmpty() && query.has("deletion") && !query.flag("deleteNewer"))
+            return "deletion " + Keys.text(query.key("deletion"));
         if (given.size() != 1) throw Problem.invalid("give one of key, prefix and namespace");
         return given.getFirst() + " " + Keys.text(query.key(given.getFirst()));
     }
@@ -196,25 +207,6 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
                     && !live.names(Keys.under(registry), 1).isEmpty()) return true;
         }
         return false;
-    }
-
-    /** Warns of the objects that belonged to a namespace without being in it, and are gone. */
-    private List<String> missingOutside(String namespace, RevisionView live, RevisionView past) throws IOException {
-        List<String> gone = new ArrayList<>();
-        for (String kind : List.of("persistentvolumes", "ipaddresses")) {
-            try (OrderedPairs pairs =
-                    past.pairs(Keys.under(source.decoder().prefixes().key(kind, "", "")), _ -> true)) {
-                for (KeyValue pair; gone.size() < Plans.KEYS_MAX && (pair = pairs.next()) != null; ) {
-                    Node spec = source.decoder().decode(pair).tree().get("spec");
-                    boolean belonged = Stream.of("claimRef", "parentRef")
-                            .anyMatch(
-                                    owner -> spec.get(owner, "namespace").text().equals(namespace));
-                    if (belonged && live.get(pair.key()) == null) gone.add(Keys.text(pair.key()));
-                }
-            }
-        }
-        if (gone.isEmpty()) return List.of();
-        return List.of("also gone, but outside the namespace and so not in this plan: " + String.join(", ", gone));
     }
 
     static KeySelection selection(NavigableSet<Bytes> keys) {
@@ -237,6 +229,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
     }
 
     private KeySelection selection(Query query, RevisionView past) throws IOException {
+        if (!hasSubject(query)) return new KeySelection(Keys.under(source.prefix()), _ -> true, Scope.Shape.RANGE);
         if (!query.has("namespace")) return plain(query);
         return KeySelection.namespace(RawText.of(query.key("namespace")), new PrefixSearch(source).with(past));
     }

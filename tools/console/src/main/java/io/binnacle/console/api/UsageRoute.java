@@ -110,10 +110,14 @@ public record UsageRoute(Source source) {
         long seenBytes = shares.all.historyBytes;
         SpaceEstimate estimate = new SpaceEstimate(moment, history);
         Largest<Stat> largest = new Largest<>(KEYS_MAX, Stat::bytes);
+        long uncountedBytes = 0;
         for (Bytes previous = Bytes.EMPTY; keys.hasNext(); ) {
             Stat stat = keys.next();
             Bytes name = grouping.of(stat.key());
-            if (name == null) continue;
+            if (name == null) {
+                uncountedBytes += stat.bytes();
+                continue;
+            }
             if (grouping.byPrefix() && !name.equals(previous)) shares.close(previous); // keys come in order
             previous = name;
             shares.add(name, 1, stat.bytes(), estimate.unseenBytes(stat));
@@ -124,6 +128,7 @@ public record UsageRoute(Source source) {
                 shares.all.size(),
                 history.isEmpty() ? moment.revision() : history.getFirst().revision(),
                 shares.all.historyBytes - seenBytes,
+                uncountedBytes,
                 query.text("at").isEmpty() && source.prefix().isEmpty() ? estimate.parts() : null,
                 list(shares, grouping),
                 largest.list().stream()

@@ -241,7 +241,7 @@ public interface Contract {
      *
      * @param revision the newest that was looked at; a page passes it as {@code after} to follow the present
      * @param more whether older ones were left out for the limit
-     * @param unlisted how many keys of large deletions are only counted, under any prefix
+     * @param unlisted how many keys of large deletions are only counted, so that no filter finds them
      * @param folded how many changes of leases, events and status lie among these
      * @param pending whether asking again brings more summaries
      * @param stalled why the console does not follow the cluster just now
@@ -331,11 +331,18 @@ public interface Contract {
     record Authors(boolean searched, List<String> records, List<String> unreadable) {}
 
     /** A change in a few words, and the program that made it. That name comes from the object, and is unverified. */
-    record Revision(@JsonUnwrapped Change change, @Nullable String manager, String summary) {
-        public static Revision of(Edit edit, Source source, Summaries.Summary summary) {
-            return new Revision(Change.of(edit, source), summary.manager(), summary.text());
+    record Revision(
+            @JsonUnwrapped Change change,
+            @Nullable String manager,
+            String summary,
+            @Nullable Request request) {
+        public static Revision of(Edit edit, Source source, Summaries.Summary summary, @Nullable Request request) {
+            return new Revision(Change.of(edit, source), summary.manager(), summary.text(), request);
         }
     }
+
+    /** A request that deleted several keys: how many, what they all begin with, and the first of them. */
+    record Request(long count, Bytes prefix, List<Bytes> keys) {}
 
     /**
      * How a key differs between two moments. Each side is a mod revision, or null where the key did not exist.
@@ -377,8 +384,8 @@ public interface Contract {
             int deletions) {}
 
     /**
-     * Many changes of one kind in the named namespace or prefix. The moment before them is {@code first - 1}, unless
-     * they are {@code partial} and may have begun earlier.
+     * Many changes of one kind, by whole requests. The name is their namespace, or what all their keys begin with. The
+     * moment before them is {@code first - 1}, unless they are {@code partial} and may have begun earlier.
      */
     record Burst(
             ChangeLogEntry.Kind kind,
@@ -388,6 +395,7 @@ public interface Contract {
             long last,
             @Nullable Instant time,
             long count,
+            long requests,
             boolean partial) {}
 
     /** How many keys differ. */
@@ -423,12 +431,16 @@ public interface Contract {
             Bytes key,
             @TypeScript("keyof Counts") Difference.Kind change) {}
 
-    /** What fills the store, largest first. History before the revision {@code historyFrom} is estimated. */
+    /**
+     * What fills the store, largest first. History before the revision {@code historyFrom} is estimated. The live keys
+     * under the prefix that are in no share, as of another kind, have {@code uncountedBytes}.
+     */
     record Usage(
             Shown shown,
             @JsonUnwrapped Size size,
             long historyFrom,
             long estimatedBytes,
+            long uncountedBytes,
             @Nullable FileParts file,
             List<Share> shares,
             List<LargeKey> largest,

@@ -16,21 +16,25 @@ public interface PlanContract {
     /**
      * What putting back the shown moment would write, with the first of the keys: deletions, overwrites, the rest.
      *
+     * @param byKind counts the objects of each kind; empty without any
      * @param newerKept the keys that did not exist then, and stay
      * @param shortfall the keys that were named and do not come back, though nobody asked for that
-     * @param rest names the keys that were deleted in the same burst, and are no part of the plan
+     * @param losses what stays lost after the plan, such as a volume
+     * @param wholeDeletion the revisions of the requests of which the plan undoes only a part
      * @param id null if there is nothing to write; only the newest plans are kept, for ten minutes
      * @param danger if set, applying the plan needs {@code force}
      */
     record UndoPlan(
             String sentence,
+            String byKind,
             Shown shown,
             long liveRevision,
             @JsonUnwrapped Counts counts,
             long unchanged,
             long newerKept,
             long shortfall,
-            @Nullable String rest,
+            List<String> losses,
+            @Nullable String wholeDeletion,
             List<PlannedKey> keys,
             Choices choices,
             @Nullable String id,
@@ -46,6 +50,7 @@ public interface PlanContract {
             long leased,
             Map<String, Long> kinds,
             boolean overwrites,
+            boolean racesControllers,
             long omitted,
             List<PlannedKey> omittedKeys) {}
 

@@ -20,7 +20,9 @@ final class DemoCluster {
     static final Duration STEP = Duration.ofSeconds(1);
     static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 
-    private static final List<String> LEADERS = List.of(Deployment.CONTROLLERS, "kube-scheduler");
+    /** Without kube-controller-manager, which an undo would wait for and nobody could stop. */
+    private static final List<String> LEADERS = List.of("cloud-controller-manager", "kube-scheduler");
+
     private static final String NOISY = "example.com/inventories/shop/warehouse";
     private static final String PREVIEW = "preview";
     /** Enough for a rollout of three pods. */

@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** The lines in which a key differs between two moments. */
 public record DiffRoute(Source source) {
 
-    /** Takes {@code key}, {@code from}, {@code to}, {@code reveal} and {@code managedFields}. */
+    /** Takes {@code key}, {@code from}, {@code to}, {@code reveal} and {@code managedFields}. At 0, no key exists. */
     public Contract.Diff answer(Query query) throws IOException {
         Bytes key = query.key("key");
         if (query.text("from").isEmpty()) throw Problem.invalid("give \"from\": the revision or time to compare with");
         return between(
-                source.at(query.text("from")).get(key),
+                query.text("from").equals("0")
+                        ? null
+                        : source.at(query.text("from")).get(key),
                 source.at(query.text("to")).get(key),
                 query);
     }

@@ -25,17 +25,39 @@ public record HistoryRoute(Source source) {
     public Contract.History answer(Query query) throws IOException {
         Bytes key = query.key("key");
         int limit = (int) Math.max(1, query.number("limit", LIMIT, LIMIT_MAX));
-        List<Change> changes = new ChangeReader(source).history(key, source.revision(query.text("at")), limit);
+        long last = source.revision(query.text("at"));
+        ChangeReader reader = new ChangeReader(source);
+        List<Change> changes = new ArrayList<>(reader.history(key, last, limit));
         Change older = changes.isEmpty() ? null : before(changes.getLast());
+        Long next = older == null ? null : older.revision();
+        if (older == null && goesOn(changes) && changes.size() < limit)
+            changes.addAll(reader.saved(key, until(changes, last), limit - changes.size()));
+        if (older == null
+                && !changes.isEmpty()
+                && goesOn(changes)
+                && !reader.saved(key, until(changes, last), 1).isEmpty()) next = until(changes, last);
         List<Contract.Revision> revisions = new ArrayList<>();
         Decoded after = changes.isEmpty() ? null : decode(changes.getFirst());
         for (int i = 0; i < changes.size(); i++) {
-            Decoded before = decode(i + 1 < changes.size() ? changes.get(i + 1) : older);
-            revisions.add(describe(changes.get(i), before, after));
+            Change previous = i + 1 < changes.size() ? changes.get(i + 1) : older;
+            Decoded before = decode(previous);
+            // Between snapshots, versions may be missing.
+            boolean adjacent = previous != null
+                    && previous.pair().version() + 1 == changes.get(i).pair().version();
+            revisions.add(describe(changes.get(i), adjacent ? before : null, after));
             after = before;
         }
-        boolean compacted = older == null && !changes.isEmpty() && !creates(changes.getLast());
-        return new Contract.History(key, revisions, older == null ? null : older.revision(), compacted, audit(key));
+        boolean compacted = next == null && !changes.isEmpty() && !creates(changes.getLast());
+        return new Contract.History(key, revisions, next, compacted, audit(key));
+    }
+
+    /** Whether the key may have had a value before these changes. */
+    private static boolean goesOn(List<Change> changes) {
+        return changes.isEmpty() || !creates(changes.getLast());
+    }
+
+    private static long until(List<Change> changes, long last) {
+        return changes.isEmpty() ? last : changes.getLast().revision() - 1;
     }
 
     private @Nullable String audit(Bytes key) {
@@ -65,7 +87,8 @@ public record HistoryRoute(Source source) {
         return Contract.Revision.of(
                 change.edit(null),
                 source,
-                after != null && known ? Summaries.Summary.of(replaced, after) : Summaries.Summary.NONE);
+                after != null && known ? Summaries.Summary.of(replaced, after) : Summaries.Summary.NONE,
+                null);
     }
 
     private static boolean creates(Change change) {

@@ -3,6 +3,7 @@ package io.binnacle.console.source;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.base.Bytes;
+import io.binnacle.mvcc.index.KeyRange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,16 +51,31 @@ public record ChangeReader(Source source) {
     public List<Change> history(Bytes key, long last, int countMax) throws IOException {
         List<Change> found = changes(key::equals, 1, last, countMax);
         Span held = source.held();
+        if (held != null) follow(key, source.store(), held, last, countMax, found);
+        return found;
+    }
+
+    /** One key's versions in the newest snapshot that has it and ends by a revision, newest first. */
+    public List<Change> saved(Bytes key, long last, int countMax) throws IOException {
+        long revision = source.checkedSnapshots().newestWith(KeyRange.point(key), last);
+        Store store = revision == 0 ? null : source.snapshots().storeAt(revision);
+        List<Change> found = new ArrayList<>();
+        if (store != null) follow(key, store, store.spans().getFirst(), revision, countMax, found);
+        return found;
+    }
+
+    /** Adds the versions that a store has before those that are found. */
+    private void follow(Bytes key, Store store, Span held, long last, int countMax, List<Change> found)
+            throws IOException {
         long bytes =
                 found.stream().mapToLong(one -> one.pair().value().length()).sum();
-        while (held != null && found.size() < countMax && bytes <= VALUES_BYTES_MAX) {
+        while (found.size() < countMax && bytes <= VALUES_BYTES_MAX) {
             if (!found.isEmpty() && found.getLast().pair().version() == 1) break;
             long before = found.isEmpty() ? last : found.getLast().revision() - 1;
-            KeyValue pair = source.store().get(key, Math.clamp(before, held.first(), held.last()), 0);
+            KeyValue pair = store.get(key, Math.clamp(before, held.first(), held.last()), 0);
             if (pair == null || pair.modRevision() > before) break;
             found.add(new ChangeClassifier(source.decoder()).ofPast(false, pair));
             bytes += pair.value().length();
         }
-        return found;
     }
 }

@@ -13,7 +13,7 @@ final class EditJournal {
 
     private static final long HEAP_BYTES_MAX = 32 << 20;
     private static final int EDIT_BYTES = 200;
-    private static final int DELETIONS_MAX = 40;
+    private static final int DELETIONS_MAX = 1_000;
 
     /** A change without a time is shown with that of an earlier one, if that is this near. */
     private static final int UNDATED_MAX = 100;
@@ -21,7 +21,7 @@ final class EditJournal {
     private final List<Edit> edits = new ArrayList<>();
     private final List<Deletion> deletions = new ArrayList<>();
     private long heapBytes;
-    private long origin;
+
     private long start;
     private long last;
 
@@ -30,7 +30,7 @@ final class EditJournal {
         edits.clear();
         deletions.clear();
         heapBytes = 0;
-        origin = revision;
+
         start = revision;
         last = revision;
     }
@@ -52,15 +52,15 @@ final class EditJournal {
 
     private void summarize(Edit dropped) {
         if (dropped.after().exists()) return;
-        for (int at = deletions.size() - 1; at >= 0; at--) {
-            if (!deletions.get(at).continuesWith(dropped.revision(), dropped.key())) continue;
-            deletions.set(at, deletions.get(at).and(dropped));
+        if (!deletions.isEmpty() && deletions.getLast().revision() == dropped.revision()) {
+            deletions.add(deletions.removeLast().and(dropped));
             return;
         }
+        if (!deletions.isEmpty() && !deletions.getLast().isLarge()) deletions.removeLast();
         if (deletions.size() > DELETIONS_MAX) {
             deletions.remove(Collections.min(deletions, Comparator.comparingLong(Deletion::count)));
         }
-        deletions.add(Deletion.of(dropped, origin > 1 && dropped.revision() - origin <= Deletion.GAP_REVISIONS_MAX));
+        deletions.add(Deletion.of(dropped));
     }
 
     /** The largest deletions up to {@link #start}. */

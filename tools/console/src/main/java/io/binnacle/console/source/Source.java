@@ -179,6 +179,11 @@ public final class Source implements Closeable {
         return store instanceof ClusterStore cluster ? cluster.prefix() : Bytes.EMPTY;
     }
 
+    /** Gives up the prefix if the user may read all keys. Must come before {@link #follow}. */
+    public void widen() {
+        if (store instanceof ClusterStore cluster) cluster.widen(List.of(Bytes.EMPTY, cluster.prefix()));
+    }
+
     /** Throws unless a key has the {@link #prefix}. */
     public void checkVisible(Bytes key) throws Problem {
         if (!key.startsWith(prefix())) throw Problem.invalid(Keys.text(key) + " is outside the console's prefix");
@@ -436,12 +441,12 @@ public final class Source implements Closeable {
     /** The large deletions from {@code first} to {@code last} that {@link #edits} no longer has, in order. */
     public List<Deletion> dropped(long first, long last) {
         Map<Long, Deletion> all = new TreeMap<>();
-        mirror.journal().deletions().forEach(one -> all.put(one.first(), one));
-        archived.deletions().forEach(one -> all.put(one.first(), one));
+        mirror.journal().deletions().forEach(one -> all.put(one.revision(), one));
+        archived.deletions().forEach(one -> all.put(one.revision(), one));
         all.values()
-                .removeIf(one -> one.last() < first
-                        || one.first() > last
-                        || !editsSoFar(one.first(), one.first()).isEmpty());
+                .removeIf(one -> one.revision() < first
+                        || one.revision() > last
+                        || !editsSoFar(one.revision(), one.revision()).isEmpty());
         return List.copyOf(all.values());
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.console.source;
 
 import io.binnacle.archive.history.Times;
+import io.binnacle.base.Check;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -45,13 +46,17 @@ public record TimeLookup(Source source, RevisionClock clock, boolean following) 
         }
         try {
             return new Times(end == null ? Instant.now() : end, ZoneId.systemDefault()).parse(moment);
-        } catch (Times.Unclear _) {
+        } catch (Times.Unknown _) {
             throw Problem.invalid("a moment is a revision, or a time such as 2026-05-04T03:00:00Z");
+        } catch (Times.Unclear unclear) {
+            throw Problem.invalid(Check.present(unclear.getMessage()));
         }
     }
 
+    /** A whole second includes the changes that are listed with it. */
     long revisionAt(String moment) throws IOException {
-        Instant time = parseTime(moment);
+        Instant named = parseTime(moment);
+        Instant time = named.getNano() == 0 ? named.plusSeconds(1).minusNanos(1) : named;
         if (!time.isBefore(Instant.now())) return source.last();
         long seen = !following ? 0 : clock.revisionAt(time, source.listed(1, source.last()));
         if (seen > 0) {

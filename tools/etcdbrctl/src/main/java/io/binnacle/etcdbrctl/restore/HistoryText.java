@@ -40,8 +40,7 @@ public final class HistoryText {
     private static String what(Burst burst) {
         String name = Log.printable(burst.group().name());
         String where = switch (burst.group().type()) {
-            case ALL -> "";
-            case PREFIX -> " under " + name;
+            case ALL, KIND -> burst.prefix().isEmpty() ? "" : " under " + DiffRows.text(burst.prefix());
             case NAMESPACE, WHOLE_NAMESPACE -> " of namespace " + name;
         };
         if (burst.kind() == ChangeLogEntry.Kind.UPDATED) return burst.count() + " updates of keys" + where;
@@ -49,7 +48,10 @@ public final class HistoryText {
         if (burst.group().type() == Burst.Type.WHOLE_NAMESPACE) {
             return "namespace " + name + " marked for deletion, and " + keys + " of it deleted";
         }
-        return burst.count() == 0 ? "marked for deletion" : keys + where + " " + ReportText.of(burst.kind());
+        return burst.count() == 0
+                ? "marked for deletion"
+                : keys + where + " " + ReportText.of(burst.kind())
+                        + (burst.requests() > 1 ? " by " + burst.requests() + " requests" : "");
     }
 
     static String sentence(ChangeLogEntry.Gap gap) {
@@ -66,12 +68,15 @@ public final class HistoryText {
     }
 
     static JsonObject json(Burst burst) {
-        JsonObject json =
-                new JsonObject().put("change", ReportText.of(burst.kind())).put("count", burst.count());
+        JsonObject json = new JsonObject()
+                .put("change", ReportText.of(burst.kind()))
+                .put("count", burst.count())
+                .put("requests", burst.requests());
         String name = RawText.shown(burst.group().name());
         switch (burst.group().type()) {
-            case ALL -> {}
-            case PREFIX -> json.put("prefix", name);
+            case ALL, KIND -> {
+                if (!burst.prefix().isEmpty()) json.put("prefix", RawText.shown(RawText.of(burst.prefix())));
+            }
             case NAMESPACE -> json.put("namespace", name);
             case WHOLE_NAMESPACE -> json.put("namespace", name).put("wholeNamespace", true);
         }

@@ -11,6 +11,7 @@ import io.binnacle.archive.history.ChangeLog;
 import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.archive.history.Scope;
+import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
 import io.binnacle.base.text.ReportText;
@@ -132,6 +133,12 @@ public final class LogCommand {
                 if (flags.bool("summary") || (flags.bool("deletions") && !deletion)) return;
                 line(json ? json(edit).toString() : row(edit));
             }
+            case ChangeLogEntry.Beyond(long revision, long count, Bytes first) ->
+                note(
+                        "alsoDeleted",
+                        DiffRows.json(first).put("revision", revision).put("count", count),
+                        "revision " + revision + " also deleted keys that are not selected: " + count + ", such as "
+                                + DiffRows.text(first));
             case ChangeLogEntry.Gap gap -> {
                 JsonObject fields = new JsonObject()
                         .put("firstRevision", gap.first())

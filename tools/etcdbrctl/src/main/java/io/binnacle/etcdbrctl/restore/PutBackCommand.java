@@ -30,6 +30,7 @@ import io.binnacle.toolkit.restore.LivePairs;
 import io.binnacle.toolkit.restore.Omission;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.PutBack;
+import io.binnacle.toolkit.restore.Remainder;
 import io.binnacle.toolkit.restore.Replayed;
 import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.Revisions;
@@ -62,8 +63,8 @@ public final class PutBackCommand {
     private PutBackCommand(Invocation call) throws CommandFailure {
         this.call = call;
         flags = call.flags();
-        if (!KeySelection.isGiven(flags)) {
-            throw Options.invalid("say what to put back: --etcd-key, --prefix or --namespace");
+        if (!KeySelection.isGiven(flags) && !flags.given(DELETION)) {
+            throw Options.invalid("say what to put back: --etcd-key, --prefix, --namespace or --deletion");
         }
         namedDeletion = Revisions.parse(flags.string(DELETION));
         if (flags.given(DELETION) && namedDeletion == null) {
@@ -75,6 +76,9 @@ public final class PutBackCommand {
         if (!hasMoment && namedDeletion == null) {
             throw Options.invalid(
                     "say from when: --before-deletion, --before-change-of, --to-revision, --to-time or --latest");
+        }
+        if (!KeySelection.isGiven(flags) && flags.bool(Consent.DELETE_NEWER.name())) {
+            throw Options.invalid("--delete-newer needs --etcd-key, --prefix or --namespace");
         }
         if (flags.bool(BEFORE_DELETION) && flags.given("before-change-of")) {
             throw Options.invalid("give only one of --before-deletion and --before-change-of");
@@ -94,7 +98,8 @@ public final class PutBackCommand {
                     Shows how a key, range, prefix or Kubernetes namespace differs from a moment of the past, asks,
                     and writes the old values, owners before what they own. A key that changes in the meantime is
                     reported and left alone. A namespace or a deletion gets back only the keys that are missing.
-                    Exits with 1 if it leaves out a key that you named.\
+                    Objects that return with their owners wait until kube-controller-manager has stopped.
+                    Exits with 1 if a key that you named or that the same request deleted, or a volume, stays lost.\
                     """)
                 .flags(ArchiveFlags.flags())
                 .flags(ClusterFlags.flags())
@@ -111,6 +116,7 @@ public final class PutBackCommand {
                         Consent.OVERWRITE,
                         Consent.REPLACE_RECREATED,
                         Consent.WITH_HELD,
+                        Consent.WHILE_CONTROLLERS_RUN,
                         Flag.bool("dry-run", "only show the differences"),
                         Consent.DELETE_NEWER,
                         Flag.bool(
@@ -139,27 +145,39 @@ public final class PutBackCommand {
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
                     PutBack writes = new PutBack(safeguards(past, undone), UnaryOperator.identity(), scratch.path())) {
                 if (!from.beforeChangeOf().isEmpty()) search.checkLastChange(from.beforeChangeOf(), past);
-                try (OrderedPairs old = past.pairs(prefixes.keys(), scratch.path())) {
-                    writes.compare(
-                            new LivePairs(cluster, prefixes.keys()),
-                            undone == null ? old : undone.values().apply(old),
-                            this::admit);
-                } catch (PutBack.Incomplete e) {
-                    throw new IOException(e.getMessage() + ": use --before-deletion, or an earlier moment", e);
-                }
+                compare(cluster, past, undone, writes, scratch);
                 checkSelection(past, writes);
                 summary.moment(past.plan(), past.revision(), past.time())
                         .put("cluster", Long.toHexString(clusterId))
                         .put("endpoints", cluster.endpoints());
-                show(writes, summary, cluster);
-                checkEncryption(writes.encryptionDanger(cluster));
+                PutBack.Risks risks = writes.risks(cluster, deletion == null ? Remainder.none() : deletion.rest());
+                String unreadable = writes.encryptionDanger(cluster);
+                show(writes, risks, unreadable, summary);
+                checkEncryption(unreadable);
                 if (flags.bool("dry-run")) return;
                 if (writes.changes() > 0) {
                     if (!flags.bool("yes")) confirm(clusterId, cluster, writes.changes());
+                    writes.awaitControllers(cluster, log::warn);
                     write(cluster, past, writes);
                 }
-                if (writes.shortfall() > 0) throw PutBack.fellShort(writes.shortfall());
+                PutBack.checkWhole(writes.shortfall(), risks.losses());
             }
+        }
+    }
+
+    private void compare(
+            LiveCluster cluster, Replayed past, @Nullable ArchivedDeletion undone, PutBack writes, Scratch scratch)
+            throws IOException, CommandFailure {
+        KeySelection keys = undone == null || KeySelection.isGiven(flags)
+                ? prefixes.keys()
+                : new KeySelection(KeySelection.ALL.range(), undone.keys(), shape);
+        try (OrderedPairs old = past.pairs(keys, scratch.path())) {
+            writes.compare(
+                    new LivePairs(cluster, keys),
+                    undone == null ? old : undone.values().apply(old),
+                    this::admit);
+        } catch (PutBack.Incomplete e) {
+            throw new IOException(e.getMessage() + ": use --before-deletion, or an earlier moment", e);
         }
     }
 
@@ -176,7 +194,8 @@ public final class PutBackCommand {
                 given(Consent.REPLACE_RECREATED),
                 given(Consent.DELETE_NEWER),
                 given(Consent.WITH_HELD),
-                /* withLeased= */ true);
+                /* withLeased= */ true,
+                given(Consent.WHILE_CONTROLLERS_RUN));
     }
 
     private boolean given(Flag flag) {
@@ -187,19 +206,29 @@ public final class PutBackCommand {
         return !leases.drop() || write.to() == null || write.to().lease() == 0;
     }
 
-    private void show(PutBack writes, CommandResult summary, LiveCluster cluster) throws IOException {
-        if (rows.layout() != DiffRows.Layout.JSON) call.out().line(writes.sentence("brings back"));
+    private void show(PutBack writes, PutBack.Risks risks, String unreadable, CommandResult summary)
+            throws IOException {
+        boolean json = rows.layout() == DiffRows.Layout.JSON;
+        if (!json) call.out().line(writes.sentence("brings back"));
+        if (!json && !writes.byKind().isEmpty()) call.out().line(writes.byKind());
+        call.out().flush();
+        if (!writes.replacementDanger().isEmpty()) log.warn(writes.replacementDanger());
+        if (!unreadable.isEmpty()) log.warn(unreadable);
+        risks.losses().forEach(log::warn);
+        risks.warnings().forEach(log::warn);
         writes.each((one, omission) ->
                 call.out().line(omission == null ? rows.line(one) : rows.skipped(one.key(), omission.text())));
-        summary.counts(writes::count)
-                .put("newerKept", writes.newerKept())
-                .put("omitted", writes.omitted())
-                .put("shortfall", writes.shortfall())
-                .put("leasedOmitted", writes.omitted(Omission.DECLINED))
-                .put("heldOmitted", writes.omitted(Omission.HELD))
-                .print(call.out());
-        writes.warnings(cluster).forEach(log::warn);
-        if (!writes.replacementDanger().isEmpty()) log.warn(writes.replacementDanger());
+        if (json) {
+            summary.counts(writes::count)
+                    .put("newerKept", writes.newerKept())
+                    .put("omitted", writes.omitted())
+                    .put("shortfall", writes.shortfall())
+                    .put("leasedOmitted", writes.omitted(Omission.DECLINED))
+                    .put("heldOmitted", writes.omitted(Omission.HELD))
+                    .texts("losses", risks.losses())
+                    .texts("warnings", risks.warnings());
+        }
+        summary.print(call.out());
     }
 
     /** Returns whether the timeline is the cluster's own. One that was restored from this archive is no stranger. */
@@ -276,13 +305,11 @@ public final class PutBackCommand {
     }
 
     private void checkEncryption(String danger) throws CommandFailure {
-        if (danger.isEmpty()) return;
-        if (!flags.bool(ALLOW_UNUSED)) {
+        if (!danger.isEmpty() && !flags.bool(ALLOW_UNUSED)) {
             throw CommandFailure.of(
                     1,
                     danger + ": make sure its EncryptionConfiguration lists the provider, then add --" + ALLOW_UNUSED);
         }
-        log.warn(danger);
     }
 
     private void confirm(long clusterId, LiveCluster cluster, long count)

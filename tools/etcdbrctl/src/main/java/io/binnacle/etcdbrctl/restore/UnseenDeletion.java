@@ -86,7 +86,9 @@ final class UnseenDeletion {
             // Events expire all the time.
             if (shape == Scope.Shape.KEY || object == null || !object.isEvent()) count++;
         }));
-        return count == 0 || continuesNamespace ? null : new ArchivedDeletion(revision, lost, listed::over);
+        return count == 0 || continuesNamespace
+                ? null
+                : new ArchivedDeletion(revision, lost, listed::over, later.rest());
     }
 
     private boolean isLost(KeyValue last, @Nullable KeyValue live) {

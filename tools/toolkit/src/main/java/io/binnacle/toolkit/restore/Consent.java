@@ -11,6 +11,7 @@ import io.binnacle.command.Flag;
  * @param deleteNewer delete the keys that did not exist then
  * @param withHeld change keys that have a lease now
  * @param withLeased write keys that had a lease only then
+ * @param whileControllersRun do not wait for kube-controller-manager to stop
  */
 public record Consent(
         boolean onlyMissing,
@@ -18,7 +19,8 @@ public record Consent(
         boolean replaceRecreated,
         boolean deleteNewer,
         boolean withHeld,
-        boolean withLeased) {
+        boolean withLeased,
+        boolean whileControllersRun) {
     public static final Flag ONLY_MISSING = Flag.bool("only-missing", "overwrite no key that exists");
     public static final Flag OVERWRITE =
             Flag.bool("overwrite", "in a namespace or the undo of a deletion, also write over the keys that exist");
@@ -28,4 +30,7 @@ public record Consent(
             Flag.bool("delete-newer", "also delete the selected keys that did not exist then; implies --overwrite");
     public static final Flag WITH_HELD =
             Flag.bool("with-held", "also change keys on a living lease, which may take a lock from its holder");
+    public static final Flag WHILE_CONTROLLERS_RUN = Flag.bool(
+            "while-controllers-run",
+            "do not wait for kube-controller-manager to stop, which may delete objects again or run a job twice");
 }

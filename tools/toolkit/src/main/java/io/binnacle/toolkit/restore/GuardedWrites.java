@@ -47,12 +47,21 @@ final class GuardedWrites {
     private final BiConsumer<Bytes, String> skips;
     private final List<TxnRequest> batch = new ArrayList<>();
     private final LongConsumer revisions;
+    /** Guards every transaction; null if the write does not depend on the controllers. */
+    private ControllerLease.@Nullable Stopped stopped;
+
     private int batchGuards;
     private long batchBytes;
     private long written;
 
     /** {@code skips} is told each key that was not written, and why, and {@code revisions} each that was made. */
-    GuardedWrites(LiveCluster cluster, PutBack.Ttls ttls, BiConsumer<Bytes, String> skips, LongConsumer revisions) {
+    GuardedWrites(
+            LiveCluster cluster,
+            PutBack.Ttls ttls,
+            BiConsumer<Bytes, String> skips,
+            LongConsumer revisions,
+            ControllerLease.@Nullable Stopped stopped) {
+        this.stopped = stopped;
         this.cluster = cluster;
         this.ttls = ttls;
         this.skips = skips;
@@ -76,27 +85,33 @@ final class GuardedWrites {
                     .setValue(LiveCluster.wire(past.value()))
                     .setLease(past.lease()));
         }
-        TxnRequest.Builder txn =
-                TxnRequest.newBuilder().addCompare(guard(key, live)).addSuccess(write);
-        if (!original.equals(difference.key())) txn.addCompare(guard(LiveCluster.wire(original), past));
+        TxnRequest.Builder txn = TxnRequest.newBuilder()
+                .addCompare(guard(key, modRevision(live)))
+                .addSuccess(write);
+        if (!original.equals(difference.key())) txn.addCompare(guard(LiveCluster.wire(original), modRevision(past)));
         order.add(
                 difference.key(),
                 past == null ? null : past.value(),
                 txn.build().toByteArray());
     }
 
-    private static Compare.Builder guard(ByteString key, @Nullable KeyValue seen) {
+    private static long modRevision(@Nullable KeyValue seen) {
+        return seen == null ? 0 : seen.modRevision();
+    }
+
+    private static Compare.Builder guard(ByteString key, long modRevision) {
         return Compare.newBuilder()
                 .setKey(key)
                 .setTarget(Compare.CompareTarget.MOD)
-                .setModRevision(seen == null ? 0 : seen.modRevision());
+                .setModRevision(modRevision);
     }
 
     /** Sends spooled writes. */
     void apply(WriteOrder spooled) throws IOException {
+        int guardsMax = TXN_GUARDS_MAX - (stopped == null ? 0 : 1);
         spooled.forEach(bytes -> {
             TxnRequest write = TxnRequest.parseFrom(bytes);
-            if (batchGuards + write.getCompareCount() > TXN_GUARDS_MAX || batchBytes + bytes.length > TXN_BYTES_MAX) {
+            if (batchGuards + write.getCompareCount() > guardsMax || batchBytes + bytes.length > TXN_BYTES_MAX) {
                 send(batch);
                 batch.clear();
                 batchGuards = 0;
@@ -137,11 +152,17 @@ final class GuardedWrites {
                 long lease = write.getSuccess(0).getRequestPut().getLease();
                 if (lease != 0 && leases.add(lease)) ensure(lease);
             }
+            boolean copies = txn.getCompareCount() > writes.size();
+            if (stopped != null) txn.addCompare(guard(LiveCluster.wire(stopped.key()), stopped.modRevision()));
             TxnResponse response = commit(txn.build());
-            if (!response.getSucceeded())
-                return (txn.getCompareCount() > writes.size() ? "it or its original" : "it")
-                        + " changed after the diff";
+            if (!response.getSucceeded()) {
+                if (stopped != null && modRevision(cluster.get(stopped.key())) != stopped.modRevision())
+                    throw new IOException("kube-controller-manager has started again");
+                return (copies ? "it or its original" : "it") + " changed after the diff";
+            }
             revisions.accept(response.getHeader().getRevision());
+            if (stopped != null)
+                stopped = after(stopped, writes, response.getHeader().getRevision());
             return null;
         } catch (LiveCluster.Failed e) {
             if (REFUSALS.stream().anyMatch(e.description()::contains)) return e.description();
@@ -149,6 +170,17 @@ final class GuardedWrites {
             throw new IOException(
                     e.getMessage() + "; the next " + writes.size() + " keys may have been written too", e);
         }
+    }
+
+    /** The plan may write the Lease itself. */
+    private static ControllerLease.Stopped after(ControllerLease.Stopped seen, List<TxnRequest> writes, long revision) {
+        ByteString key = LiveCluster.wire(seen.key());
+        for (TxnRequest write : writes) {
+            if (write.getCompare(0).getKey().equals(key))
+                return new ControllerLease.Stopped(
+                        seen.key(), write.getSuccess(0).hasRequestPut() ? revision : 0);
+        }
+        return seen;
     }
 
     /** An interruption takes effect between transactions, since an undo must know the revision of each. */

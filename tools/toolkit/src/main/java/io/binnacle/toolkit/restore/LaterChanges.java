@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * What happened to some keys after the newest backup, by the running cluster's own history.
  *
  * @param changes in order, and not dated; empty if there is a fault
+ * @param rest the other keys of the requests that deleted some of them
  * @param fault why they cannot be had, or empty
  */
-public record LaterChanges(List<Change> changes, String fault) {
+public record LaterChanges(List<Change> changes, Remainder rest, String fault) {
     private static final long HEAP_BYTES_MAX = 32 << 20;
     private static final int CHANGE_BYTES = 200;
 
@@ -33,7 +34,7 @@ public record LaterChanges(List<Change> changes, String fault) {
             throws LiveCluster.Failed, InterruptedException {
         long now = cluster.header(keys.range().from()).getRevision();
         if (now < after) return unknown("it is behind that backup");
-        if (now == after) return new LaterChanges(List.of(), "");
+        if (now == after) return new LaterChanges(List.of(), Remainder.none(), "");
         long nanos = cluster.cluster().callNanos();
         try (var watch = cluster.client().stream(Rpc.watch(), false, nanos, nanos)) {
             // A compaction at the first revision of a watch may have taken that revision's deletions.
@@ -53,6 +54,7 @@ public record LaterChanges(List<Change> changes, String fault) {
             Client.Stream<WatchRequest, WatchResponse> watch, KeySelection keys, Revisions span)
             throws RpcFailure, InterruptedException {
         List<Change> changes = new ArrayList<>();
+        Remainder rest = new Remainder(keys::contains);
         long heapBytes = 0;
         for (long reached = 0; reached < span.last(); ) {
             WatchResponse response = watch.next();
@@ -60,13 +62,16 @@ public record LaterChanges(List<Change> changes, String fault) {
             for (Event event : response.getEventsList()) {
                 KeyValue pair = KeyValue.decode(Bytes.of(event.getKv().toByteArray()));
                 reached = pair.modRevision();
-                if (reached < span.first() || !keys.contains(pair.key())) continue;
-                changes.add(new Change(event.getType() == Event.EventType.DELETE, pair, 0));
+                if (reached < span.first()) continue;
+                boolean delete = event.getType() == Event.EventType.DELETE;
+                if (delete) rest.add(reached, pair.key());
+                if (!keys.contains(pair.key())) continue;
+                changes.add(new Change(delete, pair, 0));
                 heapBytes += CHANGE_BYTES + pair.key().length() + pair.value().length();
             }
             if (heapBytes > HEAP_BYTES_MAX) return unknown("they are too many");
         }
-        return new LaterChanges(changes, "");
+        return new LaterChanges(changes, rest, "");
     }
 
     private static String reason(@Nullable WatchResponse last) {
@@ -75,7 +80,7 @@ public record LaterChanges(List<Change> changes, String fault) {
     }
 
     private static LaterChanges unknown(String fault) {
-        return new LaterChanges(List.of(), fault);
+        return new LaterChanges(List.of(), Remainder.none(), fault);
     }
 
     public boolean areKnown() {

@@ -77,6 +77,22 @@ public record LiveCluster(ClusterConnection cluster, Client client) implements A
                 : KeyValue.decode(Bytes.of(found.getKvs(0).toByteArray()));
     }
 
+    /** Null if the key does not exist, or if the user may not read it. */
+    @Nullable
+    KeyValue getIfAllowed(Bytes key) throws Failed {
+        return mayRead(key) ? get(key) : null;
+    }
+
+    boolean mayRead(Bytes key) throws Failed {
+        try {
+            header(key);
+            return true;
+        } catch (Failed failure) {
+            if (failure.isForbidden()) return false;
+            throw failure;
+        }
+    }
+
     public String endpoints() {
         return cluster.name();
     }

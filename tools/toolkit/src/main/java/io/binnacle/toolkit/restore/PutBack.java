@@ -3,19 +3,25 @@ package io.binnacle.toolkit.restore;
 import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.base.Bytes;
 import io.binnacle.command.CommandFailure;
+import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>{@link #compare} finds the keys that differ, and plans a write for each that the {@link Safeguards} admit.
- *   <li>The caller shows the plan with its warnings and dangers, and asks the operator.
+ *   <li>The caller shows the plan with its {@link #risks} and dangers, and asks the operator.
+ *   <li>{@link #controllersAllow} holds back a plan that Kubernetes' controllers could spoil.
  *   <li>{@link #write} sends the writes, owners first. It skips a key that has changed since the comparison.
  * </ol>
  */
@@ -64,6 +71,21 @@ public final class PutBack implements Closeable {
         }
     }
 
+    /**
+     * What every front end says about a plan before its keys.
+     *
+     * @param losses what stays lost after the plan, so that it does not end as a success
+     */
+    public record Risks(List<String> losses, List<String> warnings) {}
+
+    public static final String STOP_CONTROLLERS =
+            "kube-controller-manager runs, and could delete these objects again or run a job twice. Stop it on every"
+                + " control plane node; with kubeadm, move /etc/kubernetes/manifests/kube-controller-manager.yaml out"
+                + " of its folder, and back afterwards";
+
+    private static final Duration CONTROLLERS_WAIT_MAX = Duration.ofMinutes(9);
+    private static final int KINDS_MAX = 200;
+    private static final String OTHER_KIND = "other keys";
     private static final List<Difference.Kind> BY_RISK =
             List.of(Difference.Kind.REMOVED, Difference.Kind.CHANGED, Difference.Kind.ADDED);
 
@@ -74,10 +96,13 @@ public final class PutBack implements Closeable {
     private final List<Long> revisions = new ArrayList<>();
     private final EncryptionKeys encryption;
     private final ObjectWarnings warnings;
+    private final ControllerLease controllers;
+    private final Map<String, Long> kinds = new TreeMap<>();
     /** Indexes of the differences. */
     private final Map<Difference.Kind, BitSet> planned = new EnumMap<>(Difference.Kind.class);
 
     private final Map<Omission, BitSet> omitted = new EnumMap<>(Omission.class);
+    private volatile ControllerLease.@Nullable Stopped stopped;
     private long unchanged;
     private long newerKept;
     private long replaced;
@@ -95,6 +120,7 @@ public final class PutBack implements Closeable {
         writes = new WriteOrder(safeguards.decoder().prefixes(), scratch);
         encryption = new EncryptionKeys(safeguards.decoder());
         warnings = new ObjectWarnings(safeguards);
+        controllers = new ControllerLease(safeguards.decoder());
     }
 
     /** Compares the keys now and then, once. {@code wanted} is false for a write that the user declines. */
@@ -120,6 +146,7 @@ public final class PutBack implements Closeable {
                 if (wanted.test(write) && safeguards.fallsShort(write, omission)) shortfall++;
             }
         });
+        for (BitSet indexes : planned.values()) differences.each(indexes::get, (_, write) -> warnings.noteAgain(write));
     }
 
     private @Nullable Omission omission(Difference write, Predicate<Difference> wanted) {
@@ -134,6 +161,9 @@ public final class PutBack implements Closeable {
         if (write.to() != null) encryption.need(write.to());
         if (safeguards.isRecreated(write)) replaced++;
         warnings.note(write);
+        KubernetesKey object = safeguards.decoder().key(write.key());
+        String kind = object == null ? OTHER_KIND : Log.printable(object.resource());
+        kinds.merge(kinds.size() < KINDS_MAX || kinds.containsKey(kind) ? kind : OTHER_KIND, 1L, Long::sum);
         GuardedWrites.spool(write, original.apply(write.key()), writes);
     }
 
@@ -151,7 +181,16 @@ public final class PutBack implements Closeable {
         return "This " + (parts.isEmpty() ? "" : String.join(", ", parts) + " and ") + last + ".";
     }
 
-    private static String keys(long count) {
+    /** How many objects of each kind it writes, the most first; empty without Kubernetes' objects. */
+    public String byKind() {
+        if (kinds.keySet().stream().allMatch(OTHER_KIND::equals)) return "";
+        return kinds.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .map(kind -> kind.getKey() + " " + kind.getValue())
+                .collect(Collectors.joining(", ", "By kind: ", "."));
+    }
+
+    static String keys(long count) {
         return String.format(Locale.ROOT, count == 1 ? "%d key" : "%,d keys", count);
     }
 
@@ -200,16 +239,65 @@ public final class PutBack implements Closeable {
         return shortfall;
     }
 
-    /** The failure of a command that has written all it planned, but less than the user named. */
-    public static CommandFailure fellShort(long shortfall) {
-        return CommandFailure.of(
-                1,
-                "left out " + keys(shortfall) + " that you named: the plan above says why, and --only-missing accepts"
-                        + " those that exist");
+    /** Fails a command that has written all it planned, if that is less than the user named or lost. */
+    public static void checkWhole(long shortfall, List<String> losses) throws CommandFailure {
+        List<String> faults = new ArrayList<>(losses);
+        if (shortfall > 0) {
+            faults.addFirst("left out " + keys(shortfall)
+                    + " that you named: the plan above says why, and --only-missing accepts those that exist");
+        }
+        if (!faults.isEmpty()) throw CommandFailure.of(1, "not all is back: " + String.join("; ", faults));
     }
 
-    public List<String> warnings(LiveCluster cluster) throws IOException {
-        return warnings.list(cluster);
+    /** Asks the cluster, once. */
+    public Risks risks(LiveCluster cluster, Remainder rest) throws IOException {
+        List<String> losses = new ArrayList<>(warnings.losses(cluster));
+        String gone = rest.check(cluster, safeguards.decoder());
+        if (!gone.isEmpty()) losses.addFirst(gone);
+        List<String> all = new ArrayList<>(warnings.list(cluster));
+        if (racesControllers()) {
+            all.addFirst(
+                    safeguards.waitsForControllers() && controllers.read(cluster) != null
+                            ? "objects come back with their owners, so nothing is written while"
+                                    + " kube-controller-manager runs"
+                            : "objects come back with their owners, so stop kube-controller-manager first, or it may"
+                                    + " delete them again or run a job twice; this plan does not check that");
+        }
+        return new Risks(losses, all);
+    }
+
+    /** Whether Kubernetes' controllers could spoil what the plan writes. */
+    public boolean racesControllers() {
+        return warnings.racesControllers();
+    }
+
+    /**
+     * False if the plan must wait for kube-controller-manager to stop. To see that it has takes the duration of its
+     * Lease, and {@link #write} then ends as soon as it starts again. Any thread may ask.
+     */
+    public boolean controllersAllow(LiveCluster cluster) throws IOException {
+        if (stopped != null || !racesControllers() || !safeguards.waitsForControllers()) return true;
+        return switch (controllers.watch(cluster)) {
+            case ControllerLease.Running _ -> false;
+            case ControllerLease.Unknown _ -> true;
+            case ControllerLease.Stopped seen -> {
+                stopped = seen;
+                yield true;
+            }
+        };
+    }
+
+    /** Waits until {@link #controllersAllow}, and tells the user what to do meanwhile. */
+    public void awaitControllers(LiveCluster cluster, Consumer<String> advice) throws IOException {
+        long endNanos = System.nanoTime() + CONTROLLERS_WAIT_MAX.toNanos();
+        if (controllersAllow(cluster)) return;
+        advice.accept(STOP_CONTROLLERS + ". Waiting for that");
+        while (!controllersAllow(cluster)) {
+            if (System.nanoTime() - endNanos >= 0)
+                throw new IOException(
+                        "nothing was written, since kube-controller-manager still runs: stop it, or add --"
+                                + Consent.WHILE_CONTROLLERS_RUN.name());
+        }
     }
 
     /** What replacing the objects that were made anew may cost; empty if there are none. */
@@ -237,7 +325,7 @@ public final class PutBack implements Closeable {
 
     /** Writes once, and returns how many keys were written. {@code skips} is told each other key, and why. */
     public long write(LiveCluster cluster, Ttls ttls, BiConsumer<Bytes, String> skips) throws IOException {
-        GuardedWrites guarded = new GuardedWrites(cluster, ttls, skips, revisions::add);
+        GuardedWrites guarded = new GuardedWrites(cluster, ttls, skips, revisions::add, stopped);
         try {
             guarded.apply(writes);
             return guarded.written();

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Consecutive revisions, written as {@code 12} or {@code 12-15}. */
 public record Revisions(long first, long last) {
-    public static final Flag DELETION =
-            Flag.string("deletion", "bring back the selected keys that these revisions deleted, such as 9051-9480");
+    public static final Flag DELETION = Flag.string(
+            "deletion", "bring back what these revisions deleted, such as 9051-9480, or a selected part of it");
     private static final Pattern FORM = Pattern.compile("(\\d{1,18})(?:[-–](\\d{1,18}))?");
 
     /** Null unless the text names revisions that can have changed a key. */

@@ -53,6 +53,10 @@ public final class Safeguards {
         return overwrites;
     }
 
+    boolean waitsForControllers() {
+        return !consent.whileControllersRun();
+    }
+
     Decoder decoder() {
         return decoder;
     }
