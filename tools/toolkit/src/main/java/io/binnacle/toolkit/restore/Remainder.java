@@ -93,7 +93,8 @@ public final class Remainder {
                 .map(key -> Log.printable(RawText.of(key)))
                 .collect(Collectors.joining(", "));
         return "the same request deleted " + PutBack.keys(count) + " that this plan leaves out: " + names
-                + (count > NAMED_MAX ? " and more" : "") + ". For all of them, undo the whole deletion " + revisions;
+                + (count > NAMED_MAX ? " and more" : "") + ". For all of them, undo the whole deletion " + revisions
+                + ", as put-back --deletion=" + revisions + " does without a key";
     }
 
     /** The requests whose other keys were still gone at the plan's check, or null. */
