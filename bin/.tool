@@ -16,6 +16,7 @@ java=$(find_java)
 hide_host_settings
 check_jvm "$java"
 tool_flags "$tool"
+keep_known_flags "$java"
 plain=("${flags[@]}")
 if [ -n "${BINNACLE_JAVA_OPTS:-}" ]; then
   # shellcheck disable=SC2206

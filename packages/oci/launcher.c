@@ -48,6 +48,7 @@ int main(int count, char **arguments) {
         return CANNOT_RUN;
     }
     if (strcmp(PROGRAM, "etcdbrctl") == 0 || strstr(PROGRAM, "console")) setenv("MALLOC_ARENA_MAX", "2", 0);
+    if (!getcwd(NULL, 0) && chdir("/proc/self/fdinfo") != 0) perror(PROGRAM); /* as in bin/.host */
     if (strcmp(PROGRAM, "etcd") == 0) setenv("_BINNACLE_IMAGE", "/", 1); /* see ImageLayouts */
 
     char *added = strdup(variable("BINNACLE_JAVA_OPTS"));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -59,8 +60,15 @@ public record Console(
         }
     }
 
-    /** Resolves a file name given on the command line. */
+    /**
+     * Resolves a file name given on the command line.
+     *
+     * @throws InvalidPathException if the name, or the working directory that it needs, is not UTF-8
+     */
     public Path file(String name) {
-        return directory.resolve(name);
+        Path file = directory.resolve(name);
+        String working = System.getProperty("user.dir"); // the JVM has replaced what it could not decode
+        if (!file.isAbsolute() && working.indexOf('\ufffd') >= 0) throw new InvalidPathException(working, "not UTF-8");
+        return file;
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.command;
 
 import io.binnacle.base.text.GoQuote;
+import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -94,6 +95,10 @@ public final class Program {
             return 0;
         } catch (CommandFailure e) {
             return failed(command, e, console);
+        } catch (InvalidPathException e) {
+            String name = GoQuote.quote(e.getInput());
+            return failed(
+                    command, CommandFailure.of(1, "the path " + name + " is not UTF-8, which Java needs"), console);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 130;

@@ -1,9 +1,16 @@
 # bash completion for PROGRAM                              -*- shell-script -*-
 
 __PROGRAM_complete() {
-    local IFS=$'\n' answer directive words=("${COMP_WORDS[@]:1:COMP_CWORD}")
+    local IFS=$'\n' answer directive word words=() rest=" $COMP_LINE"
+    # Bash also splits at = and :, so join the words that no blank separates.
+    for word in "${COMP_WORDS[@]:0:COMP_CWORD+1}"; do
+        [[ $rest != [[:blank:]]* ]] || words+=('')
+        words[${#words[@]} - 1]+=$word
+        rest=${rest#"${rest%%[![:blank:]]*}"}
+        rest=${rest:${#word}}
+    done
     COMPREPLY=()
-    answer=$("${COMP_WORDS[0]}" __completeNoDesc "${words[@]}" 2>/dev/null) || return
+    answer=$("${words[0]}" __completeNoDesc "${words[@]:1}" 2>/dev/null) || return
     directive=${answer##*:}
     answer=${answer%:*}
     if [ "$directive" = 16 ]; then
@@ -12,7 +19,7 @@ __PROGRAM_complete() {
         compopt -o default 2>/dev/null
     fi
     # shellcheck disable=SC2207
-    COMPREPLY=($(compgen -W "$answer" -- "${COMP_WORDS[COMP_CWORD]}"))
+    COMPREPLY=($(compgen -W "$answer" -- "$2"))
 }
 
 complete -F __PROGRAM_complete PROGRAM

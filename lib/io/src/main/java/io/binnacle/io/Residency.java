@@ -1,8 +1,5 @@
 package io.binnacle.io;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +13,7 @@ final class Residency {
     private static final long PERIOD_BITS = 0xffff_ffff_0000_0000L;
     private static final long COLD_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    private static final boolean ASKS = mayAsk(System.getenv(), Path.of("/proc/self/status"));
+    private static final boolean ASKS = mayAsk(System.getenv(), CallFilter.STATUS);
 
     private final NativeMappings mappings;
     private final int pageShift = Integer.numberOfTrailingZeros(NativeMappings.PAGE_BYTES);
@@ -30,19 +27,9 @@ final class Residency {
         this.mappings = mappings;
     }
 
-    /**
-     * Whether {@code mincore} is safe to call. It is in none of systemd's groups of system calls, and systemd's filters
-     * kill by default. A process cannot see what its filter allows, so there the unit has to say it.
-     */
+    /** Whether to call {@code mincore}, which is in none of systemd's groups of system calls. */
     static boolean mayAsk(Map<String, String> variables, Path status) {
-        String setting = variables.getOrDefault("BINNACLE_MINCORE", "auto");
-        if (setting.equals("on") || setting.equals("off")) return setting.equals("on");
-        try {
-            return !variables.containsKey("INVOCATION_ID")
-                    || !Files.readString(status, StandardCharsets.ISO_8859_1).contains("Seccomp:\t2");
-        } catch (IOException unknown) {
-            return false;
-        }
+        return !"off".equals(variables.get("BINNACLE_MINCORE")) && !CallFilter.mayKill(variables, status);
     }
 
     /** Makes room for a file of this length. Called by one thread at a time. */

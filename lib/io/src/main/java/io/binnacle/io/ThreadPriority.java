@@ -19,6 +19,8 @@ public final class ThreadPriority {
      */
     public static void lower(String prefix, int steps) throws IOException {
         if (!Platform.hasNativeCalls()) throw new IOException("setpriority: no native calls on this system");
+        if (CallFilter.mayKill(System.getenv(), CallFilter.STATUS))
+            throw new IOException("setpriority: the unit's filter of system calls might kill the process");
         for (String id : new SystemDisk().list(THREADS)) {
             Path thread = THREADS.resolve(id);
             if (name(thread).startsWith(prefix)) NativeCalls.makeNicer(Integer.parseInt(id), steps, thread);

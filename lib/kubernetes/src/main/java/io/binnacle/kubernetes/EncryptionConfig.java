@@ -25,7 +25,10 @@ public final class EncryptionConfig {
 
     private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
     private static final int LABEL_BYTES_MAX = 512;
-    private static final Pattern LABEL = Pattern.compile("(k8s:enc:\\w+:v\\d+:[^:\\p{Cc}\ufffd]*):");
+    /** A colon ends the key's name, except in the time with which k3s and RKE2 end it. */
+    private static final Pattern LABEL =
+            Pattern.compile("(k8s:enc:\\w+:v\\d+:[^:\\p{Cc}\ufffd]*(:\\d\\d:\\d\\d(Z|[+-]\\d\\d:\\d\\d))?):");
+
     private static final Pattern LINE = Pattern.compile("yaml: (line \\d+)");
     /** The API server still takes the older name. */
     private static final List<String> KINDS = List.of("EncryptionConfiguration", "EncryptionConfig");

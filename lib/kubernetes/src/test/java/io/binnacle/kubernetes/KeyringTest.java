@@ -31,6 +31,13 @@ final class KeyringTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"key1", "aescbckey-2026-04-16T12:29:38-07:00", "aescbckey-2026-04-16T12:29:38Z"})
+    void aLabelHasTheKeysWholeName(String name) {
+        String label = "k8s:enc:aescbc:v1:" + name;
+        assertThat(EncryptionConfig.label(Bytes.utf8(label + ":12:34"))).isEqualTo(label);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"aescbc", "aesgcm"})
     void aValueOpensOnlyWithItsKey(String provider) throws IOException, GeneralSecurityException {
         Bytes sealed = seal(provider, Values.protobuf(Values.POD));

@@ -94,24 +94,27 @@ final class Probe implements AutoCloseable {
                 && (!committed || System.nanoTime() - openedNanos < KEPT_NANOS_MAX);
     }
 
-    /** Asks within the given time. What needs a quorum comes last, and is left out where it cannot succeed. */
+    /**
+     * Gives each answer its own time, so that a slow machine on either side is not taken for
+     * a lost quorum. What needs a quorum comes last, and is left out where it cannot succeed.
+     */
     void ask(long reachNanos, long nanos) throws InterruptedException {
         long deadline = System.nanoTime() + nanos;
         try {
             chain = client.reach(reachNanos).certificates();
-            readMetrics(left(deadline) / 2);
-            readAutopilot(left(deadline) / 2);
-            readStandby(left(deadline) / 2);
+            readMetrics(nanos / 2);
+            readAutopilot(nanos / 2);
+            readStandby(nanos / 2);
             if (config.credentials().login() && client.token().isEmpty() && mayCommit()) {
-                client.login(left(deadline));
-                readAutopilot(left(deadline) / 2); // root is told more
+                client.login(nanos);
+                readAutopilot(nanos / 2); // root is told more
             }
-            readStatus(left(deadline));
+            readStatus(nanos);
             if (learner()) return; // it would refuse the rest
-            list = client.unary(Rpc.memberList(), MemberListRequest.getDefaultInstance(), left(deadline));
+            list = client.unary(Rpc.memberList(), MemberListRequest.getDefaultInstance(), nanos);
             if (!mayCommit()) return;
             // This call goes through the log, so its answer proves that the member can commit and apply.
-            readAlarms(left(deadline));
+            readAlarms(nanos);
             committed = true;
         } catch (RpcFailure failed) {
             failure = failed;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * {@link CommandFailure} only if the TLS files are unusable.
  *
  * @param reachNanos how long a member may take to accept a connection
- * @param nanos how long it may take in all
+ * @param nanos how long it may take for each answer
  */
 public record Surveyor(ClientConfig config, Transports transports, Console console, long reachNanos, long nanos) {
 
@@ -57,7 +57,7 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
         return new Surveyor(config.at(endpoints), transports, console, reachNanos, nanos);
     }
 
-    /** One look, within twice {@link #nanos} and a second. It adds an entry to the log for each voter. */
+    /** One look. It adds an entry to the log for each voter. */
     public ClusterStatus status() throws CommandFailure, InterruptedException {
         try (Survey survey = new Survey(this)) {
             return survey.ask();
