@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Remove the old member, once it has stopped and the rest has a quorum. This comes first, since a fourth voter
  *       beside a dead one would need all three live ones for a quorum.
  *   <li>Add the successor as a learner. It is identified by its peer URLs, since it has no name until it starts.
+ *       If a standby or another learner has the last place, add it as a voter, provided that the rest are a quorum.
  *   <li>Wait until the operator has started it and it has caught up.
  *   <li>Promote it, if the larger cluster has a quorum of healthy voters.
  * </ol>
@@ -102,13 +103,13 @@ record MemberReplacement(String name, long oldId, List<String> peerUrls, boolean
     Step next(ClusterStatus status) {
         String doubt = doubt(status);
         if (doubt != null) return new Step.Blocked(doubt);
-        MemberStatus old = status.member(oldId).orElse(null);
-        if (old != null) return remove(status, old);
         MemberStatus successor = status.members().stream()
-                .filter(each -> !Collections.disjoint(each.peerUrls(), peerUrls))
+                .filter(each -> each.id() != oldId && !Collections.disjoint(each.peerUrls(), peerUrls))
                 .findFirst()
                 .orElse(null);
-        if (successor == null) return new Step.Add();
+        MemberStatus old = status.member(oldId).orElse(null);
+        if (old != null) return remove(status, old, successor != null);
+        if (successor == null) return new Step.Add(!learner && isQuorum(status.healthyVoters(), status.voters() + 1));
         if (successor.state() == State.UNSTARTED) return new Step.Start(initialCluster(status, successor));
         if (successor.state() != State.HEALTHY) {
             return new Step.Await(successor.label() + " to serve at " + successor.endpoint());
@@ -120,10 +121,16 @@ record MemberReplacement(String name, long oldId, List<String> peerUrls, boolean
                 : new Step.Blocked(tooFew(status));
     }
 
-    private Step remove(ClusterStatus status, MemberStatus old) {
+    private Step remove(ClusterStatus status, MemberStatus old, boolean succeeded) {
         String running = name + " still runs. If you mean to replace it, stop it first";
         if (old.state() == State.HEALTHY) return new Step.Refused(running);
         if (old.sample() != null || status.isConnected(old)) return new Step.Blocked(running);
+        boolean needsPlace = learner && !old.learner() && !succeeded;
+        if (needsPlace && status.members().stream().anyMatch(MemberStatus::learner)) {
+            return new Step.Refused("another learner may have the only place, so nothing was changed. Leave out"
+                    + " --learner. If --max-learners leaves room, run etcdctl member remove "
+                    + Long.toHexString(old.id()) + ", and then " + command());
+        }
         return isQuorum(status.healthyVoters(), status.voters() - (old.learner() ? 0 : 1))
                 ? new Step.Remove(old)
                 : new Step.Blocked(tooFew(status));

@@ -134,7 +134,6 @@ public final class ReplaceCommand {
     }
 
     private void change(ClusterStatus status, Step.Change change) throws CommandFailure {
-
         long nanos = surveyor.nanos();
         try (Client client = voter(surveyor, status)) {
             surveyor.login(client);
@@ -148,15 +147,13 @@ public final class ReplaceCommand {
                             nanos);
                     say("Removed " + old.label() + " (" + Long.toHexString(old.id()) + ").");
                 }
-                case Step.Add() -> {
-                    MemberAddRequest add = MemberAddRequest.newBuilder()
-                            .addAllPeerURLs(replacement.peerUrls())
-                            .setIsLearner(true)
-                            .build();
-                    long id = client.unary(Rpc.memberAdd(), add, nanos)
-                            .getMember()
-                            .getID();
-                    say("Added the learner " + Long.toHexString(id) + ".");
+                case Step.Add(boolean mayVote) -> {
+                    try {
+                        add(client, true);
+                    } catch (RpcFailure refused) {
+                        if (!mayVote || !lacksPlace(refused)) throw refused;
+                        add(client, false);
+                    }
                 }
                 case Step.Promote(MemberStatus learner) -> {
                     client.unary(
@@ -176,6 +173,23 @@ public final class ReplaceCommand {
         }
     }
 
+    private void add(Client client, boolean learner) throws RpcFailure {
+        MemberAddRequest add = MemberAddRequest.newBuilder()
+                .addAllPeerURLs(replacement.peerUrls())
+                .setIsLearner(learner)
+                .build();
+        String id = Long.toHexString(
+                client.unary(Rpc.memberAdd(), add, surveyor.nanos()).getMember().getID());
+        say(
+                learner
+                        ? "Added the learner " + id + "."
+                        : "Added the voter " + id + ", since no learner's place is free.");
+    }
+
+    private static boolean lacksPlace(RpcFailure failed) {
+        return failed.description().contains("too many learner");
+    }
+
     /** A client of a voter that commits. */
     static Client voter(Surveyor surveyor, ClusterStatus status) throws CommandFailure {
         return surveyor.open(status.members().stream()
@@ -187,7 +201,7 @@ public final class ReplaceCommand {
 
     private static String advice(RpcFailure failed, ClusterStatus status) {
         if (failed.is("etcdserver: unhealthy cluster")) return ". Bring back or remove the other voters that are down";
-        if (!failed.description().contains("too many learner")) return "";
+        if (!lacksPlace(failed)) return "";
         return status.members().stream()
                 .filter(each -> each.role() == MemberStatus.Role.STANDBY)
                 .findFirst()

@@ -96,7 +96,7 @@ record StandbyPlan(String name, List<String> peerUrls, long learnersMax) {
         lines.add("# For a take-over, also copy the voters' --max-request-bytes, --max-txn-ops, --auth-token and"
                 + " --auto-compaction flags.");
         if (freePlaces(status) == 1) {
-            lines.add("# It takes the last place for a learner. kubeadm join, scaling up and replacing a member each"
+            lines.add("# It takes the last place for a learner. kubeadm join, scaling up and a rejoin each"
                     + " need one:");
             lines.add("# remove the standby for that time, or first raise --max-learners on all members (etcd 3.6 and"
                     + " later).");

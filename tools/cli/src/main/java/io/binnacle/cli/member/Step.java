@@ -9,7 +9,8 @@ sealed interface Step {
 
     record Remove(MemberStatus old) implements Change {}
 
-    record Add() implements Change {}
+    /** Adds a learner or, if that is allowed and no learner's place is free, a voter. */
+    record Add(boolean mayVote) implements Change {}
 
     record Promote(MemberStatus learner) implements Change {}
 

@@ -110,6 +110,11 @@ class MemberReplacementTest {
         p@1 q@2 r@3:d @4:l        | r | 4 | remove 3
         p@1 q@2 @3                | r | 3 | Start
         p@1 q@2 r@3 s@4:ld        | 4 |   | remove 4
+        # another learner may have the only place
+        p@1 q@2 r@3:d s@4:l       | r |   | remove 3
+        p@1 q@2 s@4:l             | r | 3 | Add[mayVote=true]
+        p@1 s@4:l                 | r | 3 | Add[mayVote=false]
+        p@1 q@2 t@5:d s@4:l       | r | 3 | Add[mayVote=false]
         # a member that runs
         p@1 q@2 r@3               | 3 |   | Refused[reason=r still runs
         p@1 q@2 r@3               | r | 4 | Refused[reason=r still runs
@@ -149,6 +154,14 @@ class MemberReplacementTest {
         assertThat(replacement.next(
                         new ClusterStatus(Instant.EPOCH, 7, true, members, List.of(), List.of(), List.of())))
                 .isInstanceOf(Step.Await.class);
+    }
+
+    @Test
+    void aVoterIsNotRemovedForALearnerThatMayFindNoPlace() throws CommandFailure {
+        ClusterStatus status = cluster("p@1 q@2 r@3:d s@4:l");
+
+        assertThat(shown(MemberReplacement.of(status, "r", List.of(), true).next(status)))
+                .startsWith("Refused[reason=another learner may have the only place");
     }
 
     @Test
