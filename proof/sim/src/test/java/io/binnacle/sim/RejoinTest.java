@@ -7,6 +7,7 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.actions.AutopilotSettings;
 import io.binnacle.member.state.commands.Member;
+import io.binnacle.raft.MessageType;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,6 +62,27 @@ class RejoinTest {
         script.start(b);
 
         cluster.awaitInPlaceOf(c, second);
+    }
+
+    @Test
+    void aSuccessorThatIsWipedBeforeItHasPublishedItselfRejoinsOnceMoreAndKeepsNoEmptyData() throws IOException {
+        long first = cluster.wipe(c);
+        script.net.overrides.drops = message -> message.type() == MessageType.PROP; // it cannot publish itself
+        script.start(c);
+        script.until("it runs as a successor", () -> c.life() != null && script.id(c) != first);
+        script.run(3 * SECOND);
+        long second = cluster.wipe(c);
+        script.net.overrides.drops = _ -> false;
+        assertThat(cluster.members())
+                .filteredOn(Member::learner)
+                .singleElement()
+                .matches(each -> !each.hasRun());
+
+        script.start(c);
+
+        cluster.awaitInPlaceOf(c, second);
+        assertThat(cluster.ids()).hasSize(3).doesNotContain(first);
+        assertThat(c.disk().list(Host.DATA)).noneMatch(name -> name.startsWith("quarantine-"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.safety.autopilot.space.MemoryUse;
 import io.binnacle.member.state.commands.Member;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -41,6 +42,11 @@ final class Supervisor {
     /** The member that {@link #end} has closed, since none follows it. */
     private volatile @Nullable LocalMember last;
 
+    /** Guarded by this monitor, like the time of the last opening. */
+    private final ReopenPause pause = new ReopenPause();
+
+    private long openedNanos;
+
     private volatile long memberId;
     private volatile @Nullable Thread reopener;
     private volatile boolean ended;
@@ -68,6 +74,7 @@ final class Supervisor {
 
     private void open(ServerConfig config) throws StartError, IOException, InterruptedException {
         Server server = new Server(config, machine, commandLine, fatal, afterRemoval, this::reopenSoon);
+        openedNanos = System.nanoTime();
         memberId = server.member().id();
         run = new Run(server, Threads.platform("usher", this::failed).daemon().start(() -> admitClients(server)));
     }
@@ -94,6 +101,7 @@ final class Supervisor {
         if (ended) return;
         try {
             stop(Server::closeAfterFailure);
+            Thread.sleep(pause.after(Duration.ofNanos(System.nanoTime() - openedNanos)));
             open(later);
         } catch (StartError | IOException | InterruptedException failed) {
             failed("the member cannot be opened again", failed);

@@ -16,15 +16,22 @@ import java.util.OptionalLong;
  * @param evidence what was found, for the operator
  * @param displaced whether the data is sound, and only its addresses do not fit the pod. Each start finds that anew, so
  *     it is not stored
+ * @param blank whether this start has found files that never held an entry; not stored either
  */
-public record Loss(OptionalLong clusterId, DataOwner owner, List<String> peerUrls, String evidence, boolean displaced) {
+public record Loss(
+        OptionalLong clusterId,
+        DataOwner owner,
+        List<String> peerUrls,
+        String evidence,
+        boolean displaced,
+        boolean blank) {
 
     public Loss {
         peerUrls = List.copyOf(peerUrls);
     }
 
     public Loss(OptionalLong clusterId, DataOwner owner, List<String> peerUrls, String evidence) {
-        this(clusterId, owner, peerUrls, evidence, false);
+        this(clusterId, owner, peerUrls, evidence, false, false);
     }
 
     /** For data that tells neither its cluster nor its peers. */
@@ -38,7 +45,11 @@ public record Loss(OptionalLong clusterId, DataOwner owner, List<String> peerUrl
     }
 
     public Loss withPeerUrls(Collection<String> urls) {
-        return new Loss(clusterId, owner, List.copyOf(urls), evidence, displaced);
+        return new Loss(clusterId, owner, List.copyOf(urls), evidence, displaced, blank);
+    }
+
+    public Loss withBlank(boolean now) {
+        return new Loss(clusterId, owner, peerUrls, evidence, displaced, now);
     }
 
     /** Parses what {@link #toJson} wrote. */

@@ -79,7 +79,8 @@ public record Losses(MemberSetup setup) {
         } else {
             return;
         }
-        throw new StartError(new Loss(OptionalLong.of(clusterId), new DataOwner.Known(id), List.of(), evidence, true));
+        throw new StartError(
+                new Loss(OptionalLong.of(clusterId), new DataOwner.Known(id), List.of(), evidence, true, false));
     }
 
     /** For a member without data, of which a running cluster knows. */

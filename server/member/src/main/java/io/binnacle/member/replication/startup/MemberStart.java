@@ -106,7 +106,7 @@ public final class MemberStart {
         checkNoRecovery();
         boolean hasLog = directory.hasLog();
         boolean hadDatabase = disk.exists(directory.db());
-        if (granted == null && !(hasLog && hadDatabase)) resumeRejoin();
+        if (granted == null && !(hasLog && hadDatabase)) resumeRejoin(false);
         if (granted == null && !hasLog && setup.cluster().pod() != null) raiseWithoutLog(hadDatabase);
         NewIdentity decision =
                 hasLog ? null : granted != null ? granted : bootstrap().decide(); // before anything is written
@@ -160,9 +160,9 @@ public final class MemberStart {
     }
 
     /** Goes on with a rejoin that was interrupted after the old data had been put aside. */
-    private void resumeRejoin() throws StartError, IOException {
+    private void resumeRejoin(boolean blank) throws StartError, IOException {
         RejoinFile.Note note = losses.rejoins() ? new RejoinFile(disk, setup).read() : null;
-        if (note != null) losses.raise(note.loss());
+        if (note != null) losses.raise(note.loss().withBlank(blank));
     }
 
     /** A pod without a log counts as empty only if it has no database with entries either. */
@@ -318,7 +318,7 @@ public final class MemberStart {
                     .log("restarting local member");
             return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), List.of(), List.of());
         }
-        resumeRejoin();
+        resumeRejoin(true);
         losses.raiseEmptyPod();
         NewIdentity again = setup.cluster().joinsExisting()
                 ? bootstrap().decide()

@@ -6,12 +6,15 @@ import io.binnacle.member.replication.consensus.Admission;
 import io.binnacle.member.replication.consensus.LocalMember;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.Losses;
+import io.binnacle.member.replication.startup.RejoinFile;
 import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.replication.transport.DiallingPeer;
 import io.binnacle.member.state.health.Reopening;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Records in the {@link GuardFile} that a member has lost acknowledged data, and builds the error that ends it. */
@@ -75,6 +78,13 @@ record DataLoss(LocalMember member, GuardFile file) {
         member.health().lost();
         file.amnesia(verdict, loss);
         if (loss == null || !new Losses(member.setup()).rejoins() || file.isUnsaved()) return new Amnesia(message());
+        try {
+            // A start on an empty log follows the note before any guard runs, and an older loss there names no such id.
+            if (member.raft().admission().isEmpty())
+                new RejoinFile(file.disk(), member.setup()).write(new RejoinFile.Note(loss, OptionalLong.empty()));
+        } catch (StartError | IOException unwritten) {
+            return new Amnesia(message() + ". It cannot rejoin by itself: " + unwritten.getMessage());
+        }
         return new Reopening(loss.evidence());
     }
 

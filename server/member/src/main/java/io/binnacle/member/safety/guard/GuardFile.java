@@ -129,6 +129,10 @@ public final class GuardFile {
         save();
     }
 
+    Disk disk() {
+        return disk;
+    }
+
     AppliedIndexes progress() {
         return progress;
     }

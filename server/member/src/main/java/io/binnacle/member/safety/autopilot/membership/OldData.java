@@ -58,9 +58,21 @@ final class OldData {
     void putAsideAsRedundant() throws IOException {
         Path kept = files.setAside(Instant.ofEpochMilli(clock.wallMillis()));
         if (kept == null) return;
-        disk.write(kept.resolve(REDUNDANT), Bytes.EMPTY);
-        disk.syncDirectory(kept);
+        mark(kept);
         LOG.atInfo().addKeyValue("path", kept.toString()).log("put the old data aside until the new member votes");
+    }
+
+    /** Deletes files that never held an entry. They are moved first, so that a crash leaves no half of them in use. */
+    void discard() throws IOException {
+        Path kept = files.setAside(Instant.ofEpochMilli(clock.wallMillis()));
+        if (kept == null) return;
+        mark(kept);
+        delete(kept.getFileName().toString());
+    }
+
+    private void mark(Path quarantine) throws IOException {
+        disk.write(quarantine.resolve(REDUNDANT), Bytes.EMPTY);
+        disk.syncDirectory(quarantine);
     }
 
     /** The names of the quarantines that have the mark. */

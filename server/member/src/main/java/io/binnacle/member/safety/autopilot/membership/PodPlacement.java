@@ -241,7 +241,9 @@ final class PodPlacement implements Placement {
         guide = null;
         if (decision.kind() != Kind.GRANTED) return waiting.pause("the leader does not admit it: " + decision.reason());
         note();
-        if (rules().isRedundantBeside(serving)) {
+        if (loss.blank()) {
+            oldData.discard();
+        } else if (rules().isRedundantBeside(serving)) {
             oldData.putAsideAsRedundant();
         } else {
             oldData.putAside();

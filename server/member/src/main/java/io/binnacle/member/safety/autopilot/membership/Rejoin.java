@@ -170,7 +170,11 @@ final class Rejoin implements Placement {
             }
             case GRANTED -> {
                 note();
-                oldData.putAside();
+                if (loss.blank()) {
+                    oldData.discard();
+                } else {
+                    oldData.putAside();
+                }
                 identity = new NewIdentity(decision.id(), clusterId.orElseThrow(), List.of(), answer.members());
                 yield Duration.ZERO;
             }

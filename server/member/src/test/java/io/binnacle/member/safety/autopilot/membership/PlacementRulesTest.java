@@ -126,7 +126,8 @@ class PlacementRulesTest {
                 holds(pod) == Holds.NOTHING ? new DataOwner.None() : new DataOwner.Known(pod.number()),
                 List.of(),
                 "its evidence",
-                pod.has("displaced"));
+                pod.has("displaced"),
+                false);
     }
 
     private static PodReport report(Traits pod) {
