@@ -1,4 +1,4 @@
-"""An operator who stands in the data directory deletes it, restores a snapshot by absolute paths, and starts the member.
+"""An operator who stands in the data directory deletes it, restores a snapshot by absolute paths, and starts etcd.
 
 A relative name then leads nowhere, and nothing is made under it elsewhere.
 """
@@ -15,6 +15,6 @@ os.chdir(member.data)
 wipe(member)
 tool("etcdutl", "snapshot", "restore", SCRATCH / "s.db", *member.identity()).expect()
 member.expect(member.start().comes_up(), "does not start")
-expect(not member.etcdctl("snapshot", "save", "relative.db").ok, "a snapshot was saved in some other directory")
-found = member.etcdctl("get", "a", "--print-value-only", "--dial-timeout=30s").out.strip()
-end(found == "kept", f"the key reads {found!r}")
+expect(member.get("a") == "kept", "the key is lost")
+copy = tool("etcdutl", "snapshot", "restore", SCRATCH / "s.db", "--data-dir=relative")
+end(not copy.ok, f"the key is back, and a restore into a relative name exits with {copy.code}")

@@ -26,4 +26,5 @@ m3.start()
 until(lambda: m3.exited() or list(m3.data.glob("quarantine-*/member/wal"))[1:] or m3.request("/health").ok, 120)
 aside = [each.name for each in m3.data.glob("quarantine-*")]
 expect(not aside, f"it has put aside {aside}")
-end(m3.request("/health", timeout=20).ok, "the member was asked for its health after its second rejoin")
+m3.expect(m3.is_healthy_within(30), "does not serve")
+end(True, "the member serves again, and has put nothing aside")
