@@ -68,6 +68,7 @@ public record Consents(Archive archive) {
     public void succeed(Lineage listed, long source, long cluster) throws IOException {
         Timeline main = listed.main().head();
         if (main == null || new Catalog(listed, null).line().stream().noneMatch(one -> one.id() == source)) return;
+        archive.adopt(); // settings that came before another program's objects would not spare them from pruning
         change(old -> old.withHeir(new Ownership.Claim(cluster, main.id())));
     }
 

@@ -155,7 +155,7 @@ class PlanTest extends ArchiveCase {
         assertThatThrownBy(() -> plan(6)).hasMessageContainingAll("timeline 1 (", "timeline 2 (", "--timeline");
         assertThat(archive.plan(new Target.Revision(6), 2).timeline()).isEqualTo(2);
         assertThat(plan(8).timeline()).isOne();
-        assertThat(plan(8).warnings()).singleElement().asString().contains("not in the past of timeline 2");
+        assertThat(plan(8).warnings()).singleElement().asString().contains("timeline 2 does not hold it");
         assertThat(archive.plan(new Target.Latest(), 1).revision()).isEqualTo(9);
         assertThatThrownBy(() -> archive.plan(new Target.Latest(), 3)).hasMessageContaining("no timeline 3");
     }

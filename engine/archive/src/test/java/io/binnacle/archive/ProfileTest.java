@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.archive.RetentionRequest.Caller;
+import io.binnacle.archive.catalog.Arrival;
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Opening;
+import io.binnacle.archive.catalog.Ownership;
 import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Retention;
 import io.binnacle.archive.format.Keyring;
+import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
@@ -125,6 +130,30 @@ class ProfileTest extends ArchiveCase {
         assertThat(fresh.profile().members()).isOne();
         assertThat(Check.present(fresh.catalog().current()).origin().clusterId())
                 .isEqualTo(7);
+    }
+
+    @Test
+    void aMembersOwnRestoreLeavesAnotherProgramsObjectsInherited() throws IOException {
+        history.begin(archive, 1);
+        for (String record : names("binnacle")) store.delete(record);
+        archive = history.open(store);
+        new Consents(archive).succeed(archive.catalog().lineage(), 1, 7);
+        Catalog adopted = archive.adopt();
+        assertThat(adopted.profile().inheritedSeconds()).isPositive();
+        assertThat(Opening.of(adopted.lineage(), 7, new Arrival.Newcomer(1, 1), "").branch())
+                .isZero();
+    }
+
+    @Test
+    void storedClaimsAndRefusalsAreReadWithoutTheirPositions() throws IOException {
+        history.begin(archive, 1);
+        archive.append(new Fact.Configured(9, Map.of("consent", "c@2/17", "refused", "a/1797829168,b/5", "x", "y")));
+        archive.recordMembers(History.CLUSTER, 3);
+        Profile profile = history.open(store).profile();
+        assertThat(profile.ownership().consent()).isEqualTo(new Ownership.Claim(0xc, 2));
+        assertThat(profile.ownership().refused()).containsExactly(0xaL, 0xbL);
+        assertThat(profile.ownership().asking()).isEmpty();
+        assertThat(profile.recorded().values()).containsEntry("x", "y").containsEntry("members", "3");
     }
 
     @Test

@@ -130,8 +130,8 @@ public final class RestorePlanner {
         }
         if (histories.isEmpty() || histories.containsKey(author(current, revision))) return ancestor(current, revision);
         Timeline earlier = histories.values().iterator().next();
-        warnings.add("revision " + revision + " is not in the past of timeline " + current.id() + ", but of timeline "
-                + earlier.id());
+        warnings.add("revision " + revision + " is taken from timeline " + earlier.id() + ", since timeline "
+                + current.id() + " does not hold it");
         return earlier;
     }
 
