@@ -1,7 +1,8 @@
 # Where Bitnami's etcd chart has the same setting, the name is Bitnami's. A name that the schema lacks fails the render.
 
 replicaCount: 3
-# Set it once the cluster runs. If all volumes are lost, the pods then wait for a restore and do not begin empty.
+# Set it once the cluster runs, unless you have a backup.store.
+# If all volumes are lost, the pods then wait for a restore and do not begin empty.
 forbidFounding: false
 # Objects are called RELEASE-etcd, or RELEASE if that contains "etcd".
 nameOverride: ""

@@ -1,8 +1,8 @@
 """A second release that restores itself from the same store must not end the backups of the first, which still runs.
 
 A second release gets the values of the first, and restore.latest. The chart then runs these commands, since it has one
-store for restores and backups (coreos/etcd-operator#1417 is such a drill). The first cluster's backups must go on, status
-must ask for a ruling, and the first's own next restore must bring back its own keys. No counterpart in etcd.
+store for restores and backups (coreos/etcd-operator#1417 is such a drill). The first cluster's backups must go on,
+status must ask for a ruling, and the first's own next restore must bring back its own keys. No counterpart in etcd.
 """
 
 from harness import BIN, PORT, Process, end, expect, stop, tool, until

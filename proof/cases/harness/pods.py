@@ -63,6 +63,16 @@ class Pod(Server):
     def is_ready(self) -> bool:
         return self.readiness().ok
 
+    def check_and_start(self, store: str = "store") -> Result:
+        """Runs the init container of a release with a backup.store, and then starts the pod."""
+        marker = SCRATCH / f"{self.name}.forbid-founding"
+        marker.unlink(missing_ok=True)
+        place = [f"--data-dir={self.data}", f"--name={self._settings['ETCD_NAME']}", "--only-on=etcd-0"]
+        done = tool("etcdbrctl", "check-founding", f"--store={store}", f"--marker={marker}", *place)
+        done.expect()
+        self.start({"BINNACLE_FORBID_FOUNDING_FILE": str(marker)})
+        return done
+
     def restore(self, restore_id: str, moment: str) -> Result:
         """Runs the init container of a stopped pod 0 on the store "store", and then the pod if that succeeds."""
         place = [f"--data-dir={self.data}", f"--wal-dir={self.data}/member/wal", "--name=etcd-0", "--only-on=etcd-0"]

@@ -5,7 +5,11 @@
 {{- range .Values.extraEnvVars }}{{ $tools = omit $tools .name }}{{ end }}
 {{- $restore := .Values.restore | default dict }}
 {{- $source := or (and (or $restore.store $restore.existingClaim) $restore) .Values.backup }}
-{{- $fromBackup := or $restore.toTime $restore.toRevision $restore.latest $restore.fromSnapshot -}}
+{{- $fromBackup := or $restore.toTime $restore.toRevision $restore.latest $restore.fromSnapshot }}
+{{- /* With a restore's id no pod founds anyway. A backup's claim may fit only one node, so the members cannot look. */}}
+{{- $checksStore := and .Values.backup.store (not .Values.backup.existingClaim) (not $restore.id) }}
+{{- $marker := "/tmp/forbid-founding" }}
+{{- if $checksStore }}{{ $_ := set $settings "BINNACLE_FORBID_FOUNDING_FILE" $marker }}{{ end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "binnacle.metadata" (list . "") }}
@@ -74,6 +78,15 @@ spec:
           {{- end }}
             - {name: data, mountPath: /var/lib/etcd}
       {{- end }}
+      {{- if $checksStore }}
+      initContainers:
+        - name: check-founding
+          env: [{name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          {{- $args := list "check-founding" "--name=$(ETCD_NAME)" (print "--only-on=" $settings.BINNACLE_STATEFULSET "-0")
+                (print "--data-dir=" $settings.ETCD_DATA_DIR) (print "--marker=" $marker) }}
+          {{- include "binnacle.etcdbrctl" (list . .Values.backup $args) | nindent 10 }}
+            - {name: data, mountPath: /var/lib/etcd, readOnly: true}
+      {{- end }}
       containers:
         - name: etcd
           {{- include "binnacle.container" (list . .Values) | nindent 10 }}
@@ -117,7 +130,7 @@ spec:
         {{- if $auth.rbac.create }}
         {{- include "binnacle.passwordVolume" . | nindent 8 }}
         {{- end }}
-        {{- if $fromBackup }}
+        {{- if or $fromBackup $checksStore }}
         {{- include "binnacle.storeVolumes" (list . $source) | indent 8 }}
         {{- end }}
         {{- range .Values.extraVolumes }}

@@ -140,7 +140,8 @@ class ProfileTest extends ArchiveCase {
         new Consents(archive).succeed(archive.catalog().lineage(), 1, 7);
         Catalog adopted = archive.adopt();
         assertThat(adopted.profile().inheritedSeconds()).isPositive();
-        assertThat(Opening.of(adopted.lineage(), 7, new Arrival.Newcomer(1, 1), "").branch())
+        assertThat(Opening.of(adopted.lineage(), 7, new Arrival.Newcomer(1, 1), "")
+                        .branch())
                 .isZero();
     }
 

@@ -5,6 +5,7 @@ import io.binnacle.command.Command;
 import io.binnacle.command.Completion;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
+import io.binnacle.etcdbrctl.initialize.FoundingCommand;
 import io.binnacle.etcdbrctl.initialize.InitializeCommand;
 import io.binnacle.etcdbrctl.inspect.AcceptCommand;
 import io.binnacle.etcdbrctl.inspect.CopyCommand;
@@ -77,6 +78,7 @@ final class CommandTable {
                         // Running beside a member
                         ServerCommand.command(),
                         InitializeCommand.command(),
+                        FoundingCommand.command(),
                         completion());
     }
 

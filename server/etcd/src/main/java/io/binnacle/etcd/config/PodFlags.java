@@ -5,6 +5,8 @@ import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.member.state.config.Pod;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +27,9 @@ final class PodFlags {
     /** Null outside a StatefulSet. */
     static @Nullable Pod pod(Flags flags, String name, List<String> peerUrls) throws ConfigError {
         String restoreId = flags.text("restore-id", "");
-        boolean mayFound = !flags.bool("forbid-founding", false);
+        String marker = flags.text("forbid-founding-file", "");
+        boolean mayFound =
+                !flags.bool("forbid-founding", false) && (marker.isEmpty() || Files.notExists(Path.of(marker)));
         if (!given(flags)) {
             if (!mayFound) throw new ConfigError("--forbid-founding needs --statefulset");
             if (restoreId.isEmpty()) return null;

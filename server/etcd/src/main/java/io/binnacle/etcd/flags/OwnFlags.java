@@ -68,6 +68,11 @@ public final class OwnFlags {
                     "false",
                     "In a StatefulSet, wait for a restore if all pods are empty, and found no cluster."),
             new Setting(
+                    "forbid-founding-file",
+                    FlagValue.TEXT,
+                    "",
+                    "The same if this file exists at the start, as after 'etcdbrctl check-founding'."),
+            new Setting(
                     "root-password-file",
                     FlagValue.TEXT,
                     "",

@@ -146,7 +146,8 @@ record PlacementRules(Pod pod, PodReport own, Loss loss, Set<Integer> holders, R
         }
         if (!pod.mayFound()) {
             return new Wait("all pods are empty, and founding is forbidden: scale up to the volumes that have data, or"
-                    + " restore from a backup. To begin empty instead, turn off --forbid-founding");
+                    + " restore from a backup. To begin empty instead, turn off --forbid-founding, or see"
+                    + " the init container's log");
         }
         if (!holders.isEmpty()) {
             return new Wait(
