@@ -6,7 +6,6 @@ import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.http.Transport;
-import io.binnacle.objects.Pause;
 import io.binnacle.tls.PemFile;
 import io.binnacle.tls.Trust;
 import java.io.Closeable;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,15 +28,15 @@ final class BucketConnector implements Closeable {
 
     private final Provider provider;
     private final CloudSettings settings;
-    private final Pause pause;
+    private final Duration firstPause;
     private final InstantSource clock;
     private @Nullable Connection connection;
     private boolean closed;
 
-    BucketConnector(Provider provider, CloudSettings settings, Pause pause, InstantSource clock) {
+    BucketConnector(Provider provider, CloudSettings settings, Duration firstPause, InstantSource clock) {
         this.provider = provider;
         this.settings = settings;
-        this.pause = pause;
+        this.firstPause = firstPause;
         this.clock = clock;
     }
 
@@ -46,7 +46,7 @@ final class BucketConnector implements Closeable {
         Credentials credentials = new CredentialSearch(settings).find(provider);
         if (connection != null && connection.access().credentials().equals(credentials)) return connection.bucket();
         var transport = new Transport(tls(credentials), settings.environment().variables(), settings.timeout());
-        var access = new BucketAccess(settings, credentials, transport, pause, clock);
+        var access = new BucketAccess(settings, credentials, transport, firstPause, clock);
         try {
             connection = new Connection(access, provider.connect(access));
             return connection.bucket();

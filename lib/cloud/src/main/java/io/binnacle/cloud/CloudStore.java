@@ -8,10 +8,10 @@ import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.BulkOutput;
 import io.binnacle.objects.ObjectNames;
 import io.binnacle.objects.ObjectStore;
-import io.binnacle.objects.Pause;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +24,8 @@ public final class CloudStore implements ObjectStore {
     private final Retries retries;
     private final String root;
 
-    private CloudStore(Provider provider, CloudSettings settings, Pause pause, InstantSource clock) throws IOException {
+    private CloudStore(Provider provider, CloudSettings settings, Duration firstPause, InstantSource clock)
+            throws IOException {
         String container = settings.container();
         if (container.isEmpty()) throw new IOException("storage container name not specified");
         if (!ObjectNames.isValid(container) || container.contains("/")) {
@@ -34,23 +35,23 @@ public final class CloudStore implements ObjectStore {
             throw new IOException("only S3, GCS and ABS have a machine login");
         }
         this.settings = settings;
-        this.connector = new BucketConnector(provider, settings, pause, clock);
-        this.retries = new Retries(pause);
+        this.connector = new BucketConnector(provider, settings, firstPause, clock);
+        this.retries = new Retries(firstPause);
         this.root = provider.name().toLowerCase(Locale.ROOT) + "://" + container + "/" + settings.keyPrefix();
         connector.bucket();
     }
 
     /** Reads and checks the credentials. Sends no request. */
     public static ObjectStore open(Provider provider, CloudSettings settings) throws IOException {
-        return open(provider, settings, Pause.REAL, InstantSource.system());
+        return open(provider, settings, Retries.FIRST_PAUSE, InstantSource.system());
     }
 
-    static ObjectStore open(Provider provider, CloudSettings settings, Pause pause, InstantSource clock)
+    static ObjectStore open(Provider provider, CloudSettings settings, Duration firstPause, InstantSource clock)
             throws IOException {
-        var store = new CloudStore(provider, settings, pause, clock);
+        var store = new CloudStore(provider, settings, firstPause, clock);
         if (!settings.prefix().startsWith("/")) return store;
         return new LeadingSlash(
-                store, new CloudStore(provider, settings.under(settings.prefix().substring(1)), pause, clock));
+                store, new CloudStore(provider, settings.under(settings.prefix().substring(1)), firstPause, clock));
     }
 
     @Override
@@ -109,6 +110,11 @@ public final class CloudStore implements ObjectStore {
     public boolean delete(String name) throws IOException {
         String key = key(name);
         return new StoreCall("delete", root + name).run(() -> connector.bucket().delete(key));
+    }
+
+    @Override
+    public List<String> limits() throws IOException {
+        return connector.bucket().limits();
     }
 
     private String key(String name) throws IOException {

@@ -3,6 +3,7 @@ package io.binnacle.cloud;
 import static java.util.Map.entry;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.FileFault;
 import io.binnacle.base.TextFile;
 import io.binnacle.base.json.BadJson;
@@ -43,7 +44,13 @@ final class CredentialSearch {
 
     /** Files that have no variable. */
     private static final Set<String> OPTION_FILES = Set.of(
-            "trustedCaCert", "insecureSkipVerify", "disableSSL", "sseCustomerKey", "sseCustomerAlgorithm", "domain");
+            "trustedCaCert",
+            "insecureSkipVerify",
+            "disableSSL",
+            "sseCustomerKey",
+            "sseCustomerAlgorithm",
+            "domain",
+            "apiVersion");
 
     // Each table maps the name of a file, or of a JSON field, to the variable with the same meaning.
     private static final Map<String, String> AWS = Map.of(
@@ -143,13 +150,35 @@ final class CredentialSearch {
     }
 
     private Credentials azure() throws IOException {
-        Credentials found = inFiles("AZURE", AZURE.keySet()).orElseGet(this::azureVariables);
+        Optional<Credentials> files = inFiles("AZURE", AZURE.keySet());
+        Credentials found = files.orElseGet(this::azureVariables);
         if (found.values().isEmpty() && !settings.machineLogin()) throw none("AZURE", OR_MACHINE);
+        if (settings.machineLogin()) {
+            found = found.withDefaults(azurePod());
+        } else if (files.isEmpty()
+                && environment.role().isEmpty()
+                && !found.has("clientID")
+                && !found.has("tokenPath")
+                && !found.has("clientSecret")) {
+            found = found.withDefault("session", "az login");
+        }
         found = found.withDefault("authority", environment.variable("AZURE_AUTHORITY_HOST"))
+                .withDefault("apiVersion", environment.variable("AZURE_STORAGE_API_VERSION"))
                 .withDefault("serviceEndpoint", environment.variable("AZURE_STORAGE_SERVICE_ENDPOINT"));
         Matcher account = AZURE_ACCOUNT.matcher(
                 settings.endpoint().isEmpty() ? found.get("serviceEndpoint", "") : settings.endpoint());
         return account.lookingAt() ? found.withDefault("storageAccount", account.group(1)) : found;
+    }
+
+    /** The pod's workload identity, which is the same for all of its stores. */
+    private Credentials azurePod() {
+        Map<String, String> values =
+                new HashMap<>(Map.of("authority", environment.sharedVariable("AZURE_AUTHORITY_HOST")));
+        for (String name : List.of("tokenPath", "clientID", "tenantID")) {
+            values.put(name, environment.sharedVariable(Check.present(AZURE.get(name))));
+        }
+        Credentials pod = new Credentials("the environment", values);
+        return pod.has("tokenPath") ? pod : inVariables(Map.of());
     }
 
     /** A connection string is never mixed with the variables of another account. */
@@ -202,8 +231,13 @@ final class CredentialSearch {
     private Credentials google() throws IOException {
         String file = environment.variable("GOOGLE_APPLICATION_CREDENTIALS", "CLOUDSDK_AUTH_CREDENTIAL_FILE_OVERRIDE");
         String endpoint = settings.endpoint().isEmpty() ? googleEndpoint(file) : settings.endpoint();
-        Credentials found = inVariables(Map.of()).withDefault("serviceEndpoint", endpoint);
-        if (settings.machineLogin() || endpoint.startsWith("http:")) return found;
+        Credentials found = inVariables(Map.of("universe_domain", "GOOGLE_CLOUD_UNIVERSE_DOMAIN"))
+                .withDefault("serviceEndpoint", endpoint);
+        if (endpoint.startsWith("http:")) return found;
+        if (settings.machineLogin()) { // only a workload identity comes before the machine's
+            Credentials named = file.isEmpty() ? found : inJson(file).withDefaults(found);
+            return named.get("type", "").equals("external_account") ? named : found;
+        }
         String token = environment.variable("CLOUDSDK_AUTH_ACCESS_TOKEN", "GOOGLE_OAUTH_ACCESS_TOKEN");
         if (file.isEmpty() && !token.isEmpty()) return found.withDefault("accessToken", token);
         if (file.isEmpty() && environment.role().isEmpty()) {
@@ -285,6 +319,8 @@ final class CredentialSearch {
             throw new IOException(file + " is not valid JSON at line "
                     + brokenLine(document)); // the parser's message may quote a secret
         }
+        values.keySet()
+                .removeIf(Pattern.compile("(?iu)" + AwsSettings.PROFILE_TEXT).asPredicate());
         values.put("document", document);
         return new Credentials(file, values);
     }

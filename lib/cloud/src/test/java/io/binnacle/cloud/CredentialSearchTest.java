@@ -49,6 +49,12 @@ final class CredentialSearchTest {
             [profile assumed]
             role_arn = arn
             source_profile = default
+            [profile circle]
+            role_arn = arn
+            source_profile = circle
+            [profile machine]
+            role_arn = arn
+            credential_source = Ec2InstanceMetadata
             """);
     }
 
@@ -81,6 +87,7 @@ final class CredentialSearchTest {
         HOME=home AWS_PROFILE=other                                            | endpoint         | https://own.example
         HOME=home AWS_PROFILE=other                                            | s3ForcePathStyle | true
         AWS_SHARED_CREDENTIALS_FILE=home/.aws/credentials AWS_PROFILE=other    | accessKeyID      | other
+        HOME=home AWS_PROFILE=assumed                                          | source.accessKeyID | usual
         AWS_ACCESS_KEY=v                                                       | accessKeyID      | v
         AWS_ACCESS_KEY=old AWS_ACCESS_KEY_ID=v                                 | accessKeyID      | v
         AWS_ACCESS_KEY=k AWS_SECRET_KEY=v                                      | secretAccessKey  | v
@@ -117,7 +124,7 @@ final class CredentialSearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"typo, is in neither", "assumed, export-credentials"})
+    @CsvSource({"typo, is in neither", "circle, among its own sources", "machine, has a credential_source"})
     void aProfileThatCannotLogInIsRefused(String profile, String error) {
         assertThatThrownBy(() -> find(Provider.S3, "", "HOME=home AWS_PROFILE=" + profile))
                 .hasMessageContaining(error);
@@ -137,6 +144,14 @@ final class CredentialSearchTest {
         assertThatThrownBy(() -> find(Provider.S3, "", variable + "=broken"))
                 .hasMessageEndingWith(place)
                 .hasMessageNotContaining("hush");
+    }
+
+    @Test
+    void aSecretCannotNameAProgram() throws IOException {
+        files.write("typed", "{\"PROFILETEXT\": \"[default]\", \"region\": \"r\"}");
+        assertThat(find(Provider.S3, "", "AWS_APPLICATION_CREDENTIALS_JSON=typed")
+                        .has("profileText"))
+                .isFalse();
     }
 
     @Test

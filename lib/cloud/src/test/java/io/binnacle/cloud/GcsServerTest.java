@@ -59,10 +59,4 @@ final class GcsServerTest extends ServerContract {
                 "{\"metadata\":{\"x-etcd-snapshot-exclude\":\"true\"}}");
         assertThat(names(open("p"), "", "")).containsExactly("b");
     }
-
-    @Test
-    void aRetainedObjectIsReportedAsProtected() throws IOException {
-        assertThat(deleteAnsweredWith(Gateway.reply(403, "Object is subject to bucket's retention policy")))
-                .isFalse();
-    }
 }

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +25,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Logins against imitations of the providers' services. Every metadata address is set to one that records requests. */
+/**
+ * Logins against imitations of the providers' services. Amazon's metadata address is set to one that records requests,
+ * and so is the proxy for every other host. The libraries of Google and Azure take their metadata address from the
+ * process, so their machine logins are left to the cases.
+ */
 final class LoginTest {
     private static final String AWS_METADATA_PROPERTY = "aws.ec2MetadataServiceEndpoint";
     private static final String AWS_DEFAULTS_PROPERTY = "aws.defaultsMode";
@@ -31,6 +37,8 @@ final class LoginTest {
     private StoreSetup setup;
     private Gateway server;
     private Gateway metadata;
+    private Gateway outside;
+    private boolean asksMachine;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
@@ -42,8 +50,9 @@ final class LoginTest {
                      "AccessKeyId":"machine","SecretAccessKey":"s","Token":"t","Expiration":"2999-01-01T00:00:00Z"}
                     """));
         setup.variables.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", metadata.url());
-        setup.variables.put("GCE_METADATA_HOST", "127.0.0.1:" + metadata.port());
-        setup.variables.put("AZURE_POD_IDENTITY_AUTHORITY_HOST", metadata.url());
+        outside = setup.gateway((request, client) -> Gateway.reply(403, ""));
+        setup.variables.putAll(
+                Map.of("HTTP_PROXY", outside.url(), "HTTPS_PROXY", outside.url(), "NO_PROXY", "127.0.0.1"));
         setup.variables.put("AWS_REGION", "eu-test-1");
         setup.variables.put("AZURE_STORAGE_ACCOUNT", "account");
         System.setProperty(AWS_METADATA_PROPERTY, metadata.url());
@@ -55,7 +64,8 @@ final class LoginTest {
         System.clearProperty(AWS_DEFAULTS_PROPERTY);
         System.clearProperty(AWS_METADATA_PROPERTY);
         setup.close();
-        assertThat(!metadata.requests.isEmpty()).isEqualTo(setup.machineLogin);
+        assertThat(!metadata.requests.isEmpty()).isEqualTo(asksMachine);
+        assertThat(outside.requests).isEmpty();
     }
 
     private ObjectStore open(Provider provider) throws IOException {
@@ -70,6 +80,7 @@ final class LoginTest {
     @ParameterizedTest
     @EnumSource
     void withoutCredentialsNothingIsAsked(Provider provider) {
+        setup.variables.remove("AZURE_STORAGE_ACCOUNT");
         assertThatThrownBy(() -> open(provider))
                 .isInstanceOf(IOException.class)
                 .message()
@@ -77,14 +88,10 @@ final class LoginTest {
         assertThat(server.requests).isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"S3", "GCS", "ABS"})
-    void theMachineLogsInWhenItIsNamed(Provider provider) throws IOException {
-        setup.machineLogin = true;
-        Gateway proxy = setup.gateway((request, client) -> Gateway.reply(403, ""));
-        setup.variables.put("HTTP_PROXY", proxy.url());
-        assertThat(authorization(open(provider))).contains("machine");
-        assertThat(proxy.requests).isEmpty();
+    @Test
+    void amazonsMachineLogsInWhenItIsNamed() throws IOException {
+        setup.machineLogin = asksMachine = true;
+        assertThat(authorization(open(Provider.S3))).contains("machine");
     }
 
     @Test
@@ -112,57 +119,160 @@ final class LoginTest {
         assertThat(setup.warnings).singleElement().asString().contains("certificate is not checked");
     }
 
+    /** The service's tokens end within seconds, which the libraries take for a reason to renew them. */
     private void assertExchangesEachToken(Provider provider, Gateway service, String file) throws IOException {
         setup.write(file, "first-identity");
         ObjectStore store = open(provider);
-        assertThat(List.of(authorization(store), authorization(store))).allMatch(sent -> sent.contains("granted1"));
+        assertThat(authorization(store)).contains("granted");
         setup.write(file, "second-identity");
-        setup.now.set(Instant.now().plusSeconds(3000));
-        assertThat(authorization(store)).contains("granted2");
+        long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        while (!service.requests.getLast().body().toUtf8().contains("=second-identity")) {
+            assertThat(authorization(store)).contains("granted");
+            assertThat(System.nanoTime()).isLessThan(endNanos);
+        }
         assertThat(service.requests.getFirst().body().toUtf8()).contains("=first-identity");
-        assertThat(service.requests.getLast().body().toUtf8()).contains("=second-identity");
+    }
+
+    /** Sets up an STS that first gives these errors, and then numbered credentials that last so long. */
+    private Gateway sts(int seconds, String... errors) throws IOException {
+        var count = new AtomicInteger(-errors.length);
+        Gateway sts = setup.gateway((request, client) -> {
+            int number = count.incrementAndGet();
+            if (number <= 0) {
+                return Gateway.reply(
+                        400, "<ErrorResponse><Error><Code>" + errors[-number] + "</Code></Error></ErrorResponse>");
+            }
+            return Gateway.reply(200, """
+                <%1$sResponse><%1$sResult><Credentials>
+                <AccessKeyId>granted%2$d</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>
+                <Expiration>%3$s</Expiration></Credentials></%1$sResult></%1$sResponse>
+                """.formatted(
+                            request.body().toUtf8().split("[=&]", -1)[1],
+                            number,
+                            Instant.now().plusSeconds(seconds)));
+        });
+        setup.variables.put("AWS_ENDPOINT_URL_STS", sts.url());
+        return sts;
+    }
+
+    private void podRole() throws IOException {
+        setup.credentials("AWS", "roleARN=arn:aws:iam::1:role/backup", "region=eu-test-1", "token=identity");
     }
 
     @Test
     void amazonTakesAWebIdentity() throws IOException {
-        var count = new AtomicInteger();
-        Gateway sts = setup.gateway((request, client) -> Gateway.reply(
-                200, """
-                    <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
-                    <AccessKeyId>granted%d</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>
-                    <Expiration>%s</Expiration>
-                    </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
-                    """.formatted(count.incrementAndGet(), setup.now.get().plusSeconds(3600))));
-        setup.variables.put("AWS_ENDPOINT_URL_STS", sts.url());
-        setup.credentials("AWS", "roleARN=arn:aws:iam::1:role/backup", "region=eu-test-1");
-        assertExchangesEachToken(Provider.S3, sts, "AWS/token");
+        podRole();
+        assertExchangesEachToken(Provider.S3, sts(2), "AWS/token");
     }
 
     @Test
-    void azureTakesAWorkloadIdentity() throws IOException {
-        Gateway service = setup.gateway(StoreSetup.grants());
-        setup.variables.putAll(Map.of("AZURE_AUTHORITY_HOST", service.url(), "AZURE_FEDERATED_TOKEN_FILE", "token"));
+    void thePodsRoleComesBeforeTheMachinesAndOutlastsPassingErrors() throws IOException {
+        setup.machineLogin = true;
+        podRole();
+        Gateway sts = sts(3600, "IDPCommunicationError", "Throttling");
+        ObjectStore store = open(Provider.S3);
+        assertThat(List.of(authorization(store), authorization(store))).allMatch(sent -> sent.contains("granted1"));
+        assertThat(sts.requests).hasSize(3);
+    }
+
+    @Test
+    void aTokenServesWhileItsRenewalFails() throws IOException {
+        podRole();
+        Gateway sts = sts(30);
+        ObjectStore store = open(Provider.S3);
+        assertThat(authorization(store)).contains("granted");
+        sts.close();
+        assertThat(authorization(store)).contains("granted");
+    }
+
+    @Test
+    void aRefusalOfStsIsNotOneOfTheStore() throws IOException {
+        podRole();
+        sts(3600, "AccessDenied");
+        assertThatThrownBy(() -> authorization(open(Provider.S3)))
+                .hasMessageContaining("the login failed: HTTP 400 AccessDenied");
+        assertThat(setup.warnings).isEmpty();
+    }
+
+    @Test
+    void aProfileAssumesItsRoleWithWhatAProgramPrints() throws IOException {
+        Gateway sts = sts(3600);
+        Path keys = setup.write("keys", "{\"Version\":1,\"AccessKeyId\":\"printed\",\"SecretAccessKey\":\"s\"}");
+        setup.write("config", """
+            [default]
+            role_arn = arn:aws:iam::1:role/backup
+            external_id = ours
+            source_profile = program
+            [profile program]
+            credential_process = "cat" "%s"
+            """.formatted(keys));
+        setup.variables.put("AWS_CONFIG_FILE", "config");
+        assertThat(authorization(open(Provider.S3))).contains("Credential=granted1/");
+        assertThat(sts.requests.getFirst().header("Authorization")).contains("Credential=printed/");
+        assertThat(sts.requests.getFirst().body().toUtf8()).contains("ExternalId=ours");
+
+        setup.write("keys", "{\"SecretAccessKey\": hush}");
+        assertThatThrownBy(() -> authorization(open(Provider.S3)))
+                .hasMessageContaining("the login failed")
+                .hasMessageNotContaining("hush");
+    }
+
+    private Gateway entra(Gateway.Handler handler, String variable, String value) throws Exception {
+        Gateway service = setup.secureGateway(handler);
+        setup.variables.putAll(Map.of("AZURE_AUTHORITY_HOST", service.url(), variable, value));
         setup.variables.putAll(Map.of("AZURE_CLIENT_ID", "client", "AZURE_TENANT_ID", "tenant"));
+        return service;
+    }
+
+    @Test
+    void azureTakesAWorkloadIdentity() throws Exception {
+        Gateway service = entra(StoreSetup.grants(2), "AZURE_FEDERATED_TOKEN_FILE", "token");
         assertExchangesEachToken(Provider.ABS, service, "token");
         assertThat(service.requests.getFirst().target()).isEqualTo("/tenant/oauth2/v2.0/token");
     }
 
-    @Test
-    void googleTakesAWorkloadIdentityOnlyFromAFile() throws Exception {
-        Gateway service = setup.secureGateway(StoreSetup.grants());
-        setup.externalAccount(service, "{\"file\":\"" + setup.folder.resolve("token") + "\"}");
-        assertExchangesEachToken(Provider.GCS, service, "token");
-        setup.externalAccount(service, "{\"url\":\"" + metadata.url() + "\"}");
-        assertThatThrownBy(() -> open(Provider.GCS)).hasMessageContaining("credential_source must name a file");
+    @ParameterizedTest
+    @EnumSource(names = {"GCS", "ABS"})
+    void aRejectedTokenIsReplacedAndALoginOutlastsAPassingError(Provider provider) throws Exception {
+        Gateway.Handler grants = StoreSetup.grants();
+        var failed = new AtomicBoolean();
+        Gateway service = entra(
+                (request, client) -> failed.getAndSet(true) ? grants.respond(request, client) : Gateway.reply(503, ""),
+                "AZURE_CLIENT_SECRET",
+                "s");
+        setup.serviceAccount(service);
+        server = setup.secureGateway((request, client) -> Gateway.reply(
+                request.header("Authorization").endsWith("granted1") ? 401 : 200, "<content/>", Gateway.FROM_AZURE));
+        assertThat(authorization(open(provider))).isEqualTo("Bearer granted2");
     }
 
     @Test
-    void azureTakesAClientSecretOrASignature() throws IOException {
+    void anAccountOfAnotherUniverseSignsItsOwnTokenAndUsesItsHost() throws Exception {
         Gateway service = setup.gateway(StoreSetup.grants());
-        setup.variables.putAll(Map.of("AZURE_AUTHORITY_HOST", service.url(), "AZURE_CLIENT_SECRET", "a&b"));
-        setup.variables.putAll(Map.of("AZURE_CLIENT_ID", "client", "AZURE_TENANT_ID", "tenant"));
+        setup.serviceAccount(service);
+        String account = Files.readString(setup.folder.resolve("google.json"));
+        setup.write("google.json", account.replace("{", "{\"universe_domain\":\"other.invalid\","));
+        assertThat(authorization(open(Provider.GCS))).matches("Bearer [^.]+\\.[^.]+\\.[^.]+");
+        assertThat(service.requests).isEmpty();
+        assertThatThrownBy(() -> setup.open(Provider.GCS, "", "p").list("", "")).isInstanceOf(IOException.class);
+        assertThat(outside.requests.getFirst().target()).isEqualTo("storage.other.invalid:443");
+        outside.requests.clear();
+    }
+
+    @Test
+    void googleTakesAWorkloadIdentityButFromAnAddressOnlyWithTheFlag() throws Exception {
+        Gateway service = setup.secureGateway(StoreSetup.grants(2));
+        setup.externalAccount(service, "{\"file\":\"" + setup.folder.resolve("token") + "\"}");
+        assertExchangesEachToken(Provider.GCS, service, "token");
+        setup.externalAccount(service, "{\"url\":\"" + metadata.url() + "\"}");
+        assertThatThrownBy(() -> open(Provider.GCS)).hasMessageContaining("give --store-login machine");
+    }
+
+    @Test
+    void azureTakesAClientSecretOrASignature() throws Exception {
+        Gateway service = entra(StoreSetup.grants(), "AZURE_CLIENT_SECRET", "a&b");
         assertThat(authorization(open(Provider.ABS))).isEqualTo("Bearer granted1");
-        assertThat(service.requests.getFirst().body().toUtf8()).endsWith("&client_secret=a%26b");
+        assertThat(service.requests.getFirst().body().toUtf8()).contains("client_secret=a%26b");
 
         setup.variables.put("AZURE_STORAGE_SAS_TOKEN", "?sp=r&sig=a%2Bb");
         assertThat(authorization(open(Provider.ABS))).isEmpty();
@@ -177,7 +287,7 @@ final class LoginTest {
             {"type":"authorized_user","client_id":"i","client_secret":"s","refresh_token":"1//r","token_uri":"%s"}
             """.formatted(service.url()));
         assertThat(authorization(open(Provider.GCS))).isEqualTo("Bearer granted1");
-        assertThat(service.requests.getFirst().body().toUtf8()).endsWith("&refresh_token=1%2F%2Fr");
+        assertThat(service.requests.getFirst().body().toUtf8()).contains("refresh_token=1%2F%2Fr");
 
         setup.variables.put("CLOUDSDK_AUTH_ACCESS_TOKEN", "printed");
         assertThat(authorization(open(Provider.GCS))).isEqualTo("Bearer printed");
@@ -198,7 +308,8 @@ final class LoginTest {
         ObjectStore store = open(Provider.GCS);
         assertThatThrownBy(() -> authorization(store))
                 .isInstanceOf(AccessDeniedException.class)
-                .hasMessage("cannot read gcs://bucket/p/a: the login was refused: HTTP 404 unknown [31maccount");
+                .hasMessageStartingWith("cannot read gcs://bucket/p/a: the login failed: ")
+                .hasMessageContainingAll("404", "unknown [31maccount");
         setup.serviceAccount(setup.gateway(StoreSetup.grants()));
         assertThat(authorization(store)).isEqualTo("Bearer granted1");
     }

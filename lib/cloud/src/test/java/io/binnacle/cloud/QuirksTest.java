@@ -13,7 +13,11 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
@@ -59,6 +63,11 @@ final class QuirksTest {
         return request.target().matches(".*[?&]" + parameter + "([=&].*)?");
     }
 
+    /** A store that obeys conditions, as it shows to a writer who tries that out. */
+    private Gateway conditional(Gateway.Handler rest) throws IOException {
+        return setup.gateway((request, client) -> request.target().endsWith("/condition") ? reply(412, "") : rest.respond(request, client));
+    }
+
     @ParameterizedTest
     @CsvSource({"/p/a, s3://bucket//p", "p/a, s3://bucket/p"})
     void aLeadingSlashCountsOnlyWhereObjectsHaveIt(String stored, String location) throws IOException {
@@ -71,7 +80,7 @@ final class QuirksTest {
 
     @Test
     void aStoreThatDeniesAbsentKeysIsAskedForItsListing() throws IOException {
-        ObjectStore store = s3(setup.gateway((request, unused) -> {
+        ObjectStore store = s3(conditional((request, unused) -> {
             if (asks(request, "versioning")) return UNVERSIONED;
             if (asks(request, "list-type")) return listing("p/taken");
             return request.method().equals("PUT") ? reply(200, "") : DENIED;
@@ -85,7 +94,7 @@ final class QuirksTest {
     @Test
     void withoutTheRightToAskAVersionIdProvesVersioning() throws IOException {
         var written = new AtomicBoolean();
-        Gateway gateway = setup.gateway((request, unused) -> {
+        Gateway gateway = conditional((request, unused) -> {
             if (asks(request, "versioning")) return DENIED;
             if (asks(request, "versions")) return written.get() ? versions("2", "1") : versions();
             if (request.method().equals("HEAD")) return reply(404, "");
@@ -101,7 +110,7 @@ final class QuirksTest {
 
     @Test
     void aWriterThatCannotSeeVersionsWarnsAndDoesNotReuseADeletedName() throws IOException {
-        ObjectStore store = s3(setup.gateway((request, unused) -> switch (request.method()) {
+        ObjectStore store = s3(conditional((request, unused) -> switch (request.method()) {
             case "HEAD" ->
                 reply(404, "", "x-amz-delete-marker: " + request.target().endsWith("used"));
             case "PUT" -> reply(200, "", "x-amz-version-id: 1");
@@ -110,6 +119,7 @@ final class QuirksTest {
         assertThat(put(store, "new", "x")).isTrue();
         assertThatThrownBy(() -> put(store, "used", "x")).hasMessageContaining("a deleted version of it remains");
         assertThat(setup.warnings).singleElement().asString().contains("s3:GetBucketVersioning");
+        assertThat(store.limits()).singleElement().asString().contains("frees no space");
     }
 
     private ObjectStore refusingToDelete(String objectHeader) throws IOException {
@@ -128,6 +138,85 @@ final class QuirksTest {
                 .isFalse();
         ObjectStore expired = refusingToDelete(until + "2001-01-01T00:00:00Z");
         assertThatThrownBy(() -> expired.delete("a")).isInstanceOf(AccessDeniedException.class);
+    }
+
+    @Test
+    void aLockThatTheCredentialsMayNotSeeIsToldFromAMissingRight() throws IOException {
+        ObjectStore store = s3(setup.gateway((request, unused) -> {
+            if (asks(request, "versioning")) return DENIED;
+            if (asks(request, "versions")) return versions("1");
+            if (request.method().equals("HEAD")) return reply(200, "");
+            return request.target().endsWith("versionId=null") ? reply(204, "") : DENIED;
+        }));
+        assertThat(store.delete("a")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ObjectLockedByBucketPolicy", "FileImmutable"})
+    void aLockedNameIsRecognizedByItsCode(String code) throws IOException {
+        byte[] locked = reply(409, "<Error><Code>" + code + "</Code></Error>");
+        assertThat(s3(setup.gateway((request, unused) -> asks(request, "versioning") ? UNVERSIONED : locked))
+                        .delete("a"))
+                .isFalse();
+    }
+
+    private boolean deleteInGoogle(String object) throws IOException {
+        Gateway gateway = setup.gateway((request, unused) -> request.method().equals("DELETE")
+                ? reply(403, "the object is under an active retention policy, or not")
+                : reply(200, object));
+        return setup.open(Provider.GCS, gateway.url(), "p").delete("a");
+    }
+
+    @Test
+    void googlesRetentionIsRecognizedOnTheObjectWhateverTheRefusalSays() throws IOException {
+        assertThat(deleteInGoogle("{\"temporaryHold\":true}")).isFalse();
+        assertThat(deleteInGoogle("{\"eventBasedHold\":true}")).isFalse();
+        assertThat(deleteInGoogle("{\"retentionExpirationTime\":\"2999-01-01T00:00:00Z\"}"))
+                .isFalse();
+        assertThat(deleteInGoogle("{\"retention\":{\"retainUntilTime\":\"2999-01-01T00:00:00Z\"}}"))
+                .isFalse();
+        assertThatThrownBy(() -> deleteInGoogle("{\"retentionExpirationTime\":\"2001-01-01T00:00:00Z\"}"))
+                .isInstanceOf(AccessDeniedException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"S3, 403, InvalidObjectState", "ABS, 409, BlobArchived", "ABS, 409, BlobBeingRehydrated"})
+    void anArchiveTierIsNamedWithItsCure(Provider provider, int status, String code) throws IOException {
+        setup.variables.putAll(Map.of("AZURE_STORAGE_ACCOUNT", "account", "AZURE_STORAGE_KEY", "AAAA"));
+        byte[] cold = reply(status, "<Error><Code>" + code + "</Code></Error>", "x-ms-error-code: " + code);
+        Gateway gateway = setup.gateway((request, unused) -> asks(request, "versioning") ? UNVERSIONED : cold);
+        assertThatThrownBy(() -> text(setup.open(provider, gateway.url() + "/account", "p"), "a"))
+                .hasMessageContainingAll("archive tier", "lifecycle rule", code);
+    }
+
+    @Test
+    void aSkewedClockIsCorrectedFromTheRefusal() throws IOException {
+        ZonedDateTime there = ZonedDateTime.now(ZoneOffset.UTC).plusMinutes(20);
+        var stamp = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssX");
+        byte[] skewed = reply(
+                403,
+                "<Error><Code>RequestTimeTooSkewed</Code></Error>",
+                "Date: "
+                        + DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
+                                .format(there));
+        ObjectStore store = s3(setup.gateway((request, unused) -> {
+            if (ZonedDateTime.parse(request.header("X-Amz-Date"), stamp).isBefore(there.minusMinutes(5))) return skewed;
+            return asks(request, "versioning") ? UNVERSIONED : listing("p/a");
+        }));
+        assertThat(names(store, "", "")).containsExactly("a");
+    }
+
+    @Test
+    void azureStackGetsTheVersionThatItKnows() throws IOException {
+        setup.credentials("AZURE", "storageAccount=account", "storageKey=AAAA", "apiVersion=2019-07-07");
+        Gateway gateway = setup.gateway((request, unused) ->
+                reply(200, "<EnumerationResults><Blobs/></EnumerationResults>", "Content-Type: application/xml", Gateway.FROM_AZURE));
+        ObjectStore store = setup.open(Provider.ABS, gateway.url() + "/account", "p");
+        assertThat(store.list("", "a")).isEmpty();
+        text(store, "a");
+        assertThat(gateway.requests)
+                .allMatch(
+                        request -> request.header("x-ms-version").equals("2019-07-07") && !asks(request, "startFrom"));
     }
 
     @ParameterizedTest

@@ -8,9 +8,13 @@ import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Tag;
@@ -45,6 +49,72 @@ class S3ServerTest extends ServerContract {
         }
     }
 
+    void plantByRequests(List<String> keys) throws IOException {
+        S3Client admin = admin();
+        inParallel(
+                keys,
+                key -> admin.putObject(
+                        request -> request.bucket(setup.container).key(key), RequestBody.empty()));
+    }
+
+    private void setVersioning(String status) throws IOException {
+        admin().putBucketVersioning(
+                        request -> request.bucket(setup.container).versioningConfiguration(it -> it.status(status)));
+    }
+
+    private void useLockedBucket() throws IOException {
+        setup.container = "locked-" + UUID.randomUUID();
+        admin().createBucket(request -> request.bucket(setup.container).objectLockEnabledForBucket(true));
+        admin().putObjectLockConfiguration(request -> request.bucket(setup.container)
+                .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
+                        .rule(rule -> rule.defaultRetention(
+                                it -> it.mode("COMPLIANCE").days(1)))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "versioned", "suspended", "locked"})
+    void everyKindOfBucketHasOneWinnerForANameAndKeepsLargeObjects(String kind) throws Exception {
+        if (kind.equals("locked")) useLockedBucket();
+        if (kind.equals("versioned") || kind.equals("suspended")) setVersioning("Enabled");
+        if (kind.equals("suspended")) setVersioning("Suspended");
+        ObjectStore store = open("p");
+        assertEachRaceHasOneWinner(List.of(store, open("p"), open("p")));
+        byte[] bytes = noise(largeBytes());
+        assertThat(store.create("a", out -> out.write(bytes))).isTrue();
+        assertHolds(store, "a", bytes);
+        assertThat(store.delete("a")).isEqualTo(!kind.equals("locked"));
+    }
+
+    @Test
+    void deletingInASuspendedBucketLeavesNoVersionOrMarker() throws IOException {
+        setVersioning("Enabled");
+        put(open("p"), "v2/before", "x");
+        setVersioning("Suspended");
+        ObjectStore store = open("p");
+        put(store, "v2/after", "x");
+        for (String name : List.of("v2/before", "v2/after"))
+            assertThat(store.delete(name)).isTrue();
+        var left = admin().listObjectVersions(
+                        request -> request.bucket(setup.container).prefix("p/v2/"));
+        assertThat(left.versions()).isEmpty();
+        assertThat(left.deleteMarkers()).isEmpty();
+    }
+
+    @Test
+    void writersTakeTurnsInAStoreThatIgnoresTheCondition() throws Exception {
+        Gateway gateway = setup.gateway((request, unused) -> forward(request));
+        setup.credentials(
+                "ALICLOUD", "storageEndpoint=" + gateway.url(), "accessKeyID=s3key", "accessKeySecret=s3secret");
+        List<ObjectStore> writers = new ArrayList<>();
+        for (int i = 0; i < 3; i++) writers.add(setup.open(Provider.OSS, "", "p")); // only Alibaba knows its header
+        assertEachRaceHasOneWinner(writers);
+        assertThat(gateway.requests)
+                .filteredOn(request ->
+                        request.method().equals("PUT") && request.target().contains("/race/"))
+                .extracting(request -> request.header("x-oss-forbid-overwrite") + request.header("If-None-Match"))
+                .containsOnly("true");
+    }
+
     @Test
     void theConditionStopsAWriterThatFoundTheNameFreeAndItsPartsAreRemoved() throws Exception {
         put(open("p"), "a", "first");
@@ -59,7 +129,7 @@ class S3ServerTest extends ServerContract {
     }
 
     @Test
-    void aStoreWithoutConditionsOrVersionsWorksWithAWarning() throws IOException {
+    void aStoreWithoutConditionsOrVersionsWorks() throws Exception {
         ObjectStore store =
                 through(setup.gateway((request, unused) -> request.headers().containsKey("If-None-Match")
                                 || request.target().contains("?versioning")
@@ -68,15 +138,14 @@ class S3ServerTest extends ServerContract {
         assertWorks(store, 10);
         assertThat(put(store, "a", "first")).isTrue();
         assertThat(put(store, "a", "second")).isFalse();
-        assertThat(setup.warnings).singleElement().asString().contains("rejects If-None-Match");
+        assertEachRaceHasOneWinner(List.of(store, store, store));
     }
 
     @Test
     void aVersionedObjectIsItsOldestVersionUntilItIsDeletedAndTagged() throws Exception {
         S3Client admin = admin();
         String bucket = setup.container;
-        admin.putBucketVersioning(
-                request -> request.bucket(bucket).versioningConfiguration(it -> it.status("Enabled")));
+        setVersioning("Enabled");
         ObjectStore store = open("p");
         assertWorks(store, 10);
         String first = admin.putObject(request -> request.bucket(bucket).key("p/a"), RequestBody.fromString("first"))
@@ -108,27 +177,10 @@ class S3ServerTest extends ServerContract {
 
     @Test
     void aLockedObjectIsReportedAsProtected() throws Exception {
-        setup.container = "locked";
-        admin().createBucket(request -> request.bucket("locked").objectLockEnabledForBucket(true));
-        admin().putObjectLockConfiguration(request -> request.bucket("locked")
-                .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
-                        .rule(rule -> rule.defaultRetention(
-                                it -> it.mode("COMPLIANCE").days(1)))));
+        useLockedBucket();
         ObjectStore store = open("p");
         assertThat(put(store, "a", "kept")).isTrue();
         assertThat(store.delete("a")).isFalse();
         assertThat(text(store, "a")).isEqualTo("kept");
-    }
-
-    @Test
-    void alibabaGetsItsOwnCondition() throws IOException {
-        Gateway gateway = setup.gateway((request, unused) -> forward(request));
-        setup.credentials(
-                "ALICLOUD", "storageEndpoint=" + gateway.url(), "accessKeyID=s3key", "accessKeySecret=s3secret");
-        assertWorks(setup.open(Provider.OSS, "", "p"), 10);
-        assertThat(gateway.requests)
-                .filteredOn(request -> request.method().equals("PUT"))
-                .extracting(request -> request.header("x-oss-forbid-overwrite") + request.header("If-None-Match"))
-                .containsExactly("true");
     }
 }

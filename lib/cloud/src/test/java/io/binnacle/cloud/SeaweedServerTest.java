@@ -2,17 +2,12 @@ package io.binnacle.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.cloud.http.Retries;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.services.s3.S3Client;
 
 /** The cases of S3 against SeaweedFS, whose keys are paths in a tree of its own. */
 @StoresTest
@@ -36,22 +31,7 @@ final class SeaweedServerTest extends S3ServerTest {
 
     @Override
     void plant(List<String> keys) throws IOException {
-        S3Client admin = admin();
-        try (var pool = new ForkJoinPool(8)) {
-            pool.submit(() -> keys.parallelStream().forEach(key -> plant(admin, key)))
-                    .join();
-        }
-    }
-
-    /** Among thousands of requests, one may lose its connection. */
-    private void plant(S3Client admin, String key) {
-        try {
-            new Retries(unused -> {})
-                    .run(() -> admin.putObject(
-                            request -> request.bucket(setup.container).key(key), RequestBody.empty()));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        plantByRequests(keys);
     }
 
     /** The server of the other cases, versitygw, refuses customer keys as not implemented. */

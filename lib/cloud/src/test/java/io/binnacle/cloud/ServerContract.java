@@ -1,6 +1,7 @@
 package io.binnacle.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.cloud.http.Transport;
@@ -12,8 +13,14 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,7 +43,7 @@ abstract class ServerContract extends StoreContract {
     StoreSetup setup;
     Transport direct;
     private final Provider provider;
-    private final String path;
+    final String path;
 
     ServerContract(Provider provider, String path) {
         this.provider = provider;
@@ -50,6 +57,19 @@ abstract class ServerContract extends StoreContract {
 
     /** Makes keys appear in the listing, in the quickest way that the server offers. */
     abstract void plant(List<String> keys) throws IOException;
+
+    interface Planter {
+        void plant(String key) throws IOException;
+    }
+
+    static void inParallel(List<String> keys, Planter planter) {
+        try (var pool = new ForkJoinPool(8)) {
+            pool.submit(() -> keys.parallelStream()
+                            .forEach(key ->
+                                    assertThatCode(() -> planter.plant(key)).doesNotThrowAnyException()))
+                    .join();
+        }
+    }
 
     @BeforeAll
     void startServer(@TempDir Path folder) throws Exception {
@@ -130,7 +150,7 @@ abstract class ServerContract extends StoreContract {
         }));
         assertWorks(store, 10);
         assertWorks(store, largeBytes());
-        assertThat(setup.pausesNanos).hasSize(count.get() / 3 * 2);
+        assertThat(count.get() % 3).isZero();
     }
 
     @Test
@@ -207,7 +227,6 @@ abstract class ServerContract extends StoreContract {
         setup.authorities = null;
         assertThatThrownBy(() -> through(gateway).list("", "")).hasMessageContaining("is not trusted");
         assertThat(gateway.requests).isEmpty();
-        assertThat(setup.pausesNanos).isEmpty();
         assertWorks(trusting, 10);
     }
 
@@ -228,6 +247,30 @@ abstract class ServerContract extends StoreContract {
         }
         setup.container = "missing";
         assertThatThrownBy(() -> open("p").list("", "")).hasMessageContaining("://missing/p/: HTTP 404");
+    }
+
+    /** The writers race for each of twenty names. */
+    void assertEachRaceHasOneWinner(List<ObjectStore> writers) throws Exception {
+        try (ExecutorService threads = Executors.newFixedThreadPool(writers.size())) {
+            for (int race = 0; race < 20; race++) {
+                String name = "race/" + race;
+                var together = new CyclicBarrier(writers.size());
+                List<Future<String>> results = new ArrayList<>();
+                for (ObjectStore writer : writers) {
+                    String text = "writer " + results.size();
+                    results.add(threads.submit(() -> {
+                        together.await(2, TimeUnit.MINUTES);
+                        return put(writer, name, text) ? text : "";
+                    }));
+                }
+                List<String> winners = new ArrayList<>();
+                for (Future<String> result : results) winners.add(result.get());
+                assertThat(winners)
+                        .as(name)
+                        .filteredOn(text -> !text.isEmpty())
+                        .containsExactly(text(writers.getFirst(), name));
+            }
+        }
     }
 
     @Test

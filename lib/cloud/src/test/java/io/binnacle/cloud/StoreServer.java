@@ -22,7 +22,7 @@ final class StoreServer implements AutoCloseable {
     /** Starts a program in a folder. In an argument, {@code PORT} stands for the port and {@code FREE} for another. */
     StoreServer(Path folder, String program, String... arguments) throws IOException, InterruptedException {
         port = Ports.reserve();
-        List<String> line = new ArrayList<>(List.of(installed(program)));
+        List<String> line = new ArrayList<>(List.of(program.startsWith("/") ? program : installed(program)));
         for (String argument : arguments) {
             String filled = argument.replace("PORT", Integer.toString(port));
             line.add(filled.contains("FREE") ? filled.replace("FREE", Integer.toString(Ports.reserve())) : filled);
@@ -65,6 +65,13 @@ final class StoreServer implements AutoCloseable {
                 Files.createDirectories(folder.resolve("buckets")).toString());
     }
 
+    /** Ceph's gateway, from the system's packages. */
+    static StoreServer ceph(Path folder) throws IOException, InterruptedException {
+        if (!Files.isExecutable(Path.of("/usr/bin/radosgw"))) throw Skip.absent("radosgw (run .ci/install --all)");
+        Path script = SharedFolder.repository().resolve("proof/interop/ceph/serve");
+        return new StoreServer(folder, script.toString(), "PORT", "FREE");
+    }
+
     private boolean listens() throws IOException {
         try {
             new Socket(InetAddress.getLoopbackAddress(), port).close();
@@ -80,6 +87,8 @@ final class StoreServer implements AutoCloseable {
 
     @Override
     public void close() {
+        List<ProcessHandle> children = process.descendants().toList();
         process.destroyForcibly().onExit().join();
+        children.forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -24,18 +24,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Opens stores on loopback, with a clock and pauses that the test controls, and closes all that it opened. */
+/** Opens stores on loopback, with short pauses and a clock that the test controls, and closes all that it opened. */
 final class StoreSetup implements Closeable {
+    static final Duration PAUSE = Duration.ofMillis(1);
+
     private static @Nullable SSLContext serverTls;
     private static String authority = "";
 
     final Map<String, String> variables = new HashMap<>();
     final List<String> warnings = new CopyOnWriteArrayList<>();
-    final List<Long> pausesNanos = new CopyOnWriteArrayList<>();
     final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
     String container = "bucket";
     Duration timeout = Duration.ofMinutes(2);
@@ -57,13 +59,12 @@ final class StoreSetup implements Closeable {
     }
 
     ObjectStore open(Provider provider, String endpoint, String prefix) throws IOException {
-        return closedLater(CloudStore.open(provider, settings(endpoint, prefix), pausesNanos::add, now::get));
+        return closedLater(CloudStore.open(provider, settings(endpoint, prefix), PAUSE, now::get));
     }
 
     BucketAccess access(Provider provider, String endpoint) throws IOException {
         CloudSettings settings = settings(endpoint, "p");
-        return new BucketAccess(
-                settings, new CredentialSearch(settings).find(provider), transport(), pausesNanos::add, now::get);
+        return new BucketAccess(settings, new CredentialSearch(settings).find(provider), transport(), PAUSE, now::get);
     }
 
     Transport transport() throws IOException {
@@ -121,10 +122,14 @@ final class StoreSetup implements Closeable {
 
     /** An OAuth endpoint that grants {@code granted1}, {@code granted2} and so on, each for an hour. */
     static Gateway.Handler grants() {
+        return grants(3600);
+    }
+
+    static Gateway.Handler grants(int seconds) {
         var count = new AtomicInteger();
         return (request, client) -> Gateway.reply(200, """
-            {"access_token":"granted%d","expires_in":3600,"token_type":"Bearer","issued_token_type":"access"}
-            """.formatted(count.incrementAndGet()));
+            {"access_token":"granted%d","expires_in":%d,"token_type":"Bearer","issued_token_type":"access"}
+            """.formatted(count.incrementAndGet(), seconds));
     }
 
     /** Sets up a Google workload identity with this source of its token. */
@@ -155,15 +160,17 @@ final class StoreSetup implements Closeable {
     /** Sets up a Keystone that lists this account in region {@code two}, and numbers its tokens. */
     Gateway keystone(String account) throws IOException {
         var count = new AtomicInteger();
+        return keystone(account, () -> "granted" + count.incrementAndGet());
+    }
+
+    Gateway keystone(String account, Supplier<String> token) throws IOException {
         Gateway keystone = gateway((request, client) -> Gateway.reply(
-                201,
-                """
-                {"token":{"expires_at":"%s","catalog":[{"type":"object-store","endpoints":[
-                  {"interface":"public","region":"one","url":"wrong"},
-                  {"interface":"admin","region":"two","url":"wrong"},
-                  {"interface":"public","region":"two","url":"%s"}]}]}}
-                """.formatted(now.get().plusSeconds(3600), account),
-                "X-Subject-Token: granted" + count.incrementAndGet()));
+                201, """
+                    {"token":{"expires_at":"%s","catalog":[{"type":"object-store","endpoints":[
+                      {"interface":"public","region":"one","url":"wrong"},
+                      {"interface":"admin","region":"two","url":"wrong"},
+                      {"interface":"public","region":"two","url":"%s"}]}]}}
+                    """.formatted(now.get().plusSeconds(3600), account), "X-Subject-Token: " + token.get()));
         credentials("OPENSTACK", "authURL=" + keystone.url() + "/v3/", "region=two", "domainName=domain");
         credentials("OPENSTACK", "tenantName=project", "username=user", "password=pass\"word");
         return keystone;

@@ -16,16 +16,30 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 @StoresTest
-final class SwiftServerTest extends ServerContract {
-    private static final String ACCOUNT = "/v1/AUTH_test";
+class SwiftServerTest extends ServerContract {
+    private String token = "";
 
     SwiftServerTest() {
-        super(Provider.SWIFT, ACCOUNT);
+        this("/v1/AUTH_test");
+    }
+
+    SwiftServerTest(String account) {
+        super(Provider.SWIFT, account);
+    }
+
+    String logIn() throws IOException {
+        return "unchecked";
+    }
+
+    /** How many segments an object is tried with. Swift reads nested manifests. */
+    int segmentsMax() {
+        return 1005;
     }
 
     @Override
@@ -36,7 +50,8 @@ final class SwiftServerTest extends ServerContract {
 
     @Override
     void prepare() throws IOException {
-        setup.keystone(server.url() + ACCOUNT);
+        token = logIn();
+        setup.keystone(server.url() + path, () -> token);
         send("PUT", "", Map.of(), "");
     }
 
@@ -52,9 +67,11 @@ final class SwiftServerTest extends ServerContract {
         assertThat(process.onExit().join().exitValue()).as(output).isZero();
     }
 
-    private String send(String method, String path, Map<String, String> headers, String body) throws IOException {
-        String url = server.url() + ACCOUNT + "/" + setup.container + path;
-        return direct.send(method, url, headers, Body.of(Bytes.utf8(body)))
+    String send(String method, String key, Map<String, String> headers, String body) throws IOException {
+        String url = server.url() + path + "/" + setup.container + key;
+        Map<String, String> signed = new HashMap<>(headers);
+        signed.put("X-Auth-Token", token);
+        return direct.send(method, url, signed, Body.of(Bytes.utf8(body)))
                 .accepted()
                 .document()
                 .toUtf8();
@@ -65,16 +82,22 @@ final class SwiftServerTest extends ServerContract {
     }
 
     private Bucket bucket() throws Exception {
-        return new SwiftBucket(setup.access(Provider.SWIFT, server.url() + ACCOUNT));
+        return new SwiftBucket(setup.access(Provider.SWIFT, server.url() + path));
     }
 
     @Test
-    void nestedManifestsAreReadAndDeletedAsOneObject() throws Exception {
-        byte[] bytes = noise(205);
+    void eachRaceHasOneWinner() throws Exception {
+        assertEachRaceHasOneWinner(List.of(open("p"), open("p"), open("p")));
+    }
+
+    @Test
+    void manySegmentsAreReadAndDeletedAsOneObject() throws Exception {
+        int count = segmentsMax();
+        byte[] bytes = noise(count);
         Bucket.Upload upload = bucket().begin("p/a");
-        for (int i = 0; i < 204; i++) upload.add(Bytes.of(bytes, i, 1));
-        assertThat(upload.complete(Bytes.of(bytes, 204, 1))).isTrue();
-        assertThat(bytes(open("p"), "a", 50)).isEqualTo(Arrays.copyOfRange(bytes, 50, 205));
+        for (int i = 0; i < count - 1; i++) upload.add(Bytes.of(bytes, i, 1));
+        assertThat(upload.complete(Bytes.of(bytes, count - 1, 1))).isTrue();
+        assertThat(bytes(open("p"), "a", 50)).isEqualTo(Arrays.copyOfRange(bytes, 50, count));
         open("p").delete("a");
         assertThat(allKeys()).isEmpty();
     }

@@ -25,8 +25,10 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What all providers share: timeouts, retries, resumed reads and proxies. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -53,11 +56,26 @@ final class TransferTest {
     }
 
     @Test
-    void retriesBackOffAndEnd() throws IOException {
+    void retriesEnd() throws IOException {
         Gateway gateway = setup.gateway((request, client) -> Gateway.reply(503, "busy"));
         assertThatThrownBy(() -> open(gateway).read("a", 0)).hasMessage("cannot read abs://bucket/p/a: HTTP 503 busy");
         assertThat(gateway.requests).hasSize(5);
-        assertThat(setup.pausesNanos).hasSize(4).isSorted();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ABS", "GCS", "SWIFT"})
+    void aStoreThatAsksForAPauseGetsIt(Provider provider) throws IOException {
+        List<Long> arrivalsNanos = new CopyOnWriteArrayList<>();
+        Gateway gateway = setup.gateway((request, client) -> {
+            arrivalsNanos.add(System.nanoTime());
+            return arrivalsNanos.size() == 1
+                    ? Gateway.reply(429, "", "Retry-After: 1")
+                    : Gateway.reply(200, "x", Gateway.FROM_AZURE);
+        });
+        setup.keystone(gateway.url());
+        assertThat(StoreContract.text(setup.open(provider, gateway.url() + "/account", "p"), "a"))
+                .isEqualTo("x");
+        assertThat(arrivalsNanos.get(1) - arrivalsNanos.get(0)).isGreaterThanOrEqualTo(1_000_000_000);
     }
 
     @Test
@@ -98,10 +116,10 @@ final class TransferTest {
         assertThat(open(gateway).create("a", out -> out.write(bytes))).isTrue();
         assertThat(Arrays.mismatch(received.toByteArray(), bytes)).isEqualTo(-1);
 
-        Gateway full = setup.gateway((request, client) -> Gateway.reply(507, ""));
+        Gateway full = setup.gateway((request, client) -> Gateway.reply(413, ""));
         ObjectStore.Content careless =
                 out -> assertThatThrownBy(() -> out.write(bytes)).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> open(full).create("a", careless)).hasMessageEndingWith("HTTP 507");
+        assertThatThrownBy(() -> open(full).create("a", careless)).hasMessageEndingWith("HTTP 413");
         assertThat(full.requests).hasSize(1);
     }
 
@@ -119,7 +137,7 @@ final class TransferTest {
                     });
             return Optional.of(new Bucket.Download(in, versionAt.apply(offset)));
         };
-        try (var in = new ResumingInput(source, 0, new Retries(setup.pausesNanos::add), new StoreCall("read", "a"))) {
+        try (var in = new ResumingInput(source, 0, new Retries(StoreSetup.PAUSE), new StoreCall("read", "a"))) {
             return new String(in.readAllBytes(), UTF_8);
         }
     }

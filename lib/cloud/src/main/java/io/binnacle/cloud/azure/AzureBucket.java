@@ -7,11 +7,15 @@ import com.azure.core.exception.AzureException;
 import com.azure.core.http.HttpHeaderName;
 import com.azure.core.http.HttpMethod;
 import com.azure.core.http.HttpPipelineBuilder;
+import com.azure.core.http.HttpPipelineCallContext;
 import com.azure.core.http.HttpRequest;
 import com.azure.core.http.HttpResponse;
 import com.azure.core.http.policy.AddDatePolicy;
 import com.azure.core.http.policy.AzureSasCredentialPolicy;
+import com.azure.core.http.policy.ExponentialBackoff;
 import com.azure.core.http.policy.HttpPipelinePolicy;
+import com.azure.core.http.policy.HttpPipelineSyncPolicy;
+import com.azure.core.http.policy.RetryPolicy;
 import com.azure.core.http.rest.PagedResponse;
 import com.azure.core.util.BinaryData;
 import com.azure.core.util.Context;
@@ -35,11 +39,14 @@ import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
+import io.binnacle.cloud.http.BrokenTransfer;
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +60,7 @@ public final class AzureBucket implements Bucket {
     /** The first version that can start a listing at a name. The SDK's default may not have reached every region. */
     private static final BlobServiceVersion VERSION = BlobServiceVersion.V2026_02_06;
 
+    private final BlobServiceVersion version;
     private final BlobContainerClient container;
     private final Retries retries;
     private final Consumer<String> warnings;
@@ -70,17 +78,56 @@ public final class AzureBucket implements Bucket {
                         : own);
         var pipeline = new HttpPipelineBuilder()
                 .httpClient(new AzureTransport(access.transport()))
-                .policies(new AddDatePolicy(), login(access, endpoint))
+                .policies(policies(access, endpoint))
                 .build();
         this.warnings = access.settings().environment().warnings();
-        this.retries = new Retries(
-                access.pause(), thrown -> thrown instanceof AzureException ? AzureTransport.foreignResponse() : null);
+        this.retries = Retries.leftToClient(thrown -> thrown instanceof AzureException ? foreignResponse() : null);
+        String wanted = credentials.get("apiVersion", VERSION.getVersion());
+        this.version = Arrays.stream(BlobServiceVersion.values())
+                .filter(each -> each.getVersion().equals(wanted))
+                .findFirst()
+                .orElseThrow(() -> credentials.invalid("apiVersion must be a version of the API, such as 2019-07-07"));
         this.container = new BlobServiceClientBuilder()
                 .endpoint(endpoint)
                 .pipeline(pipeline)
-                .serviceVersion(VERSION)
+                .serviceVersion(version)
                 .buildClient()
                 .getBlobContainerClient(access.settings().container());
+    }
+
+    /** A signature covers the date, so it is made for each attempt. A login has retries of its own. */
+    private static HttpPipelinePolicy[] policies(BucketAccess access, String endpoint) throws IOException {
+        var retry =
+                new RetryPolicy(new ExponentialBackoff(Retries.ATTEMPTS - 1, access.firstPause(), Retries.PAUSE_MAX) {
+                    @Override
+                    public boolean shouldRetryException(Throwable thrown) {
+                        return thrown instanceof BrokenTransfer;
+                    }
+                });
+        HttpPipelinePolicy login = login(access, endpoint);
+        return login instanceof AzureLogin
+                ? new HttpPipelinePolicy[] {new Refusals(), login, retry, new AddDatePolicy()}
+                : new HttpPipelinePolicy[] {new Refusals(), retry, new AddDatePolicy(), login};
+    }
+
+    /** Throws a refusal with the code from its header, whichever way the SDK would have reported it. */
+    private static final class Refusals extends HttpPipelineSyncPolicy {
+        @Override
+        protected HttpResponse afterReceivedResponse(HttpPipelineCallContext call, HttpResponse response) {
+            if (response.getStatusCode() >= 300) {
+                throw new UncheckedIOException(new HttpError(
+                        response.getStatusCode(),
+                        response.getHeaderValue(HttpHeaderName.fromString("x-ms-error-code")),
+                        response.getBodyAsBinaryData().toString().replaceAll("<[^<>]*>", " ")));
+            }
+            if (response.getHeaderValue(HttpHeaderName.X_MS_REQUEST_ID) != null) return response;
+            response.close();
+            throw new UncheckedIOException(foreignResponse()); // the SDK would read it as an empty listing
+        }
+    }
+
+    private static IOException foreignResponse() {
+        return new IOException("the response is not from Azure Blob Storage; check the endpoint");
     }
 
     private static HttpPipelinePolicy login(BucketAccess access, String endpoint) throws IOException {
@@ -192,7 +239,7 @@ public final class AzureBucket implements Bucket {
     public Optional<Download> get(String key, @Nullable String range) throws IOException {
         return retries.unless(AzureBucket::isMissing, () -> {
             var request = new HttpRequest(HttpMethod.GET, blob(key).getBlobUrl())
-                    .setHeader(HttpHeaderName.fromString("x-ms-version"), VERSION.getVersion())
+                    .setHeader(HttpHeaderName.fromString("x-ms-version"), version.getVersion())
                     .setHeader(HttpHeaderName.CONTENT_LENGTH, "0") // the SDK signs a missing length wrongly
                     .setHeader(HttpHeaderName.RANGE, range);
             HttpResponse response = container.getHttpPipeline().sendSync(request, AzureTransport.DOWNLOAD);
@@ -205,8 +252,8 @@ public final class AzureBucket implements Bucket {
     /** Tags need a permission of their own, and some kinds of account have none. */
     @Override
     public List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
-        var options =
-                new ListBlobsOptions().setPrefix(prefix).setStartFrom(after).setMaxResultsPerPage(1000);
+        var options = new ListBlobsOptions().setPrefix(prefix).setMaxResultsPerPage(1000);
+        if (version.compareTo(VERSION) >= 0) options.setStartFrom(after);
         if (tagsReadable.get()) {
             try {
                 return listAll(options.setDetails(new BlobListDetails().setRetrieveTags(true)));

@@ -1,65 +1,103 @@
 package io.binnacle.cloud.azure;
 
-import com.azure.core.http.HttpHeaderName;
+import com.azure.core.credential.TokenCredential;
 import com.azure.core.http.HttpPipelineCallContext;
-import com.azure.core.http.policy.HttpPipelineSyncPolicy;
+import com.azure.core.http.HttpPipelineNextPolicy;
+import com.azure.core.http.HttpPipelineNextSyncPolicy;
+import com.azure.core.http.HttpResponse;
+import com.azure.core.http.policy.BearerTokenAuthenticationPolicy;
+import com.azure.core.http.policy.HttpPipelinePolicy;
+import com.azure.core.util.ConfigurationBuilder;
+import com.azure.core.util.ConfigurationSource;
+import com.azure.identity.AadCredentialBuilderBase;
+import com.azure.identity.AzureAuthorityHosts;
+import com.azure.identity.AzureCliCredentialBuilder;
+import com.azure.identity.ClientAssertionCredentialBuilder;
+import com.azure.identity.ClientSecretCredentialBuilder;
+import com.azure.identity.ManagedIdentityCredentialBuilder;
 import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
-import io.binnacle.cloud.bucket.Login;
-import io.binnacle.cloud.http.Retries;
+import io.binnacle.cloud.http.HttpError;
+import io.binnacle.cloud.http.Transport;
 import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.function.Supplier;
+import reactor.core.publisher.Mono;
 
 /**
- * Adds the token of a workload identity, a service principal or the machine to each request. Each takes a single
- * request, for which {@code azure-identity} would bring MSAL and native code. Thread-safe.
+ * Adds a token from {@code azure-identity} to each request. The library's default chain would read the variables of the
+ * process, which may be another store's, and ask the machine. Thread-safe.
  */
-final class AzureLogin extends HttpPipelineSyncPolicy {
-    private static final String RESOURCE = Urls.encode("https://storage.azure.com/");
-    private static final String ASSERTION = Urls.encode("urn:ietf:params:oauth:client-assertion-type:jwt-bearer");
-
-    private final Login<String> login;
+final class AzureLogin implements HttpPipelinePolicy {
+    private final Supplier<TokenCredential> identity;
+    private final String hint;
+    private volatile HttpPipelinePolicy bearer;
 
     AzureLogin(BucketAccess access) throws IOException {
-        login = new Login<>(access.clock(), access.settings().machineLogin() ? machine(access) : workload(access));
+        identity = identity(access);
+        hint = access.credentials().has("session") ? "there is no key, signature or identity, so az was asked: " : "";
+        bearer = newBearer();
     }
 
-    private static Retries.Call<Login.Grant<String>> machine(BucketAccess access) throws IOException {
-        String variable = "AZURE_POD_IDENTITY_AUTHORITY_HOST";
-        String host = access.settings().environment().variable(variable);
-        String client = access.credentials().get("clientID", "");
-        String url = Urls.endpoint(variable, host.isEmpty() ? "http://169.254.169.254" : host)
-                + "/metadata/identity/oauth2/token?api-version=2018-02-01&resource=" + RESOURCE
-                + (client.isEmpty() ? "" : "&client_id=" + Urls.encode(client));
-        return () -> access.machineToken(url, Map.of("Metadata", "true"));
-    }
-
-    private static Retries.Call<Login.Grant<String>> workload(BucketAccess access) throws IOException {
+    private static Supplier<TokenCredential> identity(BucketAccess access) throws IOException {
         Credentials credentials = access.credentials();
-        if (!credentials.has("tokenPath") && !credentials.has("clientSecret")) {
-            throw credentials.invalid("set storageKey, sasToken, or clientID and tenantID with token or clientSecret");
+        if (credentials.has("tokenPath")) {
+            String file = credentials.get("tokenPath");
+            return entra(new ClientAssertionCredentialBuilder(), access)
+                    .clientAssertion(() -> access.identityToken(file))::build;
         }
-        String url =
-                Urls.endpoint("AZURE_AUTHORITY_HOST", credentials.get("authority", "https://login.microsoftonline.com"))
-                        + "/" + credentials.word("tenantID") + "/oauth2/v2.0/token";
-        String form = "grant_type=client_credentials&scope=" + RESOURCE + ".default" + "&client_id="
-                + Urls.encode(credentials.get("clientID"));
-        return () -> {
-            String proof = credentials.has("tokenPath")
-                    ? "&client_assertion_type=" + ASSERTION + "&client_assertion=" + Urls.encode(access.identityToken())
-                    : "&client_secret=" + Urls.encode(credentials.get("clientSecret"));
-            return access.oauthToken(url, form + proof);
-        };
+        if (access.settings().machineLogin()) {
+            ConfigurationSource none = unused -> Map.of();
+            return new ManagedIdentityCredentialBuilder()
+                    .httpClient(new AzureTransport(access.loginTransport()))
+                    .configuration(new ConfigurationBuilder(none, none, none).build())
+                    .clientId(credentials.values().get("clientID"))::build;
+        }
+        if (credentials.has("clientSecret")) {
+            return entra(new ClientSecretCredentialBuilder(), access).clientSecret(credentials.get("clientSecret"))
+                    ::build;
+        }
+        if (credentials.has("session")) return new AzureCliCredentialBuilder()::build;
+        throw credentials.invalid("set storageKey, sasToken, or clientID and tenantID with token or clientSecret");
+    }
+
+    /** Discovery would ask the public cloud about an authority that the operator has named. */
+    private static <B extends AadCredentialBuilderBase<B>> B entra(B builder, BucketAccess access) throws IOException {
+        Credentials credentials = access.credentials();
+        String authority = Urls.endpoint(
+                "AZURE_AUTHORITY_HOST", credentials.get("authority", AzureAuthorityHosts.AZURE_PUBLIC_CLOUD));
+        if (!authority.startsWith("https:")) throw new IOException("AZURE_AUTHORITY_HOST must be an https URL");
+        if (credentials.word("tenantID").contains("_")) throw credentials.invalid("tenantID is malformed");
+        return builder.httpClient(new AzureTransport(access.transport()))
+                .authorityHost(authority)
+                .disableInstanceDiscovery()
+                .tenantId(credentials.get("tenantID"))
+                .clientId(credentials.get("clientID"));
+    }
+
+    private HttpPipelinePolicy newBearer() {
+        TokenCredential credential = identity.get();
+        return new BearerTokenAuthenticationPolicy(
+                request -> credential
+                        .getToken(request)
+                        .onErrorMap(
+                                failed -> new UncheckedIOException(HttpError.ofLogin(hint + Transport.reason(failed)))),
+                "https://storage.azure.com/.default");
+    }
+
+    /** The library goes by this machine's clock, and so may keep a token that the store rejects. */
+    @Override
+    public HttpResponse processSync(HttpPipelineCallContext call, HttpPipelineNextSyncPolicy next) {
+        HttpResponse response = bearer.processSync(call, next.clone());
+        if (response.getStatusCode() != 401) return response;
+        bearer = newBearer();
+        return bearer.processSync(call, next);
     }
 
     @Override
-    protected void beforeSendingRequest(HttpPipelineCallContext call) {
-        try {
-            call.getHttpRequest().setHeader(HttpHeaderName.AUTHORIZATION, "Bearer " + login.token());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public Mono<HttpResponse> process(HttpPipelineCallContext call, HttpPipelineNextPolicy next) {
+        return bearer.process(call, next);
     }
 }

@@ -13,6 +13,7 @@ import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.Response;
 import io.binnacle.cloud.http.Transport;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
@@ -36,7 +37,6 @@ final class AzureTransport implements HttpClient {
         return Mono.fromCallable(() -> sendSync(request, Context.NONE));
     }
 
-    /** A refusal is thrown here, with the code from its header, whichever way the SDK would have reported it. */
     @Override
     public HttpResponse sendSync(HttpRequest request, Context context) {
         BinaryData data = request.getBodyAsBinaryData();
@@ -47,18 +47,12 @@ final class AzureTransport implements HttpClient {
                     : new Body(data.getLength(), data::toStream);
         }
         try {
-            Response response = transport
-                    .send(
-                            request.getHttpMethod().name(),
-                            request.getUrl().toString(),
-                            request.getHeaders().toMap(),
-                            body)
-                    .accepted("x-ms-error-code");
-            if (response.header("x-ms-request-id").isEmpty()) {
-                response.body().close();
-                throw foreignResponse(); // the SDK would read it as an empty listing
-            }
-            boolean download = context.getData(AzureTransport.class).isPresent();
+            Response response = transport.send(
+                    request.getHttpMethod().name(),
+                    request.getUrl().toString(),
+                    request.getHeaders().toMap(),
+                    body);
+            boolean download = context.getData(AzureTransport.class).isPresent() && response.status() < 300;
             return new Received(
                     request,
                     response,
@@ -70,20 +64,27 @@ final class AzureTransport implements HttpClient {
         }
     }
 
-    static IOException foreignResponse() {
-        return new IOException("the response is not from Azure Blob Storage; check the endpoint");
-    }
-
     private static final class Received extends HttpResponse {
         private final int status;
         private final HttpHeaders headers;
         private final BinaryData body;
+        private final InputStream source;
 
         Received(HttpRequest request, Response response, BinaryData body) {
             super(request);
             this.status = response.status();
             this.headers = new HttpHeaders().setAll(response.headers().map());
             this.body = body;
+            this.source = response.body();
+        }
+
+        @Override
+        public void close() {
+            try {
+                source.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         @Override

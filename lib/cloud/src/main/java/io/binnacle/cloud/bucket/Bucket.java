@@ -47,6 +47,11 @@ public interface Bucket {
     /** Deletes an object if it exists. False if the store protects it. */
     boolean delete(String key) throws IOException;
 
+    /** See {@link io.binnacle.objects.ObjectStore#limits}. */
+    default List<String> limits() {
+        return List.of();
+    }
+
     /** Whether an operator has marked an object, by its tags or metadata, to be left out of listings. */
     static boolean isExcluded(@Nullable Map<String, String> tags) {
         return tags != null && "true".equals(tags.get("x-etcd-snapshot-exclude"));

@@ -3,15 +3,18 @@ package io.binnacle.cloud.gcs;
 import com.google.api.client.http.ByteArrayContent;
 import com.google.api.client.http.GenericUrl;
 import com.google.api.client.http.HttpRequest;
+import com.google.api.client.http.HttpRequestInitializer;
 import com.google.api.client.http.HttpResponse;
+import com.google.api.client.http.HttpResponseException;
 import com.google.api.client.http.json.JsonHttpContent;
 import com.google.api.client.json.gson.GsonFactory;
+import com.google.api.client.util.DateTime;
 import com.google.api.services.storage.Storage;
 import com.google.api.services.storage.model.StorageObject;
 import io.binnacle.base.Bytes;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.BucketAccess;
-import io.binnacle.cloud.bucket.Login;
+import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.HttpError;
@@ -21,6 +24,7 @@ import io.binnacle.cloud.http.Urls;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,16 +39,20 @@ public final class GcsBucket implements Bucket {
     private final String bucket;
     private final Transport transport;
     private final Retries retries;
-    private final @Nullable Login<String> login;
+    private final @Nullable HttpRequestInitializer login;
     private final Storage client;
+    private final InstantSource clock;
 
     /** Checks the credentials' form. Sends no request. An endpoint without TLS is an emulator and gets no token. */
     public GcsBucket(BucketAccess access) throws IOException {
-        String root = access.endpoint(access.credentials().get("serviceEndpoint", Storage.DEFAULT_ROOT_URL))
+        Credentials credentials = access.credentials().withDefault("universe_domain", "googleapis.com");
+        String root = access.endpoint(
+                        credentials.get("serviceEndpoint", "https://storage." + credentials.word("universe_domain")))
                 .replaceFirst("/storage/v1$", "");
         this.bucket = access.settings().container();
+        this.clock = access.clock();
         this.transport = access.transport();
-        this.retries = new Retries(access.pause(), GcsBucket::translate);
+        this.retries = new Retries(access.firstPause(), GcsBucket::translate);
         this.login = root.startsWith("http:") ? null : GoogleLogin.of(access);
         this.client = new Storage.Builder(
                         new GoogleTransport(transport), GsonFactory.getDefaultInstance(), this::authorize)
@@ -53,8 +61,12 @@ public final class GcsBucket implements Bucket {
                 .build();
     }
 
-    /** This is how the client's parser rejects a document. */
     private static @Nullable IOException translate(Exception thrown) {
+        if (thrown instanceof HttpResponseException refused) {
+            return new HttpError(refused.getStatusCode(), null, refused.getContent())
+                    .retryAfter(refused.getHeaders().getRetryAfter());
+        }
+        // This is how the client's parser rejects a document.
         return thrown instanceof IllegalArgumentException ? foreignResponse() : null;
     }
 
@@ -63,8 +75,8 @@ public final class GcsBucket implements Bucket {
     }
 
     private void authorize(HttpRequest request) throws IOException {
-        request.setLoggingEnabled(false);
-        if (login != null) request.getHeaders().setAuthorization("Bearer " + login.token());
+        request.setLoggingEnabled(false).setNumberOfRetries(1); // with a new token
+        if (login != null) login.initialize(request);
     }
 
     @Override
@@ -152,10 +164,25 @@ public final class GcsBucket implements Bucket {
                     () -> client.objects().delete(bucket, key).executeUnparsed().parseAsString());
             return true;
         } catch (HttpError e) {
-            if (e.is(403) && (e.says("retention policy") || e.says("object retention") || e.says("under active"))) {
-                return false;
-            }
+            if (e.is(403) && isRetained(key)) return false;
             throw e;
         }
+    }
+
+    /** A missing right and a hold are refused with the same status, but a hold shows on the object. */
+    private boolean isRetained(String key) throws IOException {
+        return retries.unless(
+                        refusal -> refusal.is(403),
+                        () -> client.objects().get(bucket, key).execute())
+                .filter(object -> Boolean.TRUE.equals(object.getTemporaryHold())
+                        || Boolean.TRUE.equals(object.getEventBasedHold())
+                        || isAhead(object.getRetentionExpirationTime())
+                        || (object.getRetention() != null
+                                && isAhead(object.getRetention().getRetainUntilTime())))
+                .isPresent();
+    }
+
+    private boolean isAhead(@Nullable DateTime time) {
+        return time != null && time.getValue() > clock.millis();
     }
 }

@@ -39,10 +39,9 @@ final class GoogleTransport extends HttpTransport {
                 if (getStreamingContent() != null) getStreamingContent().writeTo(body);
                 if (getContentType() != null) headers.put("Content-Type", getContentType());
                 if (getContentEncoding() != null) headers.put("Content-Encoding", getContentEncoding());
-                // A refusal is thrown here, so the client neither follows redirects nor retries on its own.
-                return new Received(transport
-                        .send(method, url, headers, Body.of(Bytes.of(body.toByteArray())))
-                        .accepted());
+                Response response = transport.send(method, url, headers, Body.of(Bytes.of(body.toByteArray())));
+                // A redirect is thrown here, or the client would follow it.
+                return new Received(response.status() < 400 ? response.accepted() : response);
             }
         };
     }

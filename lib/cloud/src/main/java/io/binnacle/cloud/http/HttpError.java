@@ -1,8 +1,8 @@
 package io.binnacle.cloud.http;
 
-import io.binnacle.base.Check;
 import java.io.IOException;
-import java.util.Locale;
+import java.nio.file.AccessDeniedException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,17 +11,31 @@ import org.jspecify.annotations.Nullable;
 public final class HttpError extends IOException {
     private static final int MESSAGE_CHARS_MAX = 400;
     private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 498, 500, 502, 503, 504);
-    private static final Set<String> TRANSIENT_CODES =
-            Set.of("ConditionalRequestConflict", "RequestTimeout", "InternalError", "SlowDown");
 
     private final int status;
     private final String code;
+    private Duration retryAfter = Duration.ZERO;
 
     /** Takes the provider's error code and explanation, where the response has them. */
     public HttpError(int status, @Nullable String code, @Nullable String explanation) {
         super(oneLine("HTTP " + status + " " + Objects.toString(code, "") + " " + Objects.toString(explanation, "")));
         this.status = status;
         this.code = Objects.toString(code, "");
+    }
+
+    /** A failed login. It has no status, which could be mistaken for the store's own response. */
+    public static AccessDeniedException ofLogin(String reason) {
+        return new AccessDeniedException(null, null, "the login failed: " + oneLine(reason));
+    }
+
+    /** Takes the response's {@code Retry-After} header, if that holds seconds. */
+    public HttpError retryAfter(@Nullable String seconds) {
+        if (seconds != null && seconds.matches("\\d{1,9}")) retryAfter = Duration.ofSeconds(Long.parseLong(seconds));
+        return this;
+    }
+
+    Duration retryAfter() {
+        return retryAfter;
     }
 
     private static String oneLine(String text) {
@@ -38,11 +52,6 @@ public final class HttpError extends IOException {
         return code.equals(candidate);
     }
 
-    /** Whether the message holds these lower-case words, for causes that have no code of their own. */
-    public boolean says(String words) {
-        return Check.present(getMessage()).toLowerCase(Locale.ROOT).contains(words);
-    }
-
     /** Whether the object must be fetched from an archive tier before it can be read. */
     public boolean isArchived() {
         return is("InvalidObjectState") || is("BlobArchived") || is("BlobBeingRehydrated");
@@ -50,6 +59,6 @@ public final class HttpError extends IOException {
 
     /** Whether the same request may succeed a moment later. */
     public boolean isTransient() {
-        return TRANSIENT_STATUSES.contains(status) || TRANSIENT_CODES.contains(code);
+        return TRANSIENT_STATUSES.contains(status);
     }
 }

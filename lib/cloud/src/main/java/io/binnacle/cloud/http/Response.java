@@ -23,13 +23,9 @@ public record Response(int status, HttpHeaders headers, InputStream body) {
 
     /** Returns this response, or throws a {@link HttpError} if it is not a success. */
     public Response accepted() throws IOException {
-        return accepted("");
-    }
-
-    /** The same, for a provider that puts its error code in a header. */
-    public Response accepted(String codeHeader) throws IOException {
         if (status >= 200 && status < 300) return this;
-        throw new HttpError(status, header(codeHeader), document().toUtf8().replaceAll("<[^<>]*>", " "));
+        throw new HttpError(status, null, document().toUtf8().replaceAll("<[^<>]*>", " "))
+                .retryAfter(header("Retry-After"));
     }
 
     /** Reads the body of a success to its end, which frees the connection. */

@@ -2,7 +2,7 @@ package io.binnacle.cloud.http;
 
 import io.binnacle.objects.Pause;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
+import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -12,10 +12,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats requests that failed for a passing reason. The clients' own retries are off. Thread-safe. */
+/**
+ * Repeats what no library repeats: requests to Swift, those of Google's client, and downloads that break. The clients
+ * of Amazon and Azure repeat their own requests, within the same limits. Thread-safe.
+ */
 public final class Retries {
-    private static final int ATTEMPTS = 5;
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    public static final int ATTEMPTS = 5;
+    public static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    public static final Duration PAUSE_MAX = Duration.ofSeconds(20);
     private static final int CAUSES_MAX = 10;
 
     /** One attempt. */
@@ -30,18 +34,29 @@ public final class Retries {
         IOException of(Exception thrown);
     }
 
-    private final Pause pause;
+    private final Duration firstPause;
     private final Translation translation;
+    private final int attempts;
 
     /** For requests that are sent without a provider's client. */
-    public Retries(Pause pause) {
-        this(pause, unused -> null);
+    public Retries(Duration firstPause) {
+        this(firstPause, unused -> null);
     }
 
-    /** For the requests of a client. */
-    public Retries(Pause pause, Translation translation) {
-        this.pause = pause;
+    /** For the requests of a client that does not repeat them. */
+    public Retries(Duration firstPause, Translation translation) {
+        this(firstPause, translation, ATTEMPTS);
+    }
+
+    private Retries(Duration firstPause, Translation translation, int attempts) {
+        this.firstPause = firstPause;
         this.translation = translation;
+        this.attempts = attempts;
+    }
+
+    /** For a client that repeats its requests, so that only its failures need translating. */
+    public static Retries leftToClient(Translation translation) {
+        return new Retries(Duration.ZERO, translation, 1);
     }
 
     /** Returns the result of the first attempt that succeeds. */
@@ -69,9 +84,11 @@ public final class Retries {
     public void backOff(int attempt, IOException failure) throws IOException {
         boolean passing =
                 failure instanceof BrokenTransfer || (failure instanceof HttpError refusal && refusal.isTransient());
-        if (!passing || attempt >= ATTEMPTS) throw failure;
-        long nanos = FIRST_PAUSE.toNanos() << (attempt - 1);
-        pause.waitNanos(nanos + ThreadLocalRandom.current().nextLong(nanos / 2));
+        if (!passing || attempt >= attempts) throw failure;
+        long nanos = firstPause.toNanos() << (attempt - 1);
+        long asked = failure instanceof HttpError refusal ? refusal.retryAfter().toNanos() : 0;
+        Pause.REAL.waitNanos(
+                Math.clamp(asked, nanos + ThreadLocalRandom.current().nextLong(nanos / 2), PAUSE_MAX.toNanos()));
     }
 
     /** Makes a single attempt, and takes our own failures out of the exceptions that the client wraps them in. */
@@ -83,7 +100,7 @@ public final class Retries {
             for (Throwable cause : causes(e)) {
                 if (cause instanceof BrokenTransfer
                         || cause instanceof HttpError
-                        || cause instanceof FileSystemException) {
+                        || cause instanceof AccessDeniedException) {
                     throw (IOException) cause;
                 }
             }
@@ -95,7 +112,7 @@ public final class Retries {
     }
 
     /** The failure and its causes, outermost first. */
-    static List<Throwable> causes(Throwable failure) {
+    public static List<Throwable> causes(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
                 .toList();

@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,12 +37,14 @@ import org.jspecify.annotations.Nullable;
 public final class Transport implements Closeable {
     private static final Set<String> SET_BY_THE_JDK = Set.of("connection", "content-length", "expect", "host");
 
+    private final Map<String, String> environment;
     private final Proxies proxies;
     private final HttpClient client;
     private final Duration timeout;
 
     /** Takes the proxies from the environment, and the time for which a request may make no progress. */
     public Transport(SSLContext tls, Map<String, String> environment, Duration timeout) throws IOException {
+        this.environment = environment;
         this.proxies = new Proxies(environment);
         this.timeout = timeout;
         this.client = HttpClient.newBuilder()
@@ -51,9 +54,11 @@ public final class Transport implements Closeable {
                 .build();
     }
 
-    /** Another transport, for addresses that mean something else to a proxy. The caller closes it. */
-    public Transport withoutProxies() throws IOException {
-        return new Transport(client.sslContext(), Map.of(), timeout);
+    /** Another transport, which sends plain HTTP directly. The JDK ends it once it is unreachable. */
+    public Transport withoutPlainProxy() throws IOException {
+        Map<String, String> rest = new HashMap<>(environment);
+        rest.keySet().removeIf("HTTP_PROXY"::equalsIgnoreCase);
+        return new Transport(client.sslContext(), rest, timeout);
     }
 
     /** Makes one attempt, and returns once the response's headers have arrived. */
@@ -131,7 +136,8 @@ public final class Transport implements Closeable {
         }
     }
 
-    static String reason(Throwable failure) {
+    /** What lies at the root of a failure. */
+    public static String reason(Throwable failure) {
         List<Throwable> causes = Retries.causes(failure);
         Throwable root = causes.getLast();
         if (root instanceof UnresolvedAddressException) return "no such host";

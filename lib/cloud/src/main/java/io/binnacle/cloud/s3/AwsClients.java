@@ -3,13 +3,14 @@ package io.binnacle.cloud.s3;
 import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Environment;
-import io.binnacle.cloud.bucket.Login;
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -18,6 +19,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
@@ -26,14 +28,22 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.StsClientBuilder;
+import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
+import software.amazon.awssdk.services.sts.auth.StsAssumeRoleWithWebIdentityCredentialsProvider;
+import software.amazon.awssdk.services.sts.model.AssumeRoleWithWebIdentityRequest;
+import software.amazon.awssdk.services.sts.model.IdpCommunicationErrorException;
 
 /** Builds the SDK's clients. Login, region and defaults are all named, or the SDK would ask the machine for them. */
 final class AwsClients {
@@ -49,11 +59,7 @@ final class AwsClients {
         this.environment = access.settings().environment();
     }
 
-    Retries retries() {
-        return new Retries(access.pause(), AwsClients::translate);
-    }
-
-    private static @Nullable IOException translate(Exception thrown) {
+    static @Nullable IOException translate(Exception thrown) {
         if (thrown instanceof AwsServiceException refused) {
             AwsErrorDetails details = refused.awsErrorDetails();
             return new HttpError(refused.statusCode(), details.errorCode(), details.errorMessage());
@@ -64,8 +70,7 @@ final class AwsClients {
     /** Older stores reject the SDK's newer checksums and its chunked bodies. Uploads carry an MD5 instead. */
     S3Client s3() throws IOException {
         S3ClientBuilder builder = configured(S3Client.builder())
-                .httpClient(new AwsTransport(access.transport()))
-                .credentialsProvider(login())
+                .credentialsProvider(new Login(login("")))
                 .forcePathStyle(credentials.isOn("s3ForcePathStyle"))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -82,25 +87,75 @@ final class AwsClients {
         return builder.build();
     }
 
-    private <B extends AwsClientBuilder<B, ?>> B configured(B builder) throws IOException {
+    private <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configured(B builder) throws IOException {
+        var pauses = BackoffStrategy.exponentialDelayHalfJitter(access.firstPause(), Retries.PAUSE_MAX);
+        var retries = AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                .maxAttempts(Retries.ATTEMPTS)
+                .backoffStrategy(pauses)
+                .throttlingBackoffStrategy(pauses)
+                .retryOnException(IdpCommunicationErrorException.class)
+                .retryOnException(thrown -> thrown instanceof S3Exception refused
+                        && "ConditionalRequestConflict"
+                                .equals(refused.awsErrorDetails().errorCode()))
+                .build();
         return builder.region(Region.of(credentials.word("region")))
+                .httpClient(new AwsTransport(access.transport()))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(
-                        client -> client.defaultProfileFile(NO_PROFILES).retryStrategy(AwsRetryStrategy.doNotRetry()));
+                        client -> client.defaultProfileFile(NO_PROFILES).retryStrategy(retries));
     }
 
-    private AwsCredentialsProvider login() throws IOException {
-        if (access.settings().machineLogin()) return machine();
-        if (credentials.has("accessKeyID") && credentials.has("secretAccessKey")) {
-            String id = credentials.get("accessKeyID");
-            String secret = credentials.get("secretAccessKey");
+    /**
+     * The SDK's providers, in the order of its default chain. That chain itself reads the variables of the process,
+     * which may be another store's, and asks the machine for a region.
+     *
+     * @param at what the names of the login's values begin with; see {@link AwsSettings#SOURCE}
+     */
+    private AwsCredentialsProvider login(String at) throws IOException {
+        boolean hasRole = credentials.has(at + "roleARN");
+        boolean hasToken = hasRole && credentials.has(at + "tokenPath");
+        String role = credentials.get(at + "roleARN", "");
+        String session = credentials.get(at + "sessionName", "binnacle");
+        if (access.settings().machineLogin()) {
+            if (!hasToken) return machine();
+        } else if (credentials.has(at + "accessKeyID") && credentials.has(at + "secretAccessKey")) {
+            String id = credentials.get(at + "accessKeyID");
+            String secret = credentials.get(at + "secretAccessKey");
             return StaticCredentialsProvider.create(
-                    credentials.has("sessionToken")
-                            ? AwsSessionCredentials.create(id, secret, credentials.get("sessionToken"))
+                    credentials.has(at + "sessionToken")
+                            ? AwsSessionCredentials.create(id, secret, credentials.get(at + "sessionToken"))
                             : AwsBasicCredentials.create(id, secret));
         }
-        if (credentials.has("roleARN") && credentials.has("tokenPath")) return webIdentity();
-        throw credentials.invalid("either set secretAccessKey and accessKeyID or roleARN and token");
+        if (hasToken) {
+            String file = credentials.get(at + "tokenPath");
+            return StsAssumeRoleWithWebIdentityCredentialsProvider.builder()
+                    .stsClient(sts(AnonymousCredentialsProvider.create()))
+                    .refreshRequest(() -> AssumeRoleWithWebIdentityRequest.builder()
+                            .roleArn(role)
+                            .roleSessionName(session)
+                            .webIdentityToken(access.identityToken(file))
+                            .build())
+                    .build();
+        }
+        if (credentials.has(at + "sourceProfile")) {
+            String external = credentials.values().get(at + "externalID");
+            return StsAssumeRoleCredentialsProvider.builder()
+                    .stsClient(sts(login(at + AwsSettings.SOURCE)))
+                    .refreshRequest(request ->
+                            request.roleArn(role).roleSessionName(session).externalId(external))
+                    .build();
+        }
+        if (!credentials.has(at + AwsSettings.PROFILE_TEXT)) {
+            throw credentials.invalid("either set secretAccessKey and accessKeyID or roleARN and token");
+        }
+        ProfileFile file = ProfileFile.builder()
+                .type(ProfileFile.Type.CONFIGURATION)
+                .content(credentials.get(at + AwsSettings.PROFILE_TEXT))
+                .build();
+        return ProfileCredentialsProvider.builder()
+                .profileFile(file)
+                .profileName("default")
+                .build();
     }
 
     private AwsCredentialsProvider machine() throws IOException {
@@ -114,34 +169,31 @@ final class AwsClients {
         return instance.build();
     }
 
-    private AwsCredentialsProvider webIdentity() throws IOException {
-        StsClientBuilder builder = configured(StsClient.builder())
-                .httpClient(new AwsTransport(access.transport()))
-                .credentialsProvider(AnonymousCredentialsProvider.create());
+    private StsClient sts(AwsCredentialsProvider login) throws IOException {
+        StsClientBuilder builder = configured(StsClient.builder()).credentialsProvider(login);
         if (credentials.has("stsEndpoint")) {
             builder.endpointOverride(URI.create(Urls.endpoint("the endpoint of STS", credentials.get("stsEndpoint"))));
         }
-        StsClient sts = builder.build();
-        var login = new Login<>(access.clock(), () -> retries().once(() -> assumeRole(sts)));
-        return () -> {
-            try {
-                return login.token();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        };
+        return builder.build();
     }
 
-    private Login.Grant<AwsCredentials> assumeRole(StsClient sts) throws IOException {
-        String role = credentials.get("roleARN");
-        String token = access.identityToken();
-        var granted = sts.assumeRoleWithWebIdentity(request -> request.roleArn(role)
-                        .roleSessionName(credentials.get("sessionName", "binnacle"))
-                        .webIdentityToken(token))
-                .credentials();
-        if (granted == null) throw new IOException("the response of STS holds no credentials");
-        return new Login.Grant<>(
-                AwsSessionCredentials.create(granted.accessKeyId(), granted.secretAccessKey(), granted.sessionToken()),
-                granted.expiration());
+    /** Keeps a provider's failures apart from those of the store. */
+    private record Login(AwsCredentialsProvider provider) implements AwsCredentialsProvider {
+        @Override
+        public AwsCredentials resolveCredentials() {
+            try {
+                return provider.resolveCredentials();
+            } catch (RuntimeException e) {
+                // A deeper cause may quote what a program has printed.
+                Exception told = e.getCause() instanceof IllegalStateException cause ? cause : e;
+                throw new UncheckedIOException(HttpError.ofLogin(String.valueOf(
+                        Objects.requireNonNullElse(translate(told), told).getMessage())));
+            }
+        }
+
+        @Override
+        public CompletableFuture<Void> invalidate(AwsCredentialsIdentity rejected) {
+            return provider.invalidate(rejected);
+        }
     }
 }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 final class AwsFile {
     private static final Pattern HEADING = Pattern.compile("\\[([^#;]*)]\\s*([#;].*)?");
     private static final Pattern COMMENT = Pattern.compile("(^|\\s)[#;].*");
-    private static final Pattern QUOTED = Pattern.compile("^([\"'])(.*)\\1$");
+    private static final Pattern QUOTED = Pattern.compile("^([\"'])((?:(?!\\1).)*)\\1$");
 
     private final Path file;
     private final Map<String, Map<String, String>> sections = new HashMap<>();

@@ -1,5 +1,6 @@
 package io.binnacle.cloud.s3;
 
+import io.binnacle.base.Check;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Environment;
@@ -8,23 +9,33 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Completes credentials as Amazon's tools do: from their variables, and then from a profile. */
 public final class AwsSettings {
+    /** Precedes the names of the values with which a profile's role is assumed. */
+    static final String SOURCE = "source.";
+
+    /** The value that holds a profile for the SDK. It may name a program, so no Secret may supply it. */
+    public static final String PROFILE_TEXT = "profileText";
+
+    private static final int PROFILES_MAX = 8;
 
     /** A host without a domain, or with a port. It is unlikely to have DNS names for buckets, so it gets path style. */
     private static final Pattern PLAIN_SERVER = Pattern.compile("(https?://)?([^./:]+|[^/]+:\\d+)(/.*)?");
 
-    private static final Map<String, String> LOGIN = Map.of(
+    private static final Map<String, String> KEYS = Map.of(
             "accessKeyID", "aws_access_key_id",
             "secretAccessKey", "aws_secret_access_key",
-            "sessionToken", "aws_session_token",
+            "sessionToken", "aws_session_token");
+    private static final Map<String, String> ROLE = Map.of(
             "roleARN", "role_arn",
             "tokenPath", "web_identity_token_file",
-            "sessionName", "role_session_name");
-    private static final List<String> OTHER_LOGINS =
-            List.of("source_profile", "credential_source", "credential_process", "sso_session", "sso_start_url");
+            "sessionName", "role_session_name",
+            "externalID", "external_id",
+            "sourceProfile", "source_profile");
 
     private final CloudSettings settings;
     private final Environment environment;
@@ -47,6 +58,10 @@ public final class AwsSettings {
                 .withDefault("caBundle", environment.variable("AWS_CA_BUNDLE"))
                 .withDefault("endpoint", endpointVariable("S3"))
                 .withDefault("stsEndpoint", endpointVariable("STS"));
+        if (settings.machineLogin()) { // the pod is the same for all of its stores
+            found = found.withDefault("roleARN", environment.sharedVariable("AWS_ROLE_ARN"))
+                    .withDefault("tokenPath", environment.sharedVariable("AWS_WEB_IDENTITY_TOKEN_FILE"));
+        }
         boolean hasLogin = settings.machineLogin() || hasLogin(found);
         boolean named = !environment
                 .variable("AWS_PROFILE", "AWS_DEFAULT_PROFILE", "AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE")
@@ -60,7 +75,8 @@ public final class AwsSettings {
 
     /** Whether there is at least a part of a login. */
     public static boolean hasLogin(Credentials credentials) {
-        return List.of("accessKeyID", "secretAccessKey", "roleARN").stream().anyMatch(credentials::has);
+        return List.of("accessKeyID", "secretAccessKey", "roleARN", PROFILE_TEXT).stream()
+                .anyMatch(credentials::has);
     }
 
     private String endpointVariable(String service) {
@@ -72,27 +88,12 @@ public final class AwsSettings {
         String name = named.isEmpty() ? "default" : named;
         AwsFile config = file("AWS_CONFIG_FILE", ".aws/config");
         AwsFile keys = file("AWS_SHARED_CREDENTIALS_FILE", ".aws/credentials");
-        Optional<Map<String, String>> configured = config.section("profile " + name);
-        if (configured.isEmpty() && name.equals("default")) configured = config.section(name);
-        if (configured.isEmpty() && keys.section(name).isEmpty() && !named.isEmpty() && !hasLogin) {
-            throw new IOException("the AWS profile " + name + " is in neither the config nor the credentials file");
-        }
-        Map<String, String> properties = new HashMap<>(configured.orElse(Map.of()));
-        keys.section(name).ifPresent(properties::putAll);
+        Map<String, String> properties = properties(config, keys, name);
         Map<String, String> values = new HashMap<>();
-        if (!hasLogin) {
-            boolean hasKeys =
-                    properties.containsKey("aws_access_key_id") && properties.containsKey("aws_secret_access_key");
-            boolean hasRole = properties.containsKey("role_arn");
-            if ((hasRole || !hasKeys) && OTHER_LOGINS.stream().anyMatch(properties::containsKey)) {
-                throw new IOException("the AWS profile " + name + " has neither keys nor a web identity of its own: set"
-                        + " the variables that \"aws configure export-credentials --format env\" prints");
-            }
-            if (!hasKeys && !hasRole) {
-                keys.requireUnderstood();
-                config.requireUnderstood();
-            }
-            LOGIN.forEach((value, property) -> values.put(value, properties.getOrDefault(property, "")));
+        if (!hasLogin && (!named.isEmpty() || !properties.isEmpty())) addLogin(config, keys, name, "", values);
+        if (!hasLogin && !hasLogin(new Credentials(name, values))) {
+            keys.requireUnderstood();
+            config.requireUnderstood();
         }
         values.put("region", properties.getOrDefault("region", ""));
         values.put("caBundle", properties.getOrDefault("ca_bundle", ""));
@@ -106,6 +107,52 @@ public final class AwsSettings {
             values.put("stsEndpoint", services.getOrDefault("sts.endpoint_url", common));
         }
         return new Credentials("the AWS profile " + name, values);
+    }
+
+    private static Map<String, String> properties(AwsFile config, AwsFile keys, String name) {
+        Optional<Map<String, String>> configured = config.section("profile " + name);
+        if (configured.isEmpty() && name.equals("default")) configured = config.section(name);
+        Map<String, String> properties = new HashMap<>(configured.orElse(Map.of()));
+        keys.section(name).ifPresent(properties::putAll);
+        return properties;
+    }
+
+    private static void addLogin(AwsFile config, AwsFile keys, String name, String at, Map<String, String> values)
+            throws IOException {
+        Map<String, String> properties = properties(config, keys, name);
+        String flaw = "the AWS profile " + name;
+        if (properties.isEmpty()) throw new IOException(flaw + " is in neither the config nor the credentials file");
+        if (at.length() == PROFILES_MAX * SOURCE.length()) throw new IOException(flaw + " is among its own sources");
+        boolean hasKeys = properties.containsKey("aws_access_key_id");
+        boolean hasRole = properties.containsKey("role_arn");
+        if (hasRole && properties.containsKey("credential_source")) {
+            throw new IOException(flaw + " has a credential_source, which is not supported; give it a source_profile");
+        }
+        // A source is taken for its keys, so a profile with keys can be its own.
+        boolean assumes = hasRole && properties.containsKey("source_profile") && (at.isEmpty() || !hasKeys);
+        ROLE.forEach((value, property) -> values.put(at + value, properties.getOrDefault(property, "")));
+        if (assumes) {
+            addLogin(config, keys, Check.present(properties.get("source_profile")), at + SOURCE, values);
+            return;
+        }
+        values.remove(at + "sourceProfile");
+        KEYS.forEach((value, property) -> values.put(at + value, properties.getOrDefault(property, "")));
+        String own = text(properties);
+        String session = properties.getOrDefault("sso_session", "");
+        String shared =
+                config.section("sso-session " + session).map(AwsSettings::text).orElse("");
+        if (own.isEmpty()) return;
+        values.put(at + PROFILE_TEXT, "[default]\n" + own + "[sso-session " + session + "]\n" + shared);
+    }
+
+    /** The settings of single sign-on or of a program, in the form that the SDK reads. */
+    private static String text(Map<String, String> properties) {
+        return new TreeMap<>(properties)
+                .entrySet().stream()
+                        .filter(each -> each.getKey().startsWith("sso_")
+                                || each.getKey().equals("credential_process"))
+                        .map(each -> each.getKey() + " = " + each.getValue() + "\n")
+                        .collect(Collectors.joining());
     }
 
     private AwsFile file(String variable, String usual) throws IOException {

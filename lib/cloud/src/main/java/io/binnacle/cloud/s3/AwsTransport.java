@@ -1,11 +1,14 @@
 package io.binnacle.cloud.s3;
 
 import io.binnacle.cloud.http.Body;
+import io.binnacle.cloud.http.BrokenTransfer;
 import io.binnacle.cloud.http.Response;
 import io.binnacle.cloud.http.Transport;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.HashMap;
 import java.util.Map;
+import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -27,7 +30,13 @@ final class AwsTransport implements SdkHttpClient {
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {
-                return send(prepared);
+                try {
+                    return send(prepared);
+                } catch (BrokenTransfer | InterruptedIOException e) {
+                    throw e;
+                } catch (IOException e) {
+                    throw NonRetryableException.create(e.getMessage()); // the SDK repeats after any IOException
+                }
             }
 
             @Override

@@ -1,20 +1,21 @@
 package io.binnacle.cloud.s3;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.BucketAccess;
+import io.binnacle.cloud.bucket.Claims;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
+import io.binnacle.objects.ObjectNames;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
@@ -28,7 +29,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A bucket of S3, or of a store that speaks its protocol. Thread-safe. */
-public final class S3Bucket implements Bucket {
+public final class S3Bucket implements Bucket, Claims.Store {
 
     /** The header that asks a store to create an object only if it is absent. */
     public enum Condition {
@@ -52,35 +53,52 @@ public final class S3Bucket implements Bucket {
     private final Versions versions;
     private final CustomerKey customerKey;
     private final Condition condition;
-    private final Consumer<String> warnings;
     private final InstantSource clock;
-    private final AtomicBoolean conditional = new AtomicBoolean(true);
+    private final Claims claims;
+    private final String probeKey;
+    private volatile @Nullable Support support;
+
+    /** What a store does with the condition. */
+    private enum Support {
+        OBEYS,
+        IGNORES,
+        REJECTS
+    }
 
     /** Checks the credentials' form. Sends no request. */
     public S3Bucket(BucketAccess access, Condition condition) throws IOException {
         var clients = new AwsClients(access);
         this.bucket = access.settings().container();
         this.customerKey = new CustomerKey(access.credentials());
-        this.retries = clients.retries();
+        this.retries = Retries.leftToClient(AwsClients::translate);
         this.client = retries.once(clients::s3);
         this.versions = new Versions(client, retries, access.settings());
         this.clock = access.clock();
         this.condition = condition;
-        this.warnings = access.settings().environment().warnings();
+        this.claims = new Claims(this, access.settings());
+        this.probeKey = access.settings().keyPrefix() + ObjectNames.UPLOADS + "/condition";
     }
 
     @Override
     public boolean put(String key, Bytes content) throws IOException {
+        return createIfAbsent(key, putting(key, content));
+    }
+
+    @Override
+    public void putEmpty(String key) throws IOException {
+        send(putting(key, Bytes.EMPTY), false);
+    }
+
+    /** A request that creates an object. It takes further headers, and returns the version's id if there is one. */
+    private interface Creation extends Function<AwsRequestOverrideConfiguration, String> {}
+
+    private Creation putting(String key, Bytes content) {
         String md5 = Body.md5Text(content);
-        return createIfAbsent(
-                key,
-                headers -> client.putObject(
-                                request -> request.bucket(bucket)
-                                        .key(key)
-                                        .contentMD5(md5)
-                                        .overrideConfiguration(headers),
-                                body(content))
-                        .versionId());
+        return headers -> client.putObject(
+                        request ->
+                                request.bucket(bucket).key(key).contentMD5(md5).overrideConfiguration(headers),
+                        body(content))
+                .versionId();
     }
 
     private static RequestBody body(Bytes bytes) {
@@ -88,36 +106,61 @@ public final class S3Bucket implements Bucket {
                 Body.of(bytes).source()::get, bytes.length(), "application/octet-stream");
     }
 
-    /**
-     * Looks first, because some stores ignore the condition, and a delete marker satisfies it.
-     *
-     * @param creation returns the new object's version id, if it has one
-     */
-    private boolean createIfAbsent(String key, Function<AwsRequestOverrideConfiguration, String> creation)
-            throws IOException {
-        if (exists(key)) return false;
-        var headers = AwsRequestOverrideConfiguration.builder();
-        customerKey.addTo(headers);
-        AwsRequestOverrideConfiguration plain = headers.build();
-        if (conditional.get()) {
+    /** Of several writers, the oldest version wins, or else the condition decides, or else they take turns. */
+    private boolean createIfAbsent(String key, Creation creation) throws IOException {
+        if (versions.areEnabled() || support() == Support.OBEYS) return create(key, creation);
+        return claims.create(key, () -> create(key, creation));
+    }
+
+    /** Tries to create one object twice. It stays, so that the next writer needs a single request. */
+    private Support support() throws IOException {
+        for (int attempt = 1; support == null; attempt++) {
             try {
-                versions.created(retries.run(() -> creation.apply(
-                        headers.putHeader(condition.header, condition.value).build())));
-                return true;
+                send(putting(probeKey, Bytes.EMPTY), true);
+                if (attempt == 2) support = Support.IGNORES;
             } catch (HttpError e) {
-                if (e.is(412) || e.is("FileAlreadyExists")) return false;
-                if (e.is("NoSuchUpload") && exists(key)) {
-                    return false; // an attempt succeeded, but its response was lost
-                }
-                if (!isUnsupported(e)) throw e;
+                if (!isTaken(e) && !isUnsupported(e)) throw e;
+                support = isTaken(e) ? Support.OBEYS : Support.REJECTS;
             }
         }
-        versions.created(retries.run(() -> creation.apply(plain)));
-        if (conditional.getAndSet(false)) {
-            warnings.accept("the store of bucket " + bucket + " rejects " + condition.header
-                    + ", so two writers at once can overwrite each other");
+        return Check.present(support);
+    }
+
+    /** Looks first, because a delete marker satisfies the condition. */
+    private boolean create(String key, Creation creation) throws IOException {
+        if (exists(key)) return false;
+        boolean conditional = support != Support.REJECTS;
+        String version;
+        try {
+            version = send(creation, conditional);
+        } catch (HttpError e) {
+            // Without its upload, an attempt may have succeeded whose response was lost.
+            if (isTaken(e) || (e.is("NoSuchUpload") && exists(key))) return false;
+            if (!conditional || !isUnsupported(e)) throw e;
+            support = Support.REJECTS;
+            return createIfAbsent(key, creation);
         }
-        return true;
+        if (!versions.isCovering(key, version)) return true;
+        deleteVersion(key, version);
+        return false;
+    }
+
+    private @Nullable String send(Creation creation, boolean conditional) throws IOException {
+        var headers = AwsRequestOverrideConfiguration.builder();
+        customerKey.addTo(headers);
+        if (conditional) headers.putHeader(condition.header, condition.value);
+        String version = retries.run(() -> creation.apply(headers.build()));
+        versions.created(version);
+        return version;
+    }
+
+    private static boolean isTaken(HttpError refusal) {
+        return refusal.is(412) || refusal.is("FileAlreadyExists") || isRetained(refusal);
+    }
+
+    /** The codes of Alibaba and of Cloudflare's R2, which lock names and not versions. */
+    private static boolean isRetained(HttpError refusal) {
+        return refusal.is("FileImmutable") || refusal.is("ObjectLockedByBucketPolicy");
     }
 
     static boolean isUnsupported(HttpError refusal) {
@@ -239,6 +282,7 @@ public final class S3Bucket implements Bucket {
                     .versionId(version)
                     .range(range)
                     .overrideConfiguration(customerKey::addTo));
+            versions.seen(in.response().versionId());
             return new Download(in, String.valueOf(in.response().eTag()));
         });
     }
@@ -270,7 +314,7 @@ public final class S3Bucket implements Bucket {
 
     @Override
     public boolean delete(String key) throws IOException {
-        if (!versions.areEnabled()) return deleteVersion(key, null);
+        if (!versions.areKept()) return deleteVersion(key, null);
         for (String version : versions.toDelete(key)) {
             if (!deleteVersion(key, version)) return false;
         }
@@ -279,16 +323,32 @@ public final class S3Bucket implements Bucket {
 
     private boolean deleteVersion(String key, @Nullable String version) throws IOException {
         try {
-            retries.unless(
-                    S3Bucket::isMissing,
-                    () -> client.deleteObject(
-                            request -> request.bucket(bucket).key(key).versionId(version)));
+            requestDeletion(key, version);
             return true;
         } catch (HttpError e) {
-            if (e.is("FileImmutable") || e.says("object lock") || e.says("worm protected")) return false;
-            if (version != null && !e.isTransient() && isLocked(key, version)) return false;
+            if (isRetained(e)) return false;
+            if (version != null && !e.isTransient() && (isLocked(key, version) || mayDeleteVersions(key))) return false;
             throw e;
         }
+    }
+
+    private void requestDeletion(String key, @Nullable String version) throws IOException {
+        retries.unless(
+                S3Bucket::isMissing,
+                () -> client.deleteObject(
+                        request -> request.bucket(bucket).key(key).versionId(version)));
+    }
+
+    /** Tells a lock from a missing right by deleting a version that does not exist, which nothing can lock. */
+    private boolean mayDeleteVersions(String key) throws IOException {
+        if (versions.toDelete(key).contains(Versions.UNNUMBERED)) return false;
+        requestDeletion(key, Versions.UNNUMBERED);
+        return true;
+    }
+
+    @Override
+    public List<String> limits() {
+        return versions.limits();
     }
 
     /** Stores refuse in words of their own, but all show a lock on the object, if the credentials may see it. */

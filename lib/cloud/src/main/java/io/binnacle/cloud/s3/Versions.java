@@ -27,6 +27,9 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
  * object with another version or a delete marker. So an object is its oldest version. Thread-safe.
  */
 final class Versions {
+    /** The id of a version that was written while versioning was off. */
+    static final String UNNUMBERED = "null";
+
     /** What is stored under one key. */
     private static final class History {
         private final List<String> versionsNewestFirst = new ArrayList<>(1);
@@ -37,6 +40,8 @@ final class Versions {
     /** What is known about the bucket. */
     private enum Mode {
         VERSIONED,
+        /** Read like a plain bucket, but a plain deletion would leave old versions and a marker. */
+        SUSPENDED,
         PLAIN,
         /** The credentials may neither ask about versioning nor list versions. */
         HIDDEN
@@ -56,9 +61,15 @@ final class Versions {
         this.bucket = settings.container();
     }
 
-    /** False also if the store has no versioning, or the credentials may not see versions. */
+    /** Whether each write adds a version. */
     boolean areEnabled() throws IOException {
         return mode() == Mode.VERSIONED;
+    }
+
+    /** Whether there may be versions, and these credentials can see them. */
+    boolean areKept() throws IOException {
+        Mode known = mode();
+        return known == Mode.VERSIONED || known == Mode.SUSPENDED;
     }
 
     /** Whether the bucket may have versions that these credentials cannot see. */
@@ -66,13 +77,32 @@ final class Versions {
         return mode() == Mode.HIDDEN;
     }
 
-    /** Takes the version id of a new object. The first real one is a reason to ask about the bucket again. */
+    /** Takes the version id of a new object, which may show that versioning has been suspended or resumed. */
     void created(@Nullable String version) {
-        if (isReal(version) && mode == Mode.PLAIN && !versionSeen.getAndSet(true)) mode = null;
+        seen(version);
+        if (mode == (isReal(version) ? Mode.SUSPENDED : Mode.VERSIONED)) mode = null;
+    }
+
+    /** Takes the version id of any object. The first real one is a reason to ask about the bucket again. */
+    void seen(@Nullable String version) {
+        if (isReal(version) && !versionSeen.getAndSet(true) && mode == Mode.PLAIN) mode = null;
+    }
+
+    /** Whether a new version lies on top of another writer's. Ceph ignores conditions where it keeps versions. */
+    boolean isCovering(String key, @Nullable String version) throws IOException {
+        return isReal(version)
+                && areEnabled()
+                && oldest(key).filter(id -> !id.equals(version)).isPresent();
+    }
+
+    List<String> limits() {
+        if (mode != Mode.HIDDEN || !versionSeen.get()) return List.of();
+        return List.of("the bucket keeps versions that these credentials cannot list, so pruning with them frees no"
+                + " space: allow s3:GetBucketVersioning, s3:ListBucketVersions and s3:DeleteObjectVersion");
     }
 
     private static boolean isReal(@Nullable String version) {
-        return version != null && !version.isEmpty() && !version.equals("null");
+        return version != null && !version.isEmpty() && !version.equals(UNNUMBERED);
     }
 
     private Mode mode() throws IOException {
@@ -88,6 +118,7 @@ final class Versions {
         try {
             var status = retries.run(() -> client.getBucketVersioning(request -> request.bucket(bucket)))
                     .status();
+            if (status == BucketVersioningStatus.SUSPENDED) return Mode.SUSPENDED;
             return status == BucketVersioningStatus.ENABLED ? Mode.VERSIONED : Mode.PLAIN;
         } catch (HttpError e) {
             if (e.is("AccessDenied")) return infer();

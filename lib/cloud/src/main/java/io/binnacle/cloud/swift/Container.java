@@ -4,7 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.cloud.bucket.BucketAccess;
-import io.binnacle.cloud.bucket.Login;
+import io.binnacle.cloud.bucket.Claims;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.BrokenTransfer;
@@ -23,25 +23,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The requests to one container of Swift. Thread-safe. */
-final class Container {
+final class Container implements Claims.Store {
     /** Asks all replicas, since a single one may be behind. */
     private static final Map<String, String> NEWEST = Map.of("X-Newest", "true");
 
     private final String name;
     private final Transport transport;
     private final Retries retries;
-    private final Login<Keystone.Session> login;
+    private final Keystone keystone;
 
     Container(BucketAccess access) throws IOException {
         this.name = access.settings().container();
         this.transport = access.transport();
-        this.retries = new Retries(access.pause());
-        this.login = new Login<>(access.clock(), new Keystone(access)::logIn);
+        this.retries = new Retries(access.firstPause());
+        this.keystone = new Keystone(access);
     }
 
     /** False if a condition among the headers does not hold. */
     boolean put(String key, Bytes content, Map<String, String> headers) throws IOException {
         return store(path(key), content, with(headers, "ETag", HexFormat.of().formatHex(Body.md5(content))));
+    }
+
+    @Override
+    public void putEmpty(String key) throws IOException {
+        put(key, Bytes.EMPTY, Map.of());
     }
 
     /** Stores a static large object. Swift checks that its segments exist. */
@@ -78,17 +83,20 @@ final class Container {
                 () -> send("GET", path(key), headers, Body.NONE).accepted());
     }
 
-    void delete(String key) throws IOException {
+    @Override
+    public boolean delete(String key) throws IOException {
         retries.unless(
                 refusal -> refusal.is(404),
                 () -> send("DELETE", path(key), Map.of(), Body.NONE).finished());
+        return true;
     }
 
     void deleteAll(String prefix) throws IOException {
         for (StoredObject object : list(prefix, null)) delete(object.name());
     }
 
-    List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
+    @Override
+    public List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
         List<StoredObject> found = new ArrayList<>();
         Pages.<String>readAll(marker -> {
             String last = null;
@@ -134,15 +142,15 @@ final class Container {
         return new IOException("the response is not a Swift listing; check the endpoint");
     }
 
-    /** A token can be revoked before it expires, so a rejected one is replaced once. */
+    /** A token is used until the store rejects it, so no clock decides. */
     private Response send(String method, String target, Map<String, String> headers, Body body) throws IOException {
         for (boolean first = true; ; first = false) {
-            Keystone.Session session = login.token();
+            Keystone.Session session = keystone.session();
             String url = session.account() + "/" + Urls.encode(name) + target;
             Response response = transport.send(method, url, with(headers, "X-Auth-Token", session.token()), body);
             if (response.status() != 401 || !first) return response;
             response.body().close();
-            login.forget();
+            keystone.forget(session);
         }
     }
 

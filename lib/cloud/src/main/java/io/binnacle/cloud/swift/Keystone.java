@@ -6,18 +6,19 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
-import io.binnacle.cloud.bucket.Login;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Response;
+import io.binnacle.cloud.http.Transport;
 import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Logs in to Keystone v3, by password or application credential, and finds Swift in its catalog. Immutable. */
+/** Logs in to Keystone v3, by password or application credential, and finds Swift in its catalog. Thread-safe. */
 final class Keystone {
     /** A token, and the URL of the account that it opens. */
     record Session(String token, String account) {}
@@ -26,6 +27,7 @@ final class Keystone {
     private final Credentials credentials;
     private final String url;
     private final Body request;
+    private @Nullable Session session;
 
     Keystone(BucketAccess access) throws IOException {
         this.access = access;
@@ -79,7 +81,21 @@ final class Keystone {
         return new JsonObject().put(field, credentials.get(credential));
     }
 
-    Login.Grant<Session> logIn() throws IOException {
+    /** Makes one attempt, which is repeated along with the request that needs the token. */
+    synchronized Session session() throws IOException {
+        try {
+            if (session == null) session = logIn();
+            return session;
+        } catch (HttpError e) {
+            throw e.isTransient() ? e : HttpError.ofLogin(Transport.reason(e));
+        }
+    }
+
+    synchronized void forget(Session rejected) {
+        if (rejected.equals(session)) session = null;
+    }
+
+    private Session logIn() throws IOException {
         Response response = access.transport().send("POST", url, Map.of("Content-Type", "application/json"), request);
         if (response.status() == 400) {
             response.document();
@@ -87,8 +103,7 @@ final class Keystone {
         }
         Json token = response.json().get("token");
         String account = access.endpoint(access.settings().endpoint().isEmpty() ? inCatalog(token) : "");
-        return new Login.Grant<>(
-                new Session(response.header("X-Subject-Token"), account), time(token.get("expires_at")));
+        return new Session(response.header("X-Subject-Token"), account);
     }
 
     private String inCatalog(Json token) throws IOException {

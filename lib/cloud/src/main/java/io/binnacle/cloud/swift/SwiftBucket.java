@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.binnacle.base.Bytes;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.BucketAccess;
+import io.binnacle.cloud.bucket.Claims;
 import io.binnacle.cloud.http.Response;
+import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.ObjectNames;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
@@ -49,14 +51,19 @@ public final class SwiftBucket implements Bucket {
     public SwiftBucket(BucketAccess access) throws IOException {
         this.container = new Container(access);
         this.keyPrefix = access.settings().keyPrefix();
-        this.claims = new Claims(container, keyPrefix + ObjectNames.UPLOADS + "/claims/");
+        this.claims = new Claims(container, access.settings());
         this.segmentsFolder = keyPrefix + ObjectNames.UPLOADS + "/segments/";
         this.clock = access.clock();
     }
 
     @Override
     public boolean put(String key, Bytes content) throws IOException {
-        return claims.create(key, () -> container.put(key, content, Map.of("If-None-Match", "*")));
+        return create(key, () -> container.put(key, content, Map.of("If-None-Match", "*")));
+    }
+
+    /** Swift checks the condition only when a request starts, and Ceph not at all. */
+    private boolean create(String key, Retries.Call<Boolean> creation) throws IOException {
+        return claims.create(key, () -> container.head(key).isEmpty() && creation.run());
     }
 
     @Override
@@ -124,7 +131,7 @@ public final class SwiftBucket implements Bucket {
         public boolean complete(Bytes last) throws IOException {
             add(last);
             List<String> all = segments.size() > MANIFEST_SEGMENTS_MAX ? innerManifests() : segments;
-            return claims.create(key, () -> {
+            return create(key, () -> {
                 mayBeInUse = true; // even after a refusal, which may answer the repetition of a request that succeeded
                 return container.putManifest(key, all, Map.of("If-None-Match", "*", UPLOAD_HEADER, id));
             });
