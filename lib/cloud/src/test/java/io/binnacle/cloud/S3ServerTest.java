@@ -2,9 +2,14 @@ package io.binnacle.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Bytes;
+import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.s3.S3Admin;
+import io.binnacle.cloud.s3.S3Bucket;
+import io.binnacle.objects.ForwardingStore;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,12 +120,31 @@ class S3ServerTest extends ServerContract {
                 .containsOnly("true");
     }
 
+    boolean obeysConditionForParts() {
+        return true;
+    }
+
+    @Test
+    void eachRaceOfUploadsInPartsHasOneWinner() throws Exception {
+        Bucket bucket = new S3Bucket(setup.access(Provider.S3, server.url()), S3Bucket.Condition.IF_NONE_MATCH);
+        ObjectStore store = new ForwardingStore(open("p")) {
+            @Override
+            public boolean create(String name, Content content) throws IOException {
+                var out = new ByteArrayOutputStream();
+                content.writeTo(out);
+                return bucket.begin("p/" + name).complete(Bytes.of(out.toByteArray()));
+            }
+        };
+        assertEachRaceHasOneWinner(List.of(store, store, store));
+    }
+
     @Test
     void theConditionStopsAWriterThatFoundTheNameFreeAndItsPartsAreRemoved() throws Exception {
         put(open("p"), "a", "first");
         ObjectStore late = through(setup.gateway(
                 (request, unused) -> request.method().equals("HEAD") ? Gateway.reply(404, "") : forward(request)));
         assertThat(put(late, "a", "second")).isFalse();
+        if (!obeysConditionForParts()) late = open("p");
         assertThat(late.create("a", out -> out.write(new byte[largeBytes()]))).isFalse();
         assertThat(text(late, "a")).isEqualTo("first");
         assertThat(admin().listMultipartUploads(request -> request.bucket(setup.container))

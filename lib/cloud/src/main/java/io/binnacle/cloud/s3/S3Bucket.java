@@ -81,7 +81,7 @@ public final class S3Bucket implements Bucket, Claims.Store {
 
     @Override
     public boolean put(String key, Bytes content) throws IOException {
-        return createIfAbsent(key, putting(key, content));
+        return createIfAbsent(key, true, putting(key, content));
     }
 
     @Override
@@ -106,9 +106,12 @@ public final class S3Bucket implements Bucket, Claims.Store {
                 Body.of(bytes).source()::get, bytes.length(), "application/octet-stream");
     }
 
-    /** Of several writers, the oldest version wins, or else the condition decides, or else they take turns. */
-    private boolean createIfAbsent(String key, Creation creation) throws IOException {
-        if (versions.areEnabled() || support() == Support.OBEYS) return create(key, creation);
+    /**
+     * Of several writers, the oldest version wins, or else the condition decides, or else they take turns. The trial
+     * tells only of objects that are sent whole: Ceph obeys the condition for those, and not for one in parts.
+     */
+    private boolean createIfAbsent(String key, boolean whole, Creation creation) throws IOException {
+        if (versions.areEnabled() || (whole && support() == Support.OBEYS)) return create(key, creation);
         return claims.create(key, () -> create(key, creation));
     }
 
@@ -138,7 +141,7 @@ public final class S3Bucket implements Bucket, Claims.Store {
             if (isTaken(e) || (e.is("NoSuchUpload") && exists(key))) return false;
             if (!conditional || !isUnsupported(e)) throw e;
             support = Support.REJECTS;
-            return createIfAbsent(key, creation);
+            return createIfAbsent(key, false, creation);
         }
         if (!versions.isCovering(key, version)) return true;
         deleteVersion(key, version);
@@ -246,6 +249,7 @@ public final class S3Bucket implements Bucket, Claims.Store {
             add(last);
             return createIfAbsent(
                     key,
+                    false,
                     headers -> client.completeMultipartUpload(request -> request.bucket(bucket)
                                     .key(key)
                                     .uploadId(id)
