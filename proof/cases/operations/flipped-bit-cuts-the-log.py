@@ -4,18 +4,25 @@ The acknowledged puts after it are only in the log. A sector that was never writ
 etcd fails this: it takes both for a torn write.
 """
 
-from harness import end, kill, sole, stop
+import shutil
+
+from harness import Member, end, kill, real, sole, stop
 
 member = sole()
 stop(member)
 database = member.data / "member/snap/db"
 earlier = database.read_bytes()
-member.start().up().write("blob", "MARK" + "\0" * 2000)
+member.start().up().write("blob", "\0" * 2000 + "MARK" + "\0" * 2000)
 member.write("later", "acknowledged")
 kill(member)
 segment = next(member.data.glob("member/wal/*.wal"))
 with segment.open("rb") as file:
     mark = file.read(1 << 20).index(b"MARK")
+
+shutil.copytree(member.data, "for-etcd")
+etcd = Member(2, "--data-dir=for-etcd", program=real(37)).start().up()
+etcd.expect(etcd.get("later") == "acknowledged", "cannot read a record that counts its zeros")
+kill(etcd)
 
 
 def start_with(damage: bytes) -> bool:

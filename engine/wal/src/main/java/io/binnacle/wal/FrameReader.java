@@ -22,10 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class FrameReader {
 
     private static final int CHUNK_BYTES = 1 << 20;
-    private static final int SECTOR_BYTES = 512;
     private static final int ALIGNMENT = 8;
-    /** The most that precedes a record's data: three tags, the type, the checksum and the data's length. */
-    private static final int RECORD_HEAD_BYTES_MAX = 14;
+    /** The most that precedes a record's data: four tags, the type, the checksum, and two counts. */
+    private static final int RECORD_HEAD_BYTES_MAX = 19;
 
     private static final long RECORD_BYTES_MASK = 0x00FFFFFFFFFFFFFFL;
 
@@ -130,7 +129,7 @@ final class FrameReader {
      * Sector writes are atomic, so an interrupted write cannot leave a record after a zero length in the same sector.
      */
     private boolean followedInItsSector() throws IOException {
-        return offset % SECTOR_BYTES <= SECTOR_BYTES - 16
+        return offset % Sectors.BYTES <= Sectors.BYTES - 16
                 && size - offset >= 16
                 && load(offset + 8, 8).getLong() != 0;
     }
@@ -169,7 +168,9 @@ final class FrameReader {
         try {
             record = WalRecord.decode(Bytes.of(frame, 0, recordBytes));
         } catch (ProtoFormatException malformed) {
-            if (torn(frame, recordBytes, -1)) throw endsEarly(lengthField, "unexpected EOF, torn record");
+            if (isTorn(frame, 0) && !hasFlippedHead(frame, recordBytes)) {
+                throw endsEarly(lengthField, "unexpected EOF, torn record");
+            }
             throw failure(WalException.Kind.MALFORMED, "no record: " + malformed.getMessage());
         }
         crcBefore = crc;
@@ -181,9 +182,7 @@ final class FrameReader {
         if (record.data() == null) throw failure(WalException.Kind.MALFORMED, "empty record");
         int computed = Crc32c.update(crc, record.data());
         if (computed != record.crc()) {
-            long bit = Crc32c.flippedBit(computed, record.crc(), record.data().length());
-            int flipped = bit < 0 ? -1 : recordBytes - record.data().length() + (int) (bit / 8);
-            if (torn(frame, recordBytes, flipped)) throw endsEarly(lengthField, "unexpected EOF, torn record");
+            if (isTorn(frame, record.blankSectors())) throw endsEarly(lengthField, "unexpected EOF, torn record");
             throw failure(
                     WalException.Kind.CRC_MISMATCH,
                     "walpb: crc mismatch: expected: " + Integer.toHexString(record.crc()) + " computed: "
@@ -193,38 +192,21 @@ final class FrameReader {
         return record;
     }
 
-    /**
-     * Whether a bad frame is the result of an interrupted write. It must have a sector that was never written, and no
-     * single flipped bit in the others may explain it, since a value can hold a sector of zeros too.
-     *
-     * @param flipped the byte of the data in which one bit explains the checksum, or -1
-     */
-    private boolean torn(byte[] frame, int recordBytes, int flipped) {
-        if (!last || (flipped >= 0 && !isBlank(frame, flipped))) return false;
-        boolean blank = isBlank(frame, frame.length - 1);
-        for (int at = 0; at < frame.length && !blank; at += SECTOR_BYTES) blank = isBlank(frame, at);
-        return blank && !hasFlippedHead(frame, recordBytes);
+    /** Whether a bad frame is the result of an interrupted write: it has more sectors of zeros than it was given. */
+    private boolean isTorn(byte[] frame, int blankWritten) {
+        return last && Sectors.countBlank(frame, 0, frame.length, frameOffset + 8) > blankWritten;
     }
 
+    /** Whether a record that cannot be parsed, and so cannot tell its own zeros, is one bit away from a valid one. */
     private boolean hasFlippedHead(byte[] frame, int recordBytes) {
         byte[] record = Arrays.copyOf(frame, recordBytes);
         for (int bit = 0; bit < 8 * Math.min(recordBytes, RECORD_HEAD_BYTES_MAX); bit++) {
             int at = bit / 8;
             record[at] = (byte) (frame[at] ^ 1 << bit % 8);
-            if (!isBlank(frame, at) && continues(Bytes.of(record))) return true;
+            if (continues(Bytes.of(record))) return true;
             record[at] = frame[at];
         }
         return false;
-    }
-
-    /** Whether the frame has only zeros in the sector of this byte of it. */
-    private boolean isBlank(byte[] frame, int at) {
-        if (at < 0) return false;
-        int from = at - (int) ((frameOffset + 8 + at) % SECTOR_BYTES);
-        for (int index = Math.max(0, from); index < Math.min(frame.length, from + SECTOR_BYTES); index++) {
-            if (frame[index] != 0) return false;
-        }
-        return true;
     }
 
     /**

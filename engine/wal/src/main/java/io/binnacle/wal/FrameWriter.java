@@ -1,10 +1,12 @@
 package io.binnacle.wal;
 
+import io.binnacle.api.raftpb.WalRecord;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Crc32c;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +16,14 @@ final class FrameWriter {
 
     private byte[] buffer;
     private int length;
+    /** Where in its segment the buffer will be written. */
+    private long offset;
+
     private int crc;
     private CRC32C summer;
 
-    FrameWriter(int capacityBytes, int crc) {
+    FrameWriter(int capacityBytes, long offset, int crc) {
+        this.offset = offset;
         this.buffer = new byte[capacityBytes];
         this.crc = crc;
         this.summer = Crc32c.resumed(crc);
@@ -38,11 +44,13 @@ final class FrameWriter {
 
     /** Empties the buffer but keeps the rolling checksum. */
     void clear() {
+        offset += length;
         length = 0;
     }
 
     /** Appends the checksum record that starts a segment. */
     void crcRecord() {
+        offset = 0;
         frame(RecordType.CRC, null, 0, 0);
     }
 
@@ -58,11 +66,27 @@ final class FrameWriter {
         frame(type, data.array(), data.offset(), data.length());
     }
 
+    /** A frame with sectors of zeros says how many it has, so that a reader does not take them for lost ones. */
     private void frame(long type, byte @Nullable [] data, int dataOffset, int dataLength) {
+        int start = length;
+        encode(type, data, dataOffset, dataLength, false);
+        if (blankSectors(start) == 0) return;
+        length = start;
+        encode(type, data, dataOffset, dataLength, true); // the field moves the data, so it is counted again
+        int countAt = start + 8 + 4 + Wire.sizeOfVarint(Integer.toUnsignedLong(crc));
+        ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN).putInt(countAt, blankSectors(start));
+    }
+
+    private int blankSectors(int frameAt) {
+        return Sectors.countBlank(buffer, frameAt + 8, length, offset + frameAt + 8);
+    }
+
+    private void encode(long type, byte @Nullable [] data, int dataOffset, int dataLength, boolean counted) {
         long unsignedCrc = Integer.toUnsignedLong(crc);
         int recordBytes = 2
                 + 1
                 + Wire.sizeOfVarint(unsignedCrc)
+                + (counted ? 1 + Integer.BYTES : 0)
                 + (data == null ? 0 : 1 + Wire.sizeOfVarint(dataLength) + dataLength);
         int padding = -recordBytes & 7;
         reserve(8 + recordBytes + padding);
@@ -72,6 +96,10 @@ final class FrameWriter {
         buffer[length++] = (byte) type;
         buffer[length++] = 2 << 3; // crc
         varint(unsignedCrc);
+        if (counted) {
+            buffer[length] = WalRecord.BLANK_SECTORS;
+            length += 1 + Integer.BYTES;
+        }
         if (data != null) {
             buffer[length++] = 3 << 3 | 2; // data
             varint(dataLength);

@@ -72,7 +72,7 @@ public final class Wal implements AutoCloseable {
         this.pipeline = new SegmentPipeline(disk, directory, config);
         this.positions = opened.positions();
         this.held = opened.held();
-        this.frames = new FrameWriter(Math.min(config.bufferBytes(), 1 << 16), opened.crc());
+        this.frames = new FrameWriter(Math.min(config.bufferBytes(), 1 << 16), opened.offset(), opened.crc());
         this.writtenOffset = opened.offset();
         this.syncedOffset = opened.offset();
         this.lastIndex = contents.lastIndex();
@@ -111,7 +111,7 @@ public final class Wal implements AutoCloseable {
     private static void writeFirstSegment(Disk disk, Path path, Bytes metadata, WalConfig config) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Open.CREATE_OR_TRUNCATE)) {
             file.allocate(config.segmentBytes());
-            FrameWriter head = new FrameWriter(256, 0);
+            FrameWriter head = new FrameWriter(256, 0, 0);
             head.crcRecord();
             head.record(RecordType.METADATA, metadata);
             head.record(RecordType.SNAPSHOT, new WalSnapshot(0, 0, null).encoded());

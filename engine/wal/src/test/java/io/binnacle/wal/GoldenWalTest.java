@@ -87,7 +87,7 @@ class GoldenWalTest {
             assertThat(file.size()).isEqualTo(segment.get("length").asLong());
             FrameReader reader = new FrameReader(file, path.getFileName().toString(), true, 0);
             FrameWriter writer =
-                    new FrameWriter(64, (int) expected.get(0).get("crc").asLong());
+                    new FrameWriter(64, 0, (int) expected.get(0).get("crc").asLong());
             int count = 0;
             for (WalRecord record; (record = reader.next()) != null; count++) {
                 JsonNode wanted = expected.get(count);

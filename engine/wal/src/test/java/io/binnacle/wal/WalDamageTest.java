@@ -13,9 +13,11 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -105,6 +107,33 @@ class WalDamageTest {
         try (Wal wal = Wal.open(disk, DIRECTORY, START, SMALL)) {
             assertThat(wal.contents().entries()).hasSize(1);
             assertThat(wal.discarded()).contains("torn record", segment + ".broken");
+        }
+    }
+
+    @Test
+    void aLostSectorIsATornWriteEvenIfOneFlippedBitElsewhereWouldExplainTheChecksum() throws IOException {
+        // The checksum's own polynomial leaves it unchanged. So losing all of its bits but the first, which lies in
+        // the sector before, looks the same as flipping that one.
+        byte[] value = new byte[2_000];
+        Arrays.fill(value, 0, 100, (byte) '@');
+        create(List.of(List.of(new Entry(0, true, 3, 1, Bytes.of(value)))), new HardState(0, 0, 0));
+        Path segment = firstSegment();
+        int valueAt = new String(content(disk, segment), StandardCharsets.ISO_8859_1).indexOf("@".repeat(100));
+        ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN).putInt(1_024 - valueAt, 0x82F63B78);
+        SimDisk torn = new SimDisk(new Random(1));
+        torn.createDirectories(Path.of("/m"));
+        try (Wal wal = Wal.create(torn, DIRECTORY, METADATA, SMALL)) {
+            value[1_023 - valueAt] = 1;
+            wal.append(new HardState(3, 0x1f3a9, 0), List.of(new Entry(0, true, 3, 1, Bytes.of(value))));
+            wal.flush();
+        }
+        try (DiskFile file = torn.open(segment, Disk.Open.WRITE)) {
+            file.write(1_024, ByteBuffer.allocate(512));
+        }
+
+        try (Wal wal = Wal.open(torn, DIRECTORY, START, SMALL)) {
+            assertThat(wal.contents().entries()).isEmpty();
+            assertThat(wal.discarded()).contains("torn record");
         }
     }
 

@@ -42,20 +42,6 @@ public final class Crc32c {
         return update(crc, bytes.array(), bytes.offset(), bytes.length());
     }
 
-    /**
-     * The position of the one bit whose flip turns one of these checksums into the other, counted from the lowest bit
-     * of the first of the last {@code length} bytes; -1 if there is none. Unrelated checksums have one by chance, once
-     * in 2^29 / {@code length} times.
-     */
-    public static long flippedBit(int crc, int other, int length) {
-        int difference = 1;
-        for (long bit = 8L * length - 1; bit >= 0; bit--) {
-            difference = step(difference);
-            if (difference == (crc ^ other)) return bit;
-        }
-        return -1;
-    }
-
     private static int step(int register) {
         return (register & 1) != 0 ? (register >>> 1) ^ POLYNOMIAL : register >>> 1;
     }

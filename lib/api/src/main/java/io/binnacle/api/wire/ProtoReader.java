@@ -1,6 +1,8 @@
 package io.binnacle.api.wire;
 
 import io.binnacle.base.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +134,11 @@ public final class ProtoReader {
         earlier.copyTo(both, 0);
         later.copyTo(both, earlier.length());
         return Bytes.of(both);
+    }
+
+    public int fixed32() {
+        advance(4);
+        return ByteBuffer.wrap(array).order(ByteOrder.LITTLE_ENDIAN).getInt(at - 4);
     }
 
     /** Skips the field whose tag was read last. */

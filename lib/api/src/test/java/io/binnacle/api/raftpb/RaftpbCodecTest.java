@@ -86,7 +86,7 @@ class RaftpbCodecTest {
     @Test
     void theFirstSnapshotRecordOfALogIsWrittenWithItsZeros() {
         assertThat(hex(new WalSnapshot(0, 0, null).encoded())).isEqualTo("08001000");
-        assertThat(hex(new WalRecord(4, 0, null).encoded())).isEqualTo("08041000");
+        assertThat(hex(new WalRecord(4, 0, null, 0).encoded())).isEqualTo("08041000");
         assertThat(hex(new HardState(1, 0, 0).encoded())).isEqualTo("080110001800");
         assertThat(hex(new ConfChange(0, 1, 5, null).encoded())).isEqualTo("10011805");
     }
