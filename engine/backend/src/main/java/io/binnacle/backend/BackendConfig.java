@@ -14,7 +14,6 @@ import java.util.function.Consumer;
  * @param commitBytesMax the size up to which buffers are merged into one transaction, to keep commits short
  * @param initialMapBytes the initial mapping size etcd would use, which determines how the file grows
  * @param defragmentPages the maximum number of pages moved per defragmentation step
- * @param quotaBytes the limit on the pages in use, which the scrub stays away from; negative for none
  * @param committerWaker wakes the thread of {@link Backend#committer()}
  * @param committed called on the committer's thread after each commit makes new file pages available to readers. The
  *     publisher of views should take a new one soon, even if no entry was applied, since an old view pins pages
@@ -28,7 +27,6 @@ public record BackendConfig(
         long commitBytesMax,
         long initialMapBytes,
         int defragmentPages,
-        long quotaBytes,
         Waker committerWaker,
         Waker committed,
         Consumer<Throwable> fatal) {
@@ -48,7 +46,7 @@ public record BackendConfig(
 
     /**
      * An eighth of the heap (16 to 64 MiB) uncommitted, buffers of 4 MiB or 100 ms, commits of 8 MiB, growth as with
-     * etcd's 10 GiB mapping, no quota.
+     * etcd's 10 GiB mapping.
      */
     public static BackendConfig defaults(Waker committerWaker, Waker committed, Consumer<Throwable> fatal) {
         return new BackendConfig(
@@ -59,7 +57,6 @@ public record BackendConfig(
                 8L << 20,
                 10L << 30,
                 256,
-                -1,
                 committerWaker,
                 committed,
                 fatal);
@@ -74,7 +71,6 @@ public record BackendConfig(
                 commitMax,
                 initialMapBytes,
                 defragmentPages,
-                quotaBytes,
                 committerWaker,
                 committed,
                 fatal);
@@ -90,7 +86,6 @@ public record BackendConfig(
                 commitBytesMax,
                 initialMapBytes,
                 defragmentPages,
-                quotaBytes,
                 committerWaker,
                 committed,
                 fatal);
@@ -106,7 +101,6 @@ public record BackendConfig(
                 commitBytesMax,
                 initialMap,
                 defragmentPages,
-                quotaBytes,
                 committerWaker,
                 committed,
                 fatal);
@@ -122,23 +116,6 @@ public record BackendConfig(
                 commitBytesMax,
                 initialMapBytes,
                 pages,
-                quotaBytes,
-                committerWaker,
-                committed,
-                fatal);
-    }
-
-    /** Returns a copy with this quota. */
-    public BackendConfig withQuotaBytes(long quota) {
-        return new BackendConfig(
-                uncommittedBytesMax,
-                sealBytes,
-                sealWrites,
-                sealNanos,
-                commitBytesMax,
-                initialMapBytes,
-                defragmentPages,
-                quota,
                 committerWaker,
                 committed,
                 fatal);

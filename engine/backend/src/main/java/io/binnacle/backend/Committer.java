@@ -35,7 +35,7 @@ final class Committer implements Agent {
         this.clock = clock;
         this.queue = queue;
         this.generation = generation;
-        this.scrub = new ScrubJob(generation.file(), clock, config.quotaBytes());
+        this.scrub = new ScrubJob(generation.file(), clock);
     }
 
     @Override
@@ -77,7 +77,7 @@ final class Committer implements Agent {
     /** Switches to another file. The caller must have claimed the file from the queue. */
     void generation(Generation next) {
         generation = next;
-        scrub = new ScrubJob(next.file(), clock, config.quotaBytes());
+        scrub = new ScrubJob(next.file(), clock);
         endDefragmentation(DefragmentJob.State.FAILED);
     }
 

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScrubJob {
 
-    /** A step covers at most this many pages, and at most this part of the file, which grows by a few steps. */
-    private static final int STEP_PAGES = 256;
-
+    private static final int STEP_PAGES_MAX = 256;
+    /** The file grows by a few steps while pages are rewritten, so a small file takes smaller ones. */
+    private static final int STEPS_MIN = 256;
     /** Enough to get past the branches, with which every step begins anew. */
     private static final int STEP_PAGES_MIN = 8;
 
@@ -33,18 +33,13 @@ final class ScrubJob {
 
     private final BoltFile file;
     private final Clock clock;
-    private final long quotaBytes;
     private final long openedNanos;
     private @Nullable Scrub pass;
     private long dueNanos;
 
-    /** Whether a pass has ended, so that the pages without a checksum are those that had no room for one. */
-    private boolean passedOnce;
-
-    ScrubJob(BoltFile file, Clock clock, long quotaBytes) {
+    ScrubJob(BoltFile file, Clock clock) {
         this.file = file;
         this.clock = clock;
-        this.quotaBytes = quotaBytes;
         this.openedNanos = clock.nanoTime();
         this.dueNanos = openedNanos + REST_NANOS;
     }
@@ -62,23 +57,20 @@ final class ScrubJob {
     boolean step() {
         if (pass == null || pass.hasEnded()) pass = file.scrub();
         long began = clock.nanoTime();
-        // Checksums can double a store, and must not bring it near its quota.
-        boolean mayGrow = quotaBytes < 0 || file.liveBytes() < quotaBytes / 2;
-        boolean rewrites = file.unsummedBytes() > 0 && (mayGrow || !passedOnce);
+        boolean rewrites = file.unsummedBytes() > 0;
         // An old view would keep every page that is replaced, and the file would grow by as much.
-        boolean committed = !(rewrites && file.readerLag() > DefragmentJob.HARMLESS_LAG) && advance(pass, mayGrow);
-        passedOnce |= pass.hasEnded();
+        boolean committed = !(rewrites && file.readerLag() > DefragmentJob.HARMLESS_LAG) && advance(pass);
         long pauseNanos = pass.hasEnded() ? REST_NANOS : rewrites ? REWRITE_PAUSE_NANOS : CHECK_PAUSE_NANOS;
         dueNanos = began + Math.max(pauseNanos, SHARE * (clock.nanoTime() - began));
         return committed;
     }
 
-    private boolean advance(Scrub open, boolean mayGrow) {
+    private boolean advance(Scrub open) {
         BoltWriter writer = file.beginBesideReaders();
         try {
             Committer.prepare(writer);
-            int pages = Math.clamp(file.liveBytes() / file.pageSize() / STEP_PAGES, STEP_PAGES_MIN, STEP_PAGES);
-            if (!writer.scrub(open, pages, mayGrow)) return false;
+            int pages = Math.clamp(file.liveBytes() / file.pageSize() / STEPS_MIN, STEP_PAGES_MIN, STEP_PAGES_MAX);
+            if (!writer.scrub(open, pages)) return false;
             writer.commit();
             return true;
         } finally {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.BboltPages;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltFile;
@@ -38,7 +39,7 @@ final class ScrubTest {
     private final BoltBackend backend;
 
     ScrubTest() throws Exception {
-        try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults().withChecksums(false))) {
+        try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults())) {
             BoltWriter writer = file.begin();
             for (Bucket bucket : Bucket.values()) writer.createBucket(bucket.bucketName());
             writer.createBucket(Bytes.utf8("unknown"));
@@ -51,6 +52,7 @@ final class ScrubTest {
             records.forEach((key, value) -> writer.put(Bucket.KEY.bucketName(), key, value));
             writer.commit();
         }
+        disk.write(DB, Bytes.of(BboltPages.of(disk.read(DB, Integer.MAX_VALUE).toByteArray())));
         backend = BoltBackend.open(disk, DB, BackendConfig.defaults(() -> {}, () -> {}, fatal::add), clock, () -> {});
         backend.load((key, value) -> {});
     }

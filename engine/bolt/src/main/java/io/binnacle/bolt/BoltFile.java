@@ -392,8 +392,7 @@ public final class BoltFile implements AutoCloseable {
         long listId = Meta.NO_FREELIST;
         int listSpan = 0;
         if (options.freelistSync()) {
-            listSpan = FreelistPage.span(
-                    (long) freelist.freeCount() + freelist.pendingCount(), pages.pageSize, options.gapBytes());
+            listSpan = FreelistPage.span((long) freelist.freeCount() + freelist.pendingCount(), pages.pageSize);
             listId = writer.allocate(listSpan);
         }
         Meta meta = new Meta(base.pageSize(), spilled.root(), base.sequence(), listId, writer.hwm(), writer.txid());
@@ -411,7 +410,7 @@ public final class BoltFile implements AutoCloseable {
     private void writePages(List<NodePage> placed, long listId, int listSpan) {
         PageSink out = sink;
         if (out == null) {
-            out = new PageSink(file, pages.pageSize, options.gapBytes());
+            out = new PageSink(file, pages.pageSize);
             sink = out;
         }
         out.reset();

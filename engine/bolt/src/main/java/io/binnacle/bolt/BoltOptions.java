@@ -10,7 +10,6 @@ package io.binnacle.bolt;
  * @param readOnly whether to take a shared lock and reject writers
  * @param noSync whether to skip all syncs; for throwaway files only
  * @param fillPercent how full split pages are unless a bucket overrides it, 0.1 to 1.0
- * @param checksums whether new pages get one. Without, the bytes are those that bbolt writes; for tests only
  */
 public record BoltOptions(
         int pageSize,
@@ -18,8 +17,7 @@ public record BoltOptions(
         long initialMapBytes,
         boolean readOnly,
         boolean noSync,
-        double fillPercent,
-        boolean checksums) {
+        double fillPercent) {
 
     public BoltOptions {
         if (pageSize < 1024 || pageSize > 65536 || Integer.bitCount(pageSize) != 1) {
@@ -31,42 +29,33 @@ public record BoltOptions(
         }
     }
 
-    /** bbolt's defaults, but with an in-memory freelist as in etcd, and with checksums. */
+    /** bbolt's defaults, but with an in-memory freelist as in etcd. */
     public static BoltOptions defaults() {
-        return new BoltOptions(4096, false, 0, false, false, 0.5, true);
+        return new BoltOptions(4096, false, 0, false, false, 0.5);
     }
 
     /** Returns a copy with this page size for new files. */
     public BoltOptions withPageSize(int bytes) {
-        return new BoltOptions(bytes, freelistSync, initialMapBytes, readOnly, noSync, fillPercent, checksums);
+        return new BoltOptions(bytes, freelistSync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
     public BoltOptions withFreelistSync(boolean sync) {
-        return new BoltOptions(pageSize, sync, initialMapBytes, readOnly, noSync, fillPercent, checksums);
+        return new BoltOptions(pageSize, sync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
     public BoltOptions withInitialMapBytes(long bytes) {
-        return new BoltOptions(pageSize, freelistSync, bytes, readOnly, noSync, fillPercent, checksums);
+        return new BoltOptions(pageSize, freelistSync, bytes, readOnly, noSync, fillPercent);
     }
 
     public BoltOptions withReadOnly(boolean only) {
-        return new BoltOptions(pageSize, freelistSync, initialMapBytes, only, noSync, fillPercent, checksums);
+        return new BoltOptions(pageSize, freelistSync, initialMapBytes, only, noSync, fillPercent);
     }
 
     public BoltOptions withNoSync(boolean none) {
-        return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, none, fillPercent, checksums);
+        return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, none, fillPercent);
     }
 
     public BoltOptions withFillPercent(double percent) {
-        return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, noSync, percent, checksums);
-    }
-
-    public BoltOptions withChecksums(boolean written) {
-        return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, noSync, fillPercent, written);
-    }
-
-    /** What the checksum takes of each new page. */
-    public int gapBytes() {
-        return checksums ? Checksum.GAP_BYTES : 0;
+        return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, noSync, percent);
     }
 }

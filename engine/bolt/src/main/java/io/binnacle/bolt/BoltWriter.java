@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +110,7 @@ public final class BoltWriter {
         for (int at = from; at < pairs.count(); at++) {
             Bytes key = pairs.key(at);
             put(bucket, key, pairs.value(at));
-            if (at + 1 < pairs.count() && existing(bucket).endsWith(key)) {
+            if (at + 1 < pairs.count() && existing(bucket).mayEndWith(key)) {
                 existing(bucket).append(new Appendix(pairs, at + 1));
                 return;
             }
@@ -169,7 +170,7 @@ public final class BoltWriter {
             trimmedFrom = hwm;
             hwm = end;
         }
-        int moved = rewrite(new Relocation(pages, freelist, base, hwm).choose(maxPages));
+        int moved = rewrite(new Relocation(pages, freelist, base, hwm).choose(maxPages), TxBucket::loadPath);
         return new RelocateResult(moved, base.hwm(), end);
     }
 
@@ -177,24 +178,23 @@ public final class BoltWriter {
      * Runs the next step of a pass; call it before any other change in this transaction.
      *
      * @param pagesMax after how many pages the step ends
-     * @param mayGrow whether to include the pages that are too full for a checksum, each of which takes a further page
      * @return whether it chose pages without a checksum, which get one if this transaction commits
      */
-    public boolean scrub(Scrub pass, int pagesMax, boolean mayGrow) {
+    public boolean scrub(Scrub pass, int pagesMax) {
         checkOpen();
         Check.that(!changed, "scrub must precede any change in a transaction");
-        changed = rewrite(pass.step(base, pagesMax, mayGrow)) > 0;
+        changed = rewrite(pass.step(base, pagesMax), TxBucket::addChecksum) > 0;
         return changed;
     }
 
     /** Has these pages written anew at commit, and returns their number with their overflow. */
-    private int rewrite(List<Relocation.Move> moves) {
+    private int rewrite(List<Relocation.Move> moves, BiConsumer<TxBucket, Relocation.Move> load) {
         int moved = 0;
         for (Relocation.Move move : moves) {
             moved += move.span();
             Bytes name = move.bucket();
             TxBucket owner = name == null ? root : existing(name);
-            owner.loadPath(move.firstKey(), move.pageId());
+            load.accept(owner, move);
         }
         return moved;
     }
@@ -261,8 +261,7 @@ public final class BoltWriter {
 
     /** Allocates pages for a spilled part of a node. */
     NodePage place(Elements node, int from, int to, long size) {
-        int span = (int) Math.ceilDiv(size + file.options().gapBytes(), pageSize());
-        if (!file.options().checksums()) unsummedChange += span;
+        int span = (int) Math.ceilDiv(size + Checksum.GAP_BYTES, pageSize());
         NodePage page = new NodePage(node, from, to, allocate(span), span);
         placed.add(page);
         return page;
@@ -311,9 +310,9 @@ public final class BoltWriter {
         return base.pageSize();
     }
 
-    /** What one page holds beside its checksum. */
-    int roomBytes() {
-        return pageSize() - file.options().gapBytes();
+    /** Whether the pages that a node of this size needs anyway have no room left for its checksum. */
+    boolean isTooFull(long bytes) {
+        return Math.floorMod(-bytes, pageSize()) < Checksum.GAP_BYTES;
     }
 
     Meta base() {

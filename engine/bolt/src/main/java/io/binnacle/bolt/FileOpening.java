@@ -97,7 +97,7 @@ final class FileOpening {
         meta.withTxid(1).encode(all, pageSize, 1);
         all.putLong(2 * pageSize, 2).putShort(2 * pageSize + 8, (short) Page.FREELIST);
         all.putLong(3 * pageSize, 3).putShort(3 * pageSize + 8, (short) Page.LEAF);
-        for (int id = 2; id < 4 && options.checksums(); id++) {
+        for (int id = 2; id < 4; id++) {
             Checksum.append(all.slice(id * pageSize, pageSize).order(ByteOrder.LITTLE_ENDIAN), Page.HEADER_BYTES);
         }
         file.write(0, all);

@@ -14,11 +14,12 @@ final class FreelistPage {
     private FreelistPage() {}
 
     /**
-     * The number of pages for a list of {@code count} IDs. As in bbolt's estimate, an exact fit gets one extra page.
+     * The number of pages for a list of {@code count} IDs. As in bbolt's estimate, an exact fit gets one extra page,
+     * which leaves room for the checksum.
      */
-    static int span(long count, int pageSize, int gapBytes) {
+    static int span(long count, int pageSize) {
         long size = Page.HEADER_BYTES + Long.BYTES * count + (count >= COUNT_OVERFLOW ? Long.BYTES : 0);
-        return Math.toIntExact((size + gapBytes) / pageSize + 1);
+        return Math.toIntExact(size / pageSize + 1);
     }
 
     static void write(PageSink sink, long id, int span, BitSet ids) {

@@ -32,6 +32,8 @@ final class Node implements Elements {
     Node parent;
     /** Set when a key is deleted, since the node may then be too small. */
     boolean unbalanced;
+    /** Is not split, because it is rewritten only to get a checksum and must not take more pages for that. */
+    boolean whole;
     /** Merged away or emptied: no longer part of the tree. */
     boolean detached;
 
@@ -248,6 +250,7 @@ final class Node implements Elements {
             adoptChildren();
         }
         bytes += right.bytes - Page.HEADER_BYTES;
+        whole |= right.whole;
     }
 
     /** Takes over the contents of its only child, keeping its own page. */
@@ -294,7 +297,7 @@ final class Node implements Elements {
     @Override
     public void write(PageSink sink, int from, int to, long id, int span) {
         sink.header(id, leaf ? Page.LEAF : Page.BRANCH, to - from, span - 1);
-        long data = (long) Page.ELEMENT_BYTES * (to - from) + sink.gapBytes; // from the current element to its key
+        long data = (long) Page.ELEMENT_BYTES * (to - from) + Checksum.GAP_BYTES; // from an element to its key
         for (int index = from; index < to; index++) {
             if (leaf) {
                 sink.leafElement(flags[index], (int) data, keyLength(index), valueLength(index));

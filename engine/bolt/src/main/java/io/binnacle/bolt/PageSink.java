@@ -22,19 +22,15 @@ final class PageSink {
     /** The file offset of the buffer's first byte. */
     private long start;
 
-    /** What {@link #gap} writes; 0 without checksums. */
-    final int gapBytes;
-
     private final CRC32C sum = new CRC32C();
     /** The place in the buffer up to which {@link #sum} covers the open page. */
     private int summed;
     /** The file offset of the open page's gap. */
     private long gapAt;
 
-    PageSink(DiskFile file, int pageSize, int gapBytes) {
+    PageSink(DiskFile file, int pageSize) {
         this.file = file;
         this.pageSize = pageSize;
-        this.gapBytes = gapBytes;
     }
 
     /** Begins a commit, discarding anything left from an earlier one. */
@@ -69,8 +65,7 @@ final class PageSink {
 
     /** Leaves room for the checksum, which {@link #end} fills in. */
     void gap() {
-        if (gapBytes == 0) return;
-        room(gapBytes);
+        room(Checksum.GAP_BYTES);
         addToSum();
         gapAt = start + buffer.position();
         summed = buffer.putInt(0).position();
@@ -106,7 +101,7 @@ final class PageSink {
     void end(long lastId) {
         long end = (lastId + 1) * pageSize;
         Check.that(start + buffer.position() <= end, "a page has outgrown its span");
-        if (gapBytes > 0) storeSum();
+        storeSum();
         while (start + buffer.position() < end) {
             room(1);
             int piece = (int) Math.min(buffer.remaining(), end - start - buffer.position());

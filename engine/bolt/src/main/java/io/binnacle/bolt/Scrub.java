@@ -33,8 +33,8 @@ public final class Scrub {
     }
 
     /** Checks about this many pages of a state, and returns those that are to get a checksum. */
-    List<Relocation.Move> step(Meta state, int pagesMax, boolean mayGrow) {
-        Step step = new Step(state, pagesMax, mayGrow);
+    List<Relocation.Move> step(Meta state, int pagesMax) {
+        Step step = new Step(state, pagesMax);
         try {
             while (!ended && step.pagesLeft > 0) step.goOn();
         } catch (BoltException e) {
@@ -53,13 +53,11 @@ public final class Scrub {
 
     private final class Step {
         final Meta state;
-        final boolean mayGrow;
         final List<Relocation.Move> unsummed = new ArrayList<>();
         long pagesLeft;
 
-        Step(Meta state, int pagesMax, boolean mayGrow) {
+        Step(Meta state, int pagesMax) {
             this.state = state;
-            this.mayGrow = mayGrow;
             this.pagesLeft = pagesMax;
         }
 
@@ -86,9 +84,7 @@ public final class Scrub {
             Page page = read(id, depth);
             pagesLeft -= page == null ? 1 : page.span;
             if (page == null) return null;
-            if (!page.hasChecksum() && (mayGrow || hasRoomForChecksum(page))) {
-                unsummed.add(new Relocation.Move(bucket, key, id, page.span));
-            }
+            if (!page.hasChecksum()) unsummed.add(new Relocation.Move(bucket, key, id, page.span));
             if (page.leaf) return null;
             int first = page.childFor(from);
             for (int index = first; index < page.count; index++) {
@@ -97,10 +93,6 @@ public final class Scrub {
                 if (rest != null) return rest;
             }
             return null;
-        }
-
-        private boolean hasRoomForChecksum(Page page) {
-            return (long) page.span * pages.pageSize - page.usedBytes() >= Checksum.GAP_BYTES;
         }
 
         private @Nullable Page read(long id, int depth) {

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bucket within the open transaction: its committed pages, and the nodes loaded for modification. Owned by the
  * writer's thread. Everything that affects page numbers follows bbolt: which nodes are loaded, merged and split, and in
- * what order. The exceptions are {@link #shortenLastLeaf}, {@link #append} and the room for the checksum.
+ * what order. The exceptions are {@link #shortenLastLeaf}, {@link #append} and one rule for the checksum: a
+ * node that is too full for it is joined with its neighbour. That saves a header, which is longer than a checksum, so
+ * the two need no further page.
  */
 final class TxBucket {
 
@@ -114,11 +116,11 @@ final class TxBucket {
         }
     }
 
-    /** Whether a key that was just put is the last one. */
-    boolean endsWith(Bytes key) {
+    /** Whether a key that was just put is the last one, and its leaf needs no neighbour. */
+    boolean mayEndWith(Bytes key) {
         Node node = rootNode;
         while (node != null && !node.leaf) node = node.child(node.count() - 1);
-        return node != null && node.search(key) == node.count() - 1 && node.count() > 0;
+        return node != null && node.search(key) == node.count() - 1 && node.count() > 0 && !tx.isTooFull(node.bytes());
     }
 
     /** Adds leaves after the last one, whose last key was just put. Nothing can be read or changed afterwards. */
@@ -141,9 +143,17 @@ final class TxBucket {
     /**
      * Loads the nodes from the root down to a page that holds the key, so that they are written elsewhere at commit.
      */
-    void loadPath(Bytes key, long pageId) {
+    Node loadPath(Relocation.Move move) {
         Node node = rootNode();
-        while (node.pageId != pageId && !node.leaf) node = child(node, node.childFor(key));
+        while (node.pageId != move.pageId() && !node.leaf) node = child(node, node.childFor(move.firstKey()));
+        return node;
+    }
+
+    /** Like {@link #loadPath}, for a page that has no checksum yet. */
+    void addChecksum(Relocation.Move move) {
+        Node node = loadPath(move);
+        node.whole = tx.isTooFull(node.bytes());
+        node.unbalanced = node.whole;
     }
 
     /**
@@ -373,7 +383,8 @@ final class TxBucket {
     private @Nullable Node rebalance(Node node) {
         node.unbalanced = false;
         int threshold = (int) (tx.pageSize() * fillPercent) / 2;
-        if (node.bytes() > threshold && node.count() > (node.leaf ? LEAF_KEYS_MIN : BRANCH_KEYS_MIN)) return null;
+        boolean small = node.bytes() <= threshold || node.count() <= (node.leaf ? LEAF_KEYS_MIN : BRANCH_KEYS_MIN);
+        if (!small && !tx.isTooFull(node.bytes())) return null;
         Node parent = node.parent;
         if (parent == null) {
             collapse(node);
@@ -385,10 +396,12 @@ final class TxBucket {
             return parent;
         }
         Check.that(parent.count() > 1, "branch has only one child");
-        Node left = index == 0 ? node : child(parent, index - 1);
-        Node right = index == 0 ? child(parent, 1) : node;
+        // A row of full nodes would all join the first one if each went left.
+        int rightAt = small ? Math.max(index, 1) : Math.min(index + 1, parent.count() - 1);
+        Node left = child(parent, rightAt - 1);
+        Node right = child(parent, rightAt);
         left.absorb(right);
-        detach(parent, index == 0 ? 1 : index, right);
+        detach(parent, rightAt, right);
         return parent;
     }
 
@@ -422,27 +435,40 @@ final class TxBucket {
         List<NodePage> pages = new ArrayList<>(1);
         boolean lastLeaf = last && node.leaf;
         int lastKeysMin = lastLeaf && shortLastLeaf ? LEAF_KEYS_MIN : SPLIT_KEYS_MIN + 1;
-        split(node, node.bytes(), lastKeysMin, pages);
+        if (node.whole) {
+            pages.add(tx.place(node, 0, node.count(), node.bytes()));
+        } else {
+            split(node, node.bytes(), lastKeysMin, pages);
+        }
         if (lastLeaf && appendix != null) split(appendix, appendix.sizeOf(0, appendix.count()), lastKeysMin, pages);
         return pages;
     }
 
     private void split(Elements node, long bytes, int lastKeysMin, List<NodePage> pages) {
-        int from = 0;
+        int start = 0; // of the next page, which begins before `from` if parts are joined
+        long size = Page.HEADER_BYTES;
         long rest = bytes;
-        while (node.count() - from >= SPLIT_KEYS_MIN + lastKeysMin && rest >= tx.roomBytes()) {
+        for (int from = 0; isDivisible(node, from, rest, lastKeysMin); ) {
             int to = splitAt(node, from, node.count() - lastKeysMin);
-            long size = node.sizeOf(from, to);
-            pages.add(tx.place(node, from, to, size));
-            rest -= size - Page.HEADER_BYTES;
+            long part = node.sizeOf(from, to) - Page.HEADER_BYTES;
+            size += part;
+            rest -= part;
             from = to;
+            if (tx.isTooFull(size) || (tx.isTooFull(rest) && !isDivisible(node, to, rest, lastKeysMin))) continue;
+            pages.add(tx.place(node, start, to, size));
+            start = to;
+            size = Page.HEADER_BYTES;
         }
-        pages.add(tx.place(node, from, node.count(), rest));
+        pages.add(tx.place(node, start, node.count(), size + rest - Page.HEADER_BYTES));
+    }
+
+    private boolean isDivisible(Elements node, int from, long bytes, int lastKeysMin) {
+        return node.count() - from >= SPLIT_KEYS_MIN + lastKeysMin && bytes >= tx.pageSize();
     }
 
     /** How full a split leaves a page. */
     private int splitBytes() {
-        return Math.min((int) (tx.pageSize() * Math.clamp(fillPercent, 0.1, 1.0)), tx.roomBytes());
+        return (int) (tx.pageSize() * Math.clamp(fillPercent, 0.1, 1.0));
     }
 
     private int splitAt(Elements node, int from, int atMax) {

@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.BboltPages;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
@@ -158,11 +159,11 @@ final class ChecksumTest {
     @Test
     void aWrongFreelistOfBboltGivesAwayNoPageInUse() {
         long list;
-        try (BoltFile file = fill(
-                        BoltFile.open(disk, DB, OPTIONS.withChecksums(false).withFreelistSync(true)));
+        try (BoltFile file = fill(BoltFile.open(disk, DB, OPTIONS.withFreelistSync(true)));
                 BoltSnapshot state = file.snapshot()) {
             list = state.meta().freelist();
         }
+        System.arraycopy(BboltPages.of(bytes()), 0, bytes(), 0, bytes().length);
         bytes()[(int) list * PAGE + Page.HEADER_BYTES] = 4; // the first leaf
 
         try (BoltFile file = BoltFile.open(disk, DB, OPTIONS)) {

@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.BboltPages;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the writer against traces from bbolt: without checksums, the files are the same after every transaction. */
+/** Checks the writer against traces from bbolt: but for checksums, the files are the same after every transaction. */
 final class TraceTest {
 
     private static final Path DB = Path.of("/trace/db");
@@ -46,7 +47,6 @@ final class TraceTest {
     private static int replay(String name) throws Exception {
         Path folder = SharedFolder.etcd("bolt");
         BoltOptions options = BoltOptions.defaults()
-                .withChecksums(false)
                 .withPageSize(name.equals("small-pages") ? 1024 : 4096)
                 .withFreelistSync(name.equals("small-pages") || name.equals("random"))
                 .withInitialMapBytes(name.equals("readers") ? 8 << 20 : 0);
@@ -54,10 +54,11 @@ final class TraceTest {
         BoltFile file = BoltFile.open(disk, DB, options);
         Map<Integer, BoltSnapshot> readers = new HashMap<>();
         int steps = 0;
+        byte[] unsummed = {};
         for (JsonNode step : SharedFolder.json(folder.resolve(name + ".json"))) {
             run(step.get("ops"), file, readers);
             String where = name + " step " + steps;
-            MemoryDisk.Content content = Objects.requireNonNull(disk.files.get(DB));
+            unsummed = BboltPages.over(unsummed, disk.bytes(DB));
             Meta meta = newest(file);
             assertThat(meta.txid())
                     .as(where + " txid")
@@ -69,10 +70,10 @@ final class TraceTest {
                     .as(where + " freelist")
                     .isEqualTo(step.get("freelist").asText());
             assertThat(meta.hwm()).as(where + " hwm").isEqualTo(step.get("hwm").asLong());
-            assertThat(content.length)
+            assertThat(unsummed.length)
                     .as(where + " file size")
                     .isEqualTo(step.get("fileSize").asLong());
-            assertThat(sha256(content.bytes, (int) meta.hwm() * options.pageSize()))
+            assertThat(sha256(unsummed, (int) meta.hwm() * options.pageSize()))
                     .as(where + " bytes")
                     .isEqualTo(step.get("sha256OfFirstHwmPages").asText());
             assertThat(file.checkFreelist()).as(where).isEmpty();
@@ -80,7 +81,7 @@ final class TraceTest {
         }
         byte[] last = SharedFolder.bytes(folder.resolve(name + ".db"));
         int used = (int) newest(file).hwm() * options.pageSize();
-        assertThat(sha256(disk.bytes(DB), used)).isEqualTo(sha256(last, used));
+        assertThat(sha256(unsummed, used)).isEqualTo(sha256(last, used));
         return steps;
     }
 

@@ -173,7 +173,6 @@ record MemberFactory(
                         threads.waker(MemberThread.COMMITTER),
                         threads.waker(MemberThread.CORE),
                         why -> threads.failed(why, "the database"))
-                .withQuotaBytes(config.storage().quotaBytes())
                 .withSeal(writes > 0 ? writes : Long.MAX_VALUE, config.storage().backendBatchIntervalNanos());
     }
 

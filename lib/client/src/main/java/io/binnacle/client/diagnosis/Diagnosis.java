@@ -285,16 +285,12 @@ final class Diagnosis {
                     member.label() + " has a damaged page, and fails the requests that need it. Its log names the"
                             + " keys. It will not start again: read out what your last backup lacks, then restore");
         } else if (left > 0) {
-            String rest = sample.quotaPercent() < 50
-                    ? ""
-                    : ". Pages that a checksum would enlarge wait while half of the quota is in use."
-                            + " To include them, raise --quota-backend-bytes";
             add(
                     ClusterHealth.HEALTHY,
                     "checksums",
                     member.label() + " is adding checksums to its database: "
                             + (100 - Math.ceilDiv(100 * left, Math.max(left, sample.inUseBytes()))) + "% done, "
-                            + HumanBytes.format(left) + " to go" + rest);
+                            + HumanBytes.format(left) + " to go");
         }
     }
 

@@ -292,10 +292,6 @@ class CheckupTest {
 
         assertThat(findings()).containsExactly("CRITICAL damage []", "HEALTHY checksums []");
         assertThat(status().findings().getLast().text()).endsWith("75% done, 25 MB to go");
-
-        m2.inUseBytes = m2.fileBytes = 500 * MB;
-        assertThat(status().findings().getLast().text())
-                .contains("25 MB to go", "wait while half of the quota is in use", "raise --quota-backend-bytes");
     }
 
     @Test

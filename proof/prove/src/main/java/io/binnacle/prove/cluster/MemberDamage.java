@@ -1,6 +1,13 @@
 package io.binnacle.prove.cluster;
 
-import io.binnacle.bolt.Forgery;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.bolt.BoltCursor;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltOptions;
+import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.bolt.BoltWriter;
+import io.binnacle.io.SystemDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -84,14 +91,21 @@ public final class MemberDamage {
     /**
      * Like {@link #replaceFirstByte} in a stopped member's database, but as if in memory: the checksums still match.
      */
-    public static void forgeFirstByte(Path database, String text, int replacement) throws IOException {
-        byte[] bytes = Files.readAllBytes(database);
-        String contents = contents(database);
-        for (int at = contents.indexOf(text); at >= 0; at = contents.indexOf(text, at + 1)) {
-            bytes[at] = (byte) replacement;
-            Forgery.coverUp(bytes, at);
+    public static void forgeFirstByte(Path database, String text, int replacement) {
+        Bytes records = Bytes.utf8("key");
+        try (BoltFile file = BoltFile.open(new SystemDisk(), database, BoltOptions.defaults());
+                BoltSnapshot before = file.snapshot()) {
+            BoltWriter writer = file.begin();
+            BoltCursor cursor = Check.present(before.bucket(records)).cursor();
+            for (boolean more = cursor.first(); more; more = cursor.next()) {
+                byte[] record = cursor.value().toByteArray();
+                int at = new String(record, StandardCharsets.ISO_8859_1).indexOf(text);
+                if (at < 0) continue;
+                record[at] = (byte) replacement;
+                writer.put(records, cursor.key(), Bytes.of(record));
+            }
+            writer.commit();
         }
-        write(database, 0, bytes);
     }
 
     /** Overwrites the first byte of every copy of a text in place, so that a running member sees the change. */

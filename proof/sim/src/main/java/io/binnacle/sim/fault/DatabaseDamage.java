@@ -4,7 +4,6 @@ import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
-import io.binnacle.bolt.Forgery;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
