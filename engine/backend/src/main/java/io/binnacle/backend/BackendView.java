@@ -48,7 +48,11 @@ public interface BackendView {
      */
     RevisionReader revisions();
 
-    /** Whether some page of the file was lately found not to be in memory, so that reads may wait for the disk. */
+    /**
+     * Whether some page of the file was lately found not to be in memory, so that reads may wait for the disk. A file
+     * with a damaged page counts as wholly cold: a request then loads its values first, and so meets the damage before
+     * its response has begun or its write is in the log.
+     */
     default boolean isCold() {
         return false;
     }

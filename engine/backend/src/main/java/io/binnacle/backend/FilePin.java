@@ -89,6 +89,10 @@ final class FilePin {
         return generation.file().isCold();
     }
 
+    boolean isDamaged() {
+        return generation.file().damage() != null;
+    }
+
     boolean isHeld() {
         return holds.get() > 0;
     }

@@ -69,7 +69,7 @@ final class LayeredView implements BackendView {
 
     @Override
     public boolean isCold() {
-        return pin.isCold();
+        return pin.isCold() || pin.isDamaged();
     }
 
     @Override
@@ -79,7 +79,7 @@ final class LayeredView implements BackendView {
             if (layer.findRevision(main, sub) != null) return true;
         }
         BoltBucket file = pin.bucket(Bucket.KEY);
-        return file == null || file.isCached(RevisionKey.put(main, sub));
+        return file == null || (!pin.isDamaged() && file.isCached(RevisionKey.put(main, sub)));
     }
 
     @Override

@@ -30,9 +30,11 @@ public final class ColdValues {
     private static final long LATEST = 0;
 
     private final MvccView view;
-    private final List<KeyRevision> found = new ArrayList<>();
+    private final List<Value> found = new ArrayList<>();
     private final boolean writes;
     private int keysLeft = KEYS_MAX;
+
+    private record Value(Bytes key, KeyRevision revision) {}
 
     public ColdValues(MvccView view, Op request) {
         this.view = view;
@@ -48,9 +50,13 @@ public final class ColdValues {
     /** Brings them into memory, which waits for the disk. Returns false if they were no longer wanted. */
     public boolean load(BooleanSupplier wanted) {
         ViewReads reads = new ViewReads(view);
-        for (KeyRevision each : found) {
+        for (Value each : found) {
             if (!wanted.getAsBoolean()) return false;
-            reads.load(each);
+            try {
+                reads.load(each.revision());
+            } catch (RuntimeException failed) {
+                throw UnreadableValue.ifDamage(each.key(), failed);
+            }
         }
         return true;
     }
@@ -85,7 +91,9 @@ public final class ColdValues {
         IndexCursor keys = view.index().cursor(KeyRange.of(key, end), revision > 0 ? revision : view.revision());
         for (long left = limit; left > 0 && keysLeft > 0 && keys.next(); left--, keysLeft--) {
             KeyRevision each = keys.revision();
-            if ((values || each.leased()) && !view.backend().isCached(each.main(), each.sub())) found.add(each.copy());
+            if ((values || each.leased()) && !view.backend().isCached(each.main(), each.sub())) {
+                found.add(new Value(keys.key(), each.copy()));
+            }
         }
     }
 }

@@ -162,8 +162,12 @@ final class RangeRead {
     /** The pair's record as it appears in the response. */
     Bytes record(Pairs found) {
         if (bare) return bareRecord(found).encoded();
-        Bytes record = state.load(found.revision());
-        return request.keysOnly() ? withoutValue(record) : record;
+        try {
+            Bytes record = state.load(found.revision());
+            return request.keysOnly() ? withoutValue(record) : record;
+        } catch (RuntimeException failed) {
+            throw UnreadableValue.ifDamage(found.key(), failed);
+        }
     }
 
     private static Bytes withoutValue(Bytes record) {

@@ -65,7 +65,7 @@ public final class KvService {
 
     /** Creates the service for a member. Reads of more than {@code loopKeysMax} keys run off the event loops. */
     public KvService(Services services, Offload offload, int loopKeysMax) {
-        this(services, new LongReads(offload, loopKeysMax, HeapShares.PROCESS.sortBytes()));
+        this(services, new LongReads(services, offload, loopKeysMax, HeapShares.PROCESS.sortBytes()));
     }
 
     KvService(Services services, LongReads longReads) {
@@ -155,6 +155,8 @@ public final class KvService {
                         wanted -> KvExecutor.range(now.kv(), request, wanted),
                         outcome -> replyRange(call, request, keys, outcome, began));
             }
+        } catch (RuntimeException failed) {
+            new DamageReply(services, call).sendFor(failed);
         } finally {
             now.kv().release();
         }
@@ -245,6 +247,8 @@ public final class KvService {
                 longReads.answer(
                         call, now.kv(), sorted, wanted -> KvExecutor.readTxn(now.kv(), request, wanted), reply::send);
             }
+        } catch (RuntimeException failed) {
+            new DamageReply(services, call).sendFor(failed);
         } finally {
             now.kv().release();
         }

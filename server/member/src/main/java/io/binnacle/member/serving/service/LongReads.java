@@ -23,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongReads {
 
+    private final Services services;
     private final Offload offload;
     private final int loopKeysMax;
     private final int sortBytesMax;
     private final Semaphore sortBytes;
 
     /** Reads of up to {@code loopKeysMax} keys run on the event loop. */
-    LongReads(Offload offload, int loopKeysMax, long sortBytesMax) {
+    LongReads(Services services, Offload offload, int loopKeysMax, long sortBytesMax) {
+        this.services = services;
         this.offload = offload;
         this.loopKeysMax = loopKeysMax;
         this.sortBytesMax = (int) Math.min(sortBytesMax, Integer.MAX_VALUE);
@@ -56,8 +58,17 @@ final class LongReads {
         if (!view.backend().isCold()) return false;
         ColdValues cold = new ColdValues(view, request);
         if (cold.isEmpty()) return false;
-        read(call, view, () -> true, unused -> cold.load(call::wanted), loaded -> then.run());
+        read(call, view, () -> true, unused -> load(call, cold), loaded -> then.run());
         return true;
+    }
+
+    private boolean load(UnaryCall call, ColdValues cold) {
+        try {
+            return cold.load(call::wanted);
+        } catch (RuntimeException failed) {
+            new DamageReply(services, call).sendFor(failed);
+            return false;
+        }
     }
 
     /**
@@ -113,6 +124,8 @@ final class LongReads {
                     return wanted.getAsBoolean();
                 });
                 call.loop().execute(() -> then.accept(answer));
+            } catch (RuntimeException failed) {
+                new DamageReply(services, call).sendFor(failed);
             } finally {
                 view.release();
             }

@@ -202,6 +202,8 @@ public final class MaintenanceService {
                     .checkpoint(held -> offload.run(call.loop().elsewhere(() -> {
                         try {
                             answerHash(call, held);
+                        } catch (RuntimeException failed) {
+                            new DamageReply(services, call).sendFor(failed);
                         } finally {
                             end.run();
                         }
@@ -255,6 +257,8 @@ public final class MaintenanceService {
                     try {
                         HashAnswer answer = services.member().database().hash(request.getRevision(), call::wanted);
                         if (answer != null) call.loop().execute(() -> answerHashKv(call, answer));
+                    } catch (RuntimeException failed) {
+                        new DamageReply(services, call).sendFor(failed);
                     } finally {
                         end.run();
                     }

@@ -111,6 +111,9 @@ final class RangeStreamCall implements CallReceiver {
                 send(from, step, began);
                 writable();
             });
+        } catch (RuntimeException failed) {
+            aside = true; // until the call ends
+            new DamageReply(services, call).sendFor(failed);
         } finally {
             now.kv().release();
         }

@@ -113,6 +113,9 @@ final class SnapshotCall implements CallReceiver {
                 call.loop().execute(() -> send(messages, at + read, from.length()));
             } catch (IOException failed) {
                 call.loop().execute(() -> fail(failed));
+            } catch (RuntimeException failed) {
+                new DamageReply(services, call).sendFor(failed);
+                call.loop().execute(this::end);
             }
         }));
     }

@@ -38,7 +38,7 @@ final class WatchCall implements CallReceiver {
     WatchCall(Services services, Call call, WatchShard shard, long progressNanos, RandomGenerator random) {
         this.services = services;
         this.call = call;
-        this.stream = shard.open(new CallSink(call, this::writable), new WatchRights(services, call));
+        this.stream = shard.open(new CallSink(services, call, this::writable), new WatchRights(services, call));
         long interval = Math.max(progressNanos, PROGRESS_NANOS_MIN);
         // jitter, so that streams do not report in lockstep
         this.progressNanos = interval + random.nextLong(interval / 10);
@@ -137,7 +137,7 @@ final class WatchCall implements CallReceiver {
     }
 
     /** {@code resumed} runs when there is room again, or the client has taken a large response. */
-    private record CallSink(Call call, Runnable resumed) implements WatchSink {
+    private record CallSink(Services services, Call call, Runnable resumed) implements WatchSink {
 
         @Override
         public boolean writable() {
@@ -168,7 +168,8 @@ final class WatchCall implements CallReceiver {
 
         @Override
         public void breakOff() {
-            call.finish(RefusalStatus.WATCH_STREAM_BROKEN);
+            DamageReply damage = new DamageReply(services, call);
+            call.finish(damage.isKnown() ? damage.status(null) : RefusalStatus.WATCH_STREAM_BROKEN);
         }
 
         @Override

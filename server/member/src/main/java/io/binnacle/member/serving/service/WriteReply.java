@@ -49,6 +49,8 @@ record WriteReply(Services services, LongReads longReads, UnaryCall call, WriteA
             } else {
                 longReads.answer(call, view, sorted, wanted -> answer.read(view, wanted), reply::send);
             }
+        } catch (RuntimeException failed) {
+            new DamageReply(services, call).sendFor(failed);
         } finally {
             view.release();
         }

@@ -84,6 +84,9 @@ final class Writes {
             });
             if (waits) loadingBytes.addAndGet(bytes);
             return waits;
+        } catch (RuntimeException failed) {
+            new DamageReply(services, call).sendFor(failed);
+            return true;
         } finally {
             view.release();
         }
