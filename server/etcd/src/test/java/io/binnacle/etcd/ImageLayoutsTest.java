@@ -105,6 +105,14 @@ final class ImageLayoutsTest {
         assertThat(listened("on")).containsExactly("http://0.0.0.0:2379");
     }
 
+    @Test
+    void onTheHostsNetworkOnlyBitnamisStoreIsPublishedUnasked() throws Exception {
+        Files.createFile(make("proc/sys/net/core").resolve("netdev_max_backlog"));
+        assertThat(listened("off")).containsExactly("http://localhost:2379");
+        make("bitnami/etcd/data/member");
+        assertThat(listened("off")).containsExactly("http://0.0.0.0:2379");
+    }
+
     private List<String> listened(String takeover, String... flags) throws Exception {
         Map<String, String> environment = Map.of(
                 "_BINNACLE_IMAGE",

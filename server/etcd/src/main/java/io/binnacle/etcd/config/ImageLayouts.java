@@ -33,6 +33,8 @@ public record ImageLayouts(Path root, Path workingDirectory, Map<String, String>
     private static final String ADVERTISED = "advertise-client-urls";
     private static final String BITNAMI_VOLUME = "bitnami/etcd";
     private static final String BITNAMI_HOME = "opt/bitnami/etcd";
+    /** Linux shows this setting only in the host's own network namespace. */
+    private static final String HOST_NETWORK_SIGN = "proc/sys/net/core/netdev_max_backlog";
 
     /** Present in an image, whose launcher names the root directory. */
     public static Optional<ImageLayouts> of(Map<String, String> environment) {
@@ -84,8 +86,9 @@ public record ImageLayouts(Path root, Path workingDirectory, Map<String, String>
     }
 
     /**
-     * Lets clients reach the container on all its addresses, as Bitnami's image does. A takeover from etcd's image
-     * stays on localhost, or it would publish a store that only its host could reach. Call after {@link #locateData}.
+     * Lets clients reach a container with a network of its own on all its addresses, as Bitnami's image does. On the
+     * host's network, and in a takeover from etcd's image, it stays on localhost, or it would publish a store that only
+     * its host could reach. Call after {@link #locateData}.
      */
     public void chooseClientUrls(Flags flags) {
         if (flags.ofFile()) return;
@@ -94,7 +97,8 @@ public record ImageLayouts(Path root, Path workingDirectory, Map<String, String>
         boolean bitnamis = isMeantForBitnami()
                 || data.startsWith(root.resolve(BITNAMI_VOLUME))
                 || data.startsWith(root.resolve(BITNAMI_HOME));
-        if (flags.isSet(LISTENED) || (TakeoverGuard.isOn(environment) && !bitnamis)) return;
+        boolean local = TakeoverGuard.isOn(environment) || Files.exists(root.resolve(HOST_NETWORK_SIGN));
+        if (flags.isSet(LISTENED) || (local && !bitnamis)) return;
         flags.replace(LISTENED, List.of("http://0.0.0.0:2379"));
     }
 
