@@ -1,7 +1,7 @@
 """An etcd voter is rolled back while its standby is away, and goes on. Raft cannot tell, since the term is used again.
 
-The standby must stop for good, and its audit log must declare a gap. A plain restart must not stop it. No
-counterpart in etcd.
+The standby must stop for good, and its audit log must declare a gap. A plain restart must not stop it, and a
+broken connection must not cost the voter another hash. No counterpart in etcd.
 """
 
 import shutil
@@ -19,6 +19,13 @@ for _ in range(5):
 far.follows()
 stop(far)
 far.start().follows()
+hashes, breaks = (far.logged(text) for text in ("has the voters' keys", "peer became inactive"))
+etcd.pause()
+far.require(until(lambda: far.logged("peer became inactive") > breaks, 30), "keeps its connections")
+etcd.resume()
+etcd.write("undone")
+far.follows()
+far.expect(far.logged("has the voters' keys") == hashes, "has the same leader hash its store again")
 stop(far)
 tool("binnacle", "audit", "order", "audit.log").expect(0, "No gaps")
 

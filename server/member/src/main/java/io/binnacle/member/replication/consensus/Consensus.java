@@ -397,6 +397,7 @@ final class Consensus implements Agent {
         int work = 0;
         for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
             leader.heard(next);
+            fromPeers.gate().acquaintance().heard(next);
             if (departure.passes(next) && !changes().takeRefusal(next)) admission.step(next);
         }
         for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) {

@@ -36,6 +36,7 @@ public final class StandbyGate {
 
     private final Clock clock;
     private final BooleanSupplier standby;
+    private final Acquaintance acquaintance = new Acquaintance();
     private volatile long heard = NodeId.NONE;
 
     /** The last one, until the member has {@link #recovered}. */
@@ -50,6 +51,11 @@ public final class StandbyGate {
     /** Whether the member is a standby. */
     public boolean applies() {
         return standby.getAsBoolean();
+    }
+
+    /** Core thread only. */
+    public Acquaintance acquaintance() {
+        return acquaintance;
     }
 
     /** Sets the leader that the member hears, or {@link NodeId#NONE}. */

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * were undone for the leader's own. Only the keys can tell.
  *
  * <ol>
- *   <li>Each new connection to a leader puts the revisions up to then in doubt. The standby is not current meanwhile.
+ *   <li>A leader that does not know the standby yet puts the revisions up to then in doubt, and so does a start. The
+ *       standby is not current meanwhile.
  *   <li>It asks the leader for the hash of its newest revision, catches up, and hashes that revision too.
  *   <li>The doubt ends if they agree, and that revision is not below those in doubt. If they cannot be compared, it
  *       asks again, less and less often, since each answer costs a pass over the store.
@@ -37,7 +38,7 @@ public final class RollbackWatch extends Duty {
     private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
     /** Voters cannot be rolled back while this lasts. */
-    private record Contact(long leader, long term, long sinceNanos) {}
+    private record Contact(long leader, long term, long strangers) {}
 
     private final Freshness freshness;
     private final PeerCalls calls;
@@ -65,7 +66,9 @@ public final class RollbackWatch extends Duty {
     protected void turn() {
         Leadership leadership = member.raft().leadership();
         Contact now = new Contact(
-                leadership.leader(), leadership.term(), member.raft().activeSince(leadership.leader()));
+                leadership.leader(),
+                leadership.term(),
+                member.gate().acquaintance().strangers());
         if (!now.equals(contact)) {
             contact = now;
             long revision = member.published().kv().revision();
@@ -161,6 +164,7 @@ public final class RollbackWatch extends Duty {
         }
 
         private void agrees(long revision) {
+            if (!member.gate().acquaintance().isKnown()) return; // its successor could not be told from it yet
             if (isVoid() || revision < doubted) {
                 next();
                 return;
