@@ -147,7 +147,9 @@ class FlippedBitTest {
         flipValueOf("marked");
 
         assertThat(script.ask(victim, Rpc.range(), rangeOf("marked", "").build()))
-                .isInstanceOf(Answer.Failed.class);
+                .isInstanceOfSatisfying(
+                        Answer.Failed.class,
+                        failed -> assertThat(failed.status().message()).contains("holds the value of \"marked\""));
         assertThat(history()).isEmpty();
         assertThat(script.api.value(victim, "k0")).isEqualTo("last");
         script.put(victim, "other", "v");
