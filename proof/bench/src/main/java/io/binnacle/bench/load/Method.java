@@ -10,6 +10,7 @@ public enum Method {
     PUT("etcdserverpb.KV/Put", MethodDescriptor.MethodType.UNARY),
     TXN("etcdserverpb.KV/Txn", MethodDescriptor.MethodType.UNARY),
     COMPACT("etcdserverpb.KV/Compact", MethodDescriptor.MethodType.UNARY),
+    LEASE_GRANT("etcdserverpb.Lease/LeaseGrant", MethodDescriptor.MethodType.UNARY),
     STATUS("etcdserverpb.Maintenance/Status", MethodDescriptor.MethodType.UNARY),
     HASH_KV("etcdserverpb.Maintenance/HashKV", MethodDescriptor.MethodType.UNARY),
     DEFRAGMENT("etcdserverpb.Maintenance/Defragment", MethodDescriptor.MethodType.UNARY),

@@ -48,6 +48,16 @@ public final class Request {
         return withNumber(Method.PUT, new Put(key(prefix, 0), value(valueBytes), 0, false, false, false), prefix);
     }
 
+    /** A transaction that puts this many keys: the prefix's key 0, and others that begin with it. */
+    public static Request putMany(String prefix, int keys, int valueBytes, long lease) {
+        Bytes first = key(prefix, 0);
+        Bytes value = value(valueBytes);
+        List<Op> puts = IntStream.range(0, keys)
+                .<Op>mapToObj(at -> new Put(at == 0 ? first : first.append((byte) at), value, lease, false, false, false))
+                .toList();
+        return withNumber(Method.TXN, new Txn(List.of(), puts, List.of()), prefix);
+    }
+
     /** The same with a text in which each key has some fields of its own, so that a store compresses six times. */
     public static Request putObject(String prefix, int valueBytes) {
         byte[] text = value(valueBytes).toByteArray();

@@ -75,7 +75,7 @@ final class KubernetesLoad implements Scenario {
         }
     }
 
-    private static List<String> tlsFlags(Path directory) throws IOException {
+    static List<String> tlsFlags(Path directory) throws IOException {
         CertificateFolder folder = new CertificateFolder(directory);
         try {
             folder.addAuthority("ca", "etcd-ca");
