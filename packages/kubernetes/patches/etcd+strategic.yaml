@@ -1,4 +1,4 @@
-# For kubeadm's `--patches`: the memory of a member for up to 100 nodes. "For Kubernetes" in the manual has larger sizes.
+# For kubeadm's `--patches`: the memory of a member for up to 100 nodes. The manual's page on tuning has larger sizes.
 # There is no limit, as with etcd, so a cluster that outgrows the request goes on.
 spec:
   containers:

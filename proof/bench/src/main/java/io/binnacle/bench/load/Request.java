@@ -53,7 +53,8 @@ public final class Request {
         Bytes first = key(prefix, 0);
         Bytes value = value(valueBytes);
         List<Op> puts = IntStream.range(0, keys)
-                .<Op>mapToObj(at -> new Put(at == 0 ? first : first.append((byte) at), value, lease, false, false, false))
+                .<Op>mapToObj(
+                        at -> new Put(at == 0 ? first : first.append((byte) at), value, lease, false, false, false))
                 .toList();
         return withNumber(Method.TXN, new Txn(List.of(), puts, List.of()), prefix);
     }

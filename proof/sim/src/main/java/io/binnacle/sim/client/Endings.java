@@ -65,7 +65,7 @@ final class Endings {
                         || (path.equals(SNAPSHOT) && status.message().equals(CROWDED_OUT))
                         || path.startsWith("/v3"); // locks and elections use this code for every error
             case INTERNAL -> status.message().equals(OVERTAKEN) || host.rotten;
-            case DATA_LOSS -> world.isCorrupted();
+            case DATA_LOSS -> world.isCorrupted() || host.rotten;
             case UNIMPLEMENTED, ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED -> false;
         };
         if (!sound) throw new Violation("answers", "host " + host.number() + " ended " + path + " with " + status);

@@ -326,7 +326,8 @@ final class SimCall implements Call {
     @Override
     public void finish(Status status, Metadata trailers) {
         onLoop();
-        if (NEVER.contains(status.code()) && !(status.code() == Code.DATA_LOSS && world.isCorrupted())) {
+        boolean damaged = world.isCorrupted() || life.host().rotten;
+        if (NEVER.contains(status.code()) && !(status.code() == Code.DATA_LOSS && damaged)) {
             throw new Violation("answers", path() + " ended with " + status);
         }
         if (ended) return;

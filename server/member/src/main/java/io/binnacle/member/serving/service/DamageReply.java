@@ -18,9 +18,9 @@ record DamageReply(Services services, Call call) {
     /** A status travels in a header, and a key can be far longer than clients allow for those. */
     private static final int KEY_BYTES_MAX = 256;
 
-    /** Answers the call, or throws the failure again if it has another cause. */
+    /** Answers the call, or throws the failure again if it has another cause or the peers would repeat a write. */
     void sendFor(RuntimeException failure) {
-        if (!DamagedPage.caused(failure) || !isKnown()) throw failure;
+        if (!DamagedPage.caused(failure) || !isKnown() || (isApplied() && hasPeers())) throw failure;
         Bytes key = failure instanceof UnreadableValue value ? value.key() : null;
         call.loop().execute(() -> {
             if (!call.ended()) call.finish(status(key));
@@ -34,15 +34,22 @@ record DamageReply(Services services, Call call) {
 
     /** Runs on the call's event loop. A member with peers sends the client to them. */
     Status status(@Nullable Bytes key) {
-        if (!services.member().membership().isLastVoter(services.member().id())) {
-            return RefusalStatus.of(Refusal.DAMAGED);
-        }
+        if (hasPeers()) return RefusalStatus.of(Refusal.DAMAGED);
         String needed = key != null && mayRead(key) ? "the value of " + quoted(key) : "data that this request needs";
         return new Status(
                 Code.DATA_LOSS,
-                "etcdserver: a damaged page of the database holds " + needed + ". The member's log lists the keys in"
-                        + " that page, and the others are served. Do not restart the member: read out what your last"
-                        + " backup lacks, and then restore that backup");
+                "etcdserver: " + (isApplied() ? "the write has taken effect, but " : "")
+                        + "a damaged page of the database holds " + needed
+                        + ". The member's log lists the keys in that page, and the others are served. Do not restart"
+                        + " the member: read out what your last backup lacks, and then restore that backup");
+    }
+
+    private boolean hasPeers() {
+        return !services.member().membership().isLastVoter(services.member().id());
+    }
+
+    private boolean isApplied() {
+        return call instanceof UnaryCall unary && unary.applied;
     }
 
     /** The right to delete a range does not show the names in it. */

@@ -39,6 +39,8 @@ final class UnaryCall implements ForwardingCall, HeldCall {
     private boolean over;
     private @Nullable Runnable ending;
     private volatile boolean left;
+    /** Whether the call's write has taken effect, so that no error may invite a repeat. */
+    volatile boolean applied;
 
     /** The kind of read a call performs without going through the Raft log. */
     enum Reading {

@@ -13,6 +13,7 @@ record WriteReply(Services services, LongReads longReads, UnaryCall call, WriteA
 
     /** The write is done, so admission lets others pass it however long its client takes to read. */
     void begin() {
+        call.applied = true;
         call.trace().reaches("Receive raft result");
         call.tellEnd();
         if (call.ended()) {

@@ -51,9 +51,8 @@ class LongReadsTest {
     LongReadsTest() throws Exception {
         member = sim.start();
         Services services = TestCall.services(member, 4 << 20, 20_000, Long.MAX_VALUE);
-        methods.addAll(
-                new KvService(services, new LongReads(services, aside::add, KvService.LOOP_KEYS_MAX, SORT_BYTES))
-                        .methods());
+        methods.addAll(new KvService(services, new LongReads(services, aside::add, KvService.LOOP_KEYS_MAX, SORT_BYTES))
+                .methods());
         methods.addAll(new MaintenanceService(services, aside::add, unused -> {}).methods());
         for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);
     }
