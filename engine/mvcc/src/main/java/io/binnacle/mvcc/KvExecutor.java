@@ -181,7 +181,12 @@ public final class KvExecutor {
         KeyRevision found = new KeyRevision();
         long at = request.revision() <= 0 ? state.revision() : request.revision();
         if (!state.index().findLive(request.key(), at, found)) return ResponseBody.empty();
-        Bytes record = state.load(found);
+        Bytes record;
+        try {
+            record = state.load(found);
+        } catch (RuntimeException failed) {
+            throw UnreadableValue.ifDamage(request.key(), failed);
+        }
         ProtoWriter out = new ProtoWriter(
                 ResponseWriter.pairLength(record.length()) + ResponseWriter.rangeTotalsLength(false, 1));
         ResponseWriter writer = new ResponseWriter(out);
