@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @StoresTest
 final class CephSwiftServerTest extends SwiftServerTest {
     CephSwiftServerTest() {
-        super("/swift/v1");
+        path = "/swift/v1";
     }
 
     @Override

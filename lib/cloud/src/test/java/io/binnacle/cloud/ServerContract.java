@@ -43,7 +43,7 @@ abstract class ServerContract extends StoreContract {
     StoreSetup setup;
     Transport direct;
     private final Provider provider;
-    final String path;
+    String path;
 
     ServerContract(Provider provider, String path) {
         this.provider = provider;

@@ -26,11 +26,7 @@ class SwiftServerTest extends ServerContract {
     private String token = "";
 
     SwiftServerTest() {
-        this("/v1/AUTH_test");
-    }
-
-    SwiftServerTest(String account) {
-        super(Provider.SWIFT, account);
+        super(Provider.SWIFT, "/v1/AUTH_test");
     }
 
     String logIn() throws IOException {

@@ -165,10 +165,10 @@ public final class SwiftBucket implements Bucket {
                 found.put(object.name(), object);
             }
         }
-        if (found.isEmpty()) return List.of();
+        List<StoredObject> sized = new ArrayList<>(found.size());
+        if (found.isEmpty()) return sized;
         Set<String> doubtful = new HashSet<>();
         for (SegmentFolder folder : segmentFolders()) doubtful.add(folder.key);
-        List<StoredObject> sized = new ArrayList<>(found.size());
         for (StoredObject object : found.values()) {
             sized.add(object.bytes() == 0 || doubtful.contains(object.name()) ? measured(object) : object);
         }

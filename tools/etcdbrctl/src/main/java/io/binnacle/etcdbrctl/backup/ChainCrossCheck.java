@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
@@ -61,7 +62,7 @@ record ChainCrossCheck(Context context, Relation.Continues timeline) {
     private @Nullable Plan chain(Archive archive, long revision) throws IOException {
         Catalog catalog = archive.catalog();
         Timeline stored = catalog.timeline(timeline.timeline());
-        if (stored == null) return null;
+        if (stored == null || archive.health(catalog).has(ArchiveHealth.Kind.UNREADABLE)) return null;
         Plan plan;
         try {
             plan = archive.plan(catalog, new Target.Revision(Math.min(revision, stored.last())), stored.id(), Set.of());
