@@ -22,5 +22,7 @@ for key in CLAIM, VOLUME, "/registry/namespaces/shop":
     member.delete(key)
 back_up(member)
 
-etcdbrctl("put-back", member.endpoints, "--namespace=shop", "--before-deletion", "--yes").expect(1, "pv-4711 of shop/data")
+etcdbrctl("put-back", member.endpoints, "--namespace=shop", "--before-deletion", "--yes").expect(
+    1, "pv-4711 of shop/data"
+)
 end(member.get(CLAIM) != "", "the command named the lost volume; the claim must be back all the same")

@@ -160,9 +160,14 @@ public final class Bursts {
     /** Ends the log and lists its largest bursts in order. One over all keys gives way to the same one of a group. */
     public List<Burst> largest(ChangeLog.Extent extent, int countMax) {
         List<Burst> all = end(extent);
-    List<Burst> told = found.stream().filter(part -> all.stream().anyMatch(one -> one.equals(part) || (one.isWholeNamespace() && repeats(part, one)))).toList();
-    List<Burst> distinct = all.stream().filter(burst -> told.stream().noneMatch(part -> isAllOf(part, burst))).toList();
-    return withLargeRequests(distinct).stream()
+        List<Burst> told = found.stream()
+                .filter(part -> all.stream()
+                        .anyMatch(one -> one.equals(part) || (one.isWholeNamespace() && repeats(part, one))))
+                .toList();
+        List<Burst> distinct = all.stream()
+                .filter(burst -> told.stream().noneMatch(part -> isAllOf(part, burst)))
+                .toList();
+        return withLargeRequests(distinct).stream()
                 .sorted(BY_WEIGHT.reversed())
                 .limit(countMax)
                 .sorted(Comparator.comparingLong(Burst::revisionBefore))

@@ -66,7 +66,8 @@ final class EntryEmitter {
 
     /** Unrelated Events share a lease, and so expire together. */
     private void noteBeyond(KeyValue pair) {
-        if (scope.kubernetes().parse(pair.key()) instanceof KubernetesKey object && object.isEvent()) return;
+        KubernetesKey object = scope.kubernetes().parse(pair.key());
+        if (object != null && object.isEvent()) return;
         beyond = beyond == null
                 ? new ChangeLogEntry.Beyond(
                         pair.modRevision(), 1, Bytes.of(pair.key().toByteArray()))

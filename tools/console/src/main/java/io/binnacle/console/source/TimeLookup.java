@@ -56,7 +56,9 @@ public record TimeLookup(Source source, RevisionClock clock, boolean following) 
     /** A whole second includes the changes that are listed with it. */
     long revisionAt(String moment) throws IOException {
         Instant named = parseTime(moment);
-        Instant time = named.getNano() == 0 ? named.plusSeconds(1).minusNanos(1) : named;
+        Instant time = named.equals(named.truncatedTo(ChronoUnit.SECONDS))
+                ? named.plusSeconds(1).minusNanos(1)
+                : named;
         if (!time.isBefore(Instant.now())) return source.last();
         long seen = !following ? 0 : clock.revisionAt(time, source.listed(1, source.last()));
         if (seen > 0) {

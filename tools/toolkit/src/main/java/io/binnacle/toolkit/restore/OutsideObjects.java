@@ -59,9 +59,10 @@ final class OutsideObjects {
         for (Map.Entry<Bytes, Need> one : volumes.entrySet()) {
             if (!cluster.mayRead(one.getKey())) {
                 unchecked++;
-            } else if (!(cluster.get(one.getKey()) instanceof KeyValue live && canBind(live, one.getValue()))) {
-                lost.add(describe(one.getValue()));
+                continue;
             }
+            KeyValue live = cluster.get(one.getKey());
+            if (live == null || !canBind(live, one.getValue())) lost.add(describe(one.getValue()));
         }
         List<String> taken = new ArrayList<>();
         for (Map.Entry<Bytes, Need> one : addresses.entrySet()) {

@@ -78,7 +78,10 @@ public final class Remainder {
     /** Names those that the cluster still lacks; empty if it has them all. Unrelated Events expire together. */
     String check(LiveCluster cluster, Decoder decoder) throws IOException {
         endRequest();
-        gone.removeIf(key -> decoder.key(key) instanceof KubernetesKey object && object.isEvent());
+        gone.removeIf(key -> {
+            KubernetesKey object = decoder.key(key);
+            return object != null && object.isEvent();
+        });
         if (gone.isEmpty()) return "";
         KeyRange range = new KeyRange(gone.first(), gone.last().append((byte) 0));
         try (OrderedPairs live = new LivePairs(cluster, new KeySelection(range, gone::contains, Scope.Shape.RANGE))) {
