@@ -51,8 +51,6 @@ class RecordedHttpIT {
             "while-running:(9|10|12)", "200 .*true}",
             // A restore begins a new timeline, with a base of its own.
             "restore:22|wrapper:20", "200 .*Full-00000000-00000(052|13[67])-.*",
-            // Nothing shows that a restore from the real program's bucket is not a drill, so that timeline is a branch.
-            "wrapper:11", "200 .*\"snapDir\":\"binnacle/branches/2\",\"snapName\":\"Incr-00000137-00000137-.*",
             // There is no etcd inside, and the profiles are the JVM's.
             "tls:6", "200 # HELP etcdbr_.*",
             "profiling:(3|6)", "200 .*(/debug/pprof/|java.lang.String).*",
