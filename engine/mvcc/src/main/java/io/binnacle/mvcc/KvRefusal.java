@@ -19,6 +19,8 @@ public enum KvRefusal {
     COMPACTED,
     /** The revision has not been written yet. */
     FUTURE_REVISION,
+    /** The sorts of a read would not fit into their share of the heap. */
+    NO_SORT_MEMORY,
     /** A range stream was asked to sort. */
     STREAM_SORT,
     /** A range stream was asked to filter by revision. */

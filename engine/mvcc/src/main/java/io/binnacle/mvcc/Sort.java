@@ -14,6 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,29 +56,52 @@ public final class Sort {
                         || request.sortOrder() == RequestCheck.ORDER_DESCEND);
     }
 
-    /** The most pairs that the sorts of a request hold, whichever branches it takes. Reads only the index. */
+    /** The most pairs that the sorts of a request hold, whichever branches it takes. Visits no key. */
     public static long pairsHeld(MvccView view, Op request) {
-        if (request instanceof Range range) return pairsOf(view, range);
+        return sum(request, range -> pairsAtMost(view, range));
+    }
+
+    /** Like {@link #pairsHeld}, but visits the keys, and so leaves out those that a revision or a filter excludes. */
+    public static long pairsFound(MvccView view, Op request, BooleanSupplier wanted) {
+        ViewReads state = new ViewReads(view, wanted);
+        return sum(request, range -> pairsFound(state, range));
+    }
+
+    private static long sum(Op request, ToLongFunction<Range> pairsOf) {
+        if (request instanceof Range range) return isNeeded(range) ? pairsOf.applyAsLong(range) : 0;
         long pairs = 0;
         Queue<Txn> txns = new ArrayDeque<>(0);
         for (Txn txn = request instanceof Txn outer ? outer : null; txn != null; txn = txns.poll()) {
             for (List<Op> branch : List.of(txn.success(), txn.failure())) {
                 for (Op op : branch) {
                     if (op instanceof Txn nested) txns.add(nested);
-                    if (op instanceof Range range) pairs += pairsOf(view, range);
+                    if (op instanceof Range range) pairs += sum(range, pairsOf);
                 }
             }
         }
         return pairs;
     }
 
-    private static long pairsOf(MvccView view, Range request) {
-        if (!isNeeded(request)) return 0;
+    private static long pairsAtMost(MvccView view, Range request) {
         if (request.rangeEnd().isEmpty()) return 1;
-        long keys = view.index().countLive(KeyRange.of(request.key(), request.rangeEnd()));
-        if (request.revision() > 0 && request.revision() != view.revision())
-            keys += view.index().deletedKeys();
+        KeyRange range = KeyRange.of(request.key(), request.rangeEnd());
+        boolean past = request.revision() > 0 && request.revision() != view.revision();
+        long keys = past ? view.index().countWithDeleted(range) : view.index().countLive(range);
         return request.limit() > 0 ? Math.min(request.limit(), keys) : keys;
+    }
+
+    private static long pairsFound(ViewReads state, Range request) {
+        if (RangeRead.refusal(state, request) != null) return 0;
+        Pairs walked = new Pairs.Walked(
+                state,
+                KeyRange.of(request.key(), request.rangeEnd()),
+                request.revision() > 0 ? request.revision() : state.revision(),
+                KeyRevision.ALL_SUBS,
+                RevisionFilter.of(request),
+                request.limit() > 0 ? request.limit() : Long.MAX_VALUE);
+        long pairs = 0;
+        while (walked.next()) pairs++;
+        return pairs;
     }
 
     /** The most pairs that fit into so much memory. A quarter of it is for the copies that save reading them again. */

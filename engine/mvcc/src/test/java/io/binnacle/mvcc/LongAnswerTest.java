@@ -154,6 +154,20 @@ class LongAnswerTest {
     }
 
     @Test
+    void keysDeletedElsewhereDoNotCountForASortOfThePast() {
+        long before = view.revision();
+        executor.deleteRange(new DeleteRange(key(10), key(KEYS), false), false);
+        publish();
+
+        for (int from = 0; from < KEYS; from += 7) {
+            for (int to = from; to <= KEYS; to += 5) {
+                Range earlier = new Range(key(from), key(to), 0, before, 1, 4, false, false, false, 0, 0, 0, 0);
+                assertThat(Sort.pairsHeld(view, earlier)).isEqualTo(to - from);
+            }
+        }
+    }
+
+    @Test
     void aSortedResponseKeepsAFewBytesForEachPairAndNoView() throws Exception {
         MvccView asked = view;
         RangeBody slow = (RangeBody) body(KvExecutor.range(view, sorted(0)));

@@ -8,23 +8,16 @@ import org.jspecify.annotations.Nullable;
 public final class IndexView {
 
     private final Node root;
-    private final int keys;
     private final long heapBytes;
 
-    IndexView(Node root, int keys, long heapBytes) {
+    IndexView(Node root, long heapBytes) {
         this.root = root;
-        this.keys = keys;
         this.heapBytes = heapBytes;
     }
 
     /** About the heap that the keys take, with their histories and their attachments to leases. */
     public long heapBytes() {
         return heapBytes;
-    }
-
-    /** The number of deleted keys that no compaction has removed yet. */
-    public int deletedKeys() {
-        return keys - root.live;
     }
 
     /** The number of keys whose newest revision is a put. */
@@ -69,6 +62,24 @@ public final class IndexView {
         }
         Leaf leaf = (Leaf) node;
         return below + leaf.live(0, leaf.lowerBound(key));
+    }
+
+    /** Counts the keys in a range, with the deleted ones that no compaction has removed yet. Visits its leaves. */
+    public long countWithDeleted(KeyRange range) {
+        return range.isEmpty() ? 0 : countWithDeleted(root, range.from(), range.to());
+    }
+
+    /** A bound is null if it excludes no key of the node. */
+    private static long countWithDeleted(Node node, @Nullable Bytes from, @Nullable Bytes to) {
+        if (node instanceof Leaf leaf)
+            return (to == null ? leaf.count : leaf.lowerBound(to)) - (from == null ? 0 : leaf.lowerBound(from));
+        Inner inner = (Inner) node;
+        int first = from == null ? 0 : inner.childFor(from);
+        int last = to == null ? inner.count - 1 : inner.childFor(to);
+        long keys = 0;
+        for (int at = first; at <= last; at++)
+            keys += countWithDeleted(inner.children[at], at == first ? from : null, at == last ? to : null);
+        return keys;
     }
 
     /** About the heap that a copy of a range's live keys takes. It visits only the leaves that have live keys. */

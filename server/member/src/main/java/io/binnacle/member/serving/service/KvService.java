@@ -140,18 +140,16 @@ public final class KvService {
         Published now = services.member().database().hold();
         try {
             if (Services.refused(call, now.auth().mayRead(who, request.key(), request.rangeEnd()))) return;
-            long sorted = Sort.pairsHeld(now.kv(), request);
-            if (Services.refused(call, longReads.sortRefusal(sorted))) return;
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readRange(call, request, true))) return;
             long began = call.loop().nanoTime();
             long keys = KvExecutor.keysToVisit(now.kv(), request);
-            if (longReads.onLoop(now.kv(), Math.max(keys, sorted))) {
+            if (longReads.onLoop(now.kv(), Math.max(keys, Sort.pairsHeld(now.kv(), request)))) {
                 replyRange(call, request, keys, KvExecutor.range(now.kv(), request), began);
             } else {
-                longReads.answer(
+                longReads.answerIfItFits(
                         call,
                         now.kv(),
-                        sorted,
+                        request,
                         wanted -> KvExecutor.range(now.kv(), request, wanted),
                         outcome -> replyRange(call, request, keys, outcome, began));
             }
@@ -237,15 +235,14 @@ public final class KvService {
             // even if it touches no key
             if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
             if (Services.refused(call, denied)) return;
-            long sorted = Sort.pairsHeld(now.kv(), request);
-            if (Services.refused(call, longReads.sortRefusal(sorted))) return;
             if (!loaded && longReads.loadsFirst(call, now.kv(), request, () -> readTxn(call, request, true))) return;
             ReadReply reply = new ReadReply(services, call, () -> readTxn(call, request, false), () -> {});
-            if (longReads.onLoop(now.kv(), Math.max(KvExecutor.keysToVisit(now.kv(), request), sorted))) {
+            long keys = KvExecutor.keysToVisit(now.kv(), request);
+            if (longReads.onLoop(now.kv(), Math.max(keys, Sort.pairsHeld(now.kv(), request)))) {
                 reply.send(KvExecutor.readTxn(now.kv(), request));
             } else {
-                longReads.answer(
-                        call, now.kv(), sorted, wanted -> KvExecutor.readTxn(now.kv(), request, wanted), reply::send);
+                longReads.answerIfItFits(
+                        call, now.kv(), request, wanted -> KvExecutor.readTxn(now.kv(), request, wanted), reply::send);
             }
         } catch (RuntimeException failed) {
             new DamageReply(services, call).sendFor(failed);

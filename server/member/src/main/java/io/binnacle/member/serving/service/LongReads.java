@@ -3,8 +3,8 @@ package io.binnacle.member.serving.service;
 import io.binnacle.api.kv.Op;
 import io.binnacle.base.Check;
 import io.binnacle.io.Offload;
-import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.mvcc.ColdValues;
+import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.Outcome;
 import io.binnacle.mvcc.RangeBody;
@@ -15,7 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs reads that are long or wait for the disk off the event loops, for as long as their clients keep waiting. Those
@@ -38,10 +37,9 @@ final class LongReads {
         this.sortBytes = new Semaphore(this.sortBytesMax, /* fair= */ true);
     }
 
-    /** Null if sorts of so many {@linkplain Sort#pairsHeld pairs} fit their share, having it to themselves. */
-    @Nullable
-    Refusal sortRefusal(long pairs) {
-        return pairs <= Sort.pairsMax(sortBytesMax) ? null : Refusal.NO_SORT_MEMORY;
+    /** Whether sorts of so many {@linkplain Sort#pairsHeld pairs} fit their share, having it to themselves. */
+    boolean canSort(long pairs) {
+        return pairs <= Sort.pairsMax(sortBytesMax);
     }
 
     /** Whether a read of about this many keys should run on its event loop, if {@link #loadsFirst} has seen it. */
@@ -69,6 +67,21 @@ final class LongReads {
             new DamageReply(services, call).sendFor(failed);
             return false;
         }
+    }
+
+    /** Like {@link #answer}, for a request that writes nothing. It is refused if the pairs it sorts do not fit. */
+    void answerIfItFits(
+            UnaryCall call,
+            MvccView view,
+            Op request,
+            Function<BooleanSupplier, Outcome> read,
+            Consumer<Outcome> then) {
+        long pairsMax = Sort.pairsHeld(view, request);
+        Function<BooleanSupplier, Outcome> checked =
+                wanted -> canSort(pairsMax) || canSort(Sort.pairsFound(view, request, wanted))
+                        ? read.apply(wanted)
+                        : new Outcome.Refused(KvRefusal.NO_SORT_MEMORY);
+        answer(call, view, pairsMax, checked, then);
     }
 
     /**

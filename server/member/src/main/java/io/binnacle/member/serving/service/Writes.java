@@ -64,10 +64,8 @@ final class Writes {
     void propose(UnaryCall call, Op write, Kind kind, Bytes request, UnaryOperator<Outcome> mapper) {
         Identity who = services.identify(call);
         if (who == null) return;
-        Refusal unsortable =
-                longReads.sortRefusal(Sort.pairsHeld(member.published().kv(), write));
-        if (unsortable != null && isPermitted(who, write)) {
-            Services.refuse(call, unsortable);
+        if (!longReads.canSort(Sort.pairsHeld(member.published().kv(), write)) && isPermitted(who, write)) {
+            Services.refuse(call, Refusal.NO_SORT_MEMORY);
             return;
         }
         Runnable propose = () -> propose(call, who, write, kind, request, mapper);

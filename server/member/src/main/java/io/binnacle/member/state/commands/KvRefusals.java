@@ -23,6 +23,7 @@ public final class KvRefusals {
             case LEASE_NOT_FOUND -> Refusal.LEASE_NOT_FOUND;
             case COMPACTED -> Refusal.COMPACTED;
             case FUTURE_REVISION -> Refusal.FUTURE_REVISION;
+            case NO_SORT_MEMORY -> Refusal.NO_SORT_MEMORY;
             case STREAM_SORT, STREAM_FILTER ->
                 throw new IllegalArgumentException(why + " must be handled by the service");
         };

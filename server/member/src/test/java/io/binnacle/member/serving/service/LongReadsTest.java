@@ -216,6 +216,32 @@ class LongReadsTest {
     }
 
     @Test
+    void aSortedReadIsRefusedOnlyIfThePairsThatPassItsFilterDoNotFit() throws Exception {
+        TxnRequest.Builder puts = TxnRequest.newBuilder();
+        for (int key = 0; key < KvService.LOOP_KEYS_MAX; key++) puts.addSuccess(write("old" + key));
+        assertThat(done(begin("Txn", puts.build())).status).isEqualTo(Status.OK);
+        put("new", new byte[1]);
+        long revision = member.published().kv().revision();
+        RangeRequest.Builder byAge =
+                EVERYTHING.toBuilder().setSerializable(true).setSortTarget(RangeRequest.SortTarget.MOD);
+
+        assertThat(readAside(byAge).status).isEqualTo(RefusalStatus.of(Refusal.NO_SORT_MEMORY));
+        assertThat(readAside(byAge.clone().setRevision(revision + 1)).status)
+                .isEqualTo(RefusalStatus.of(Refusal.FUTURE_REVISION));
+        SlowClient recent = readAside(byAge.clone().setMinModRevision(revision));
+        assertThat(RangeResponse.parseFrom(recent.taken.toByteArray()).getKvsList())
+                .extracting(pair -> pair.getKey().toStringUtf8())
+                .containsExactly("new");
+    }
+
+    private SlowClient readAside(RangeRequest.Builder range) throws Exception {
+        SlowClient client = begin("Range", range.build());
+        sim.run(() -> client.ended() || !aside.isEmpty());
+        while (!aside.isEmpty()) aside.remove().run();
+        return done(client);
+    }
+
+    @Test
     void sortedResponsesThatNobodyReadsFailNoWrite() throws Exception {
         for (int unread = 0; unread < 20; unread++) {
             assertThat(done(begin("Txn", writeAndSort("written", 5))).status).isEqualTo(Status.OK);
