@@ -172,6 +172,7 @@ public final class Sort {
             int order = one.start().compareTo(other.start());
             if (order != 0 || one.start().length() < START_BYTES_MAX) return order;
         }
+        state.visited(); // lets other work run, since millions of these may follow the walk
         return value(one.revision()).compareTo(value(other.revision()));
     }
 

@@ -21,6 +21,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Large responses use little of the member's memory and do not pin its database for long. */
@@ -165,6 +166,17 @@ class LongAnswerTest {
                 assertThat(Sort.pairsHeld(view, earlier)).isEqualTo(to - from);
             }
         }
+    }
+
+    @Test
+    void aSortThatReadsValuesAgainLetsOtherWorkRun() {
+        for (int key = KEYS; key < 10 * KEYS; key++) put(key, (byte) key);
+        AtomicInteger pauses = new AtomicInteger();
+
+        body(KvExecutor.range(view, sorted(0), () -> pauses.incrementAndGet() > 0))
+                .close();
+
+        assertThat(pauses).hasPositiveValue();
     }
 
     @Test

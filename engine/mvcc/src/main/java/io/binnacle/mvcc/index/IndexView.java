@@ -70,13 +70,13 @@ public final class IndexView {
     }
 
     /** A bound is null if it excludes no key of the node. */
-    private static long countWithDeleted(Node node, @Nullable Bytes from, @Nullable Bytes to) {
+    private static int countWithDeleted(Node node, @Nullable Bytes from, @Nullable Bytes to) {
         if (node instanceof Leaf leaf)
             return (to == null ? leaf.count : leaf.lowerBound(to)) - (from == null ? 0 : leaf.lowerBound(from));
         Inner inner = (Inner) node;
         int first = from == null ? 0 : inner.childFor(from);
         int last = to == null ? inner.count - 1 : inner.childFor(to);
-        long keys = 0;
+        int keys = 0;
         for (int at = first; at <= last; at++)
             keys += countWithDeleted(inner.children[at], at == first ? from : null, at == last ? to : null);
         return keys;
