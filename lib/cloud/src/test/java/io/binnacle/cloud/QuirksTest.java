@@ -65,7 +65,8 @@ final class QuirksTest {
 
     /** A store that obeys conditions, as it shows to a writer who tries that out. */
     private Gateway conditional(Gateway.Handler rest) throws IOException {
-        return setup.gateway((request, client) -> request.target().endsWith("/condition") ? reply(412, "") : rest.respond(request, client));
+        return setup.gateway((request, client) ->
+                request.target().endsWith("/condition") ? reply(412, "") : rest.respond(request, client));
     }
 
     @ParameterizedTest
@@ -209,8 +210,11 @@ final class QuirksTest {
     @Test
     void azureStackGetsTheVersionThatItKnows() throws IOException {
         setup.credentials("AZURE", "storageAccount=account", "storageKey=AAAA", "apiVersion=2019-07-07");
-        Gateway gateway = setup.gateway((request, unused) ->
-                reply(200, "<EnumerationResults><Blobs/></EnumerationResults>", "Content-Type: application/xml", Gateway.FROM_AZURE));
+        Gateway gateway = setup.gateway((request, unused) -> reply(
+                200,
+                "<EnumerationResults><Blobs/></EnumerationResults>",
+                "Content-Type: application/xml",
+                Gateway.FROM_AZURE));
         ObjectStore store = setup.open(Provider.ABS, gateway.url() + "/account", "p");
         assertThat(store.list("", "a")).isEmpty();
         text(store, "a");
