@@ -134,7 +134,9 @@ class RottenDatabaseTest {
         script.until("it serves or ends", () -> host.life() == null || script.isReady(host));
         if (host.life() == null) return null;
         Answer<HashKVResponse> answer = script.ask(host, Rpc.hashKv(), HashKVRequest.getDefaultInstance());
-        return answer instanceof Answer.Answered<HashKVResponse>(HashKVResponse response) ? response.getHash() : null;
+        if (answer instanceof Answer.Answered<HashKVResponse>(HashKVResponse response)) return response.getHash();
+        script.end(host); // it refuses the call first
+        return null;
     }
 
     private static boolean saysWhy(@Nullable Throwable death) {
