@@ -178,13 +178,19 @@ public final class BoltWriter {
      * Runs the next step of a pass; call it before any other change in this transaction.
      *
      * @param pagesMax after how many pages the step ends
-     * @return whether it chose pages without a checksum, which get one if this transaction commits
+     * @return whether it chose pages without a checksum, which get one if this transaction commits. If not, roll back
      */
     public boolean scrub(Scrub pass, int pagesMax) {
         checkOpen();
         Check.that(!changed, "scrub must precede any change in a transaction");
-        changed = rewrite(pass.step(base, pagesMax), TxBucket::addChecksum) > 0;
-        return changed;
+        try {
+            changed = rewrite(pass.step(base, pagesMax), TxBucket::addChecksum) > 0;
+            rebalance(); // a damaged neighbour would be fatal in the commit
+            return changed;
+        } catch (BoltException e) {
+            pass.noteDamage(e);
+            return false;
+        }
     }
 
     /** Has these pages written anew at commit, and returns their number with their overflow. */
@@ -240,10 +246,8 @@ public final class BoltWriter {
 
     /** Assigns pages to the changes and returns the new meta, whose freelist page is not yet allocated. */
     Meta spill() {
-        root.rebalance();
-        Map<Bytes, TxBucket> ordered = new TreeMap<>(buckets);
-        for (TxBucket bucket : ordered.values()) bucket.rebalance();
-        for (Map.Entry<Bytes, TxBucket> each : ordered.entrySet()) {
+        rebalance();
+        for (Map.Entry<Bytes, TxBucket> each : new TreeMap<>(buckets).entrySet()) {
             TxBucket bucket = each.getValue();
             if (!bucket.touched()) continue;
             Bytes value;
@@ -257,6 +261,11 @@ public final class BoltWriter {
         }
         root.spill();
         return new Meta(base.pageSize(), root.root(), base.sequence(), base.freelist(), hwm, txid);
+    }
+
+    private void rebalance() {
+        root.rebalance();
+        for (TxBucket bucket : new TreeMap<>(buckets).values()) bucket.rebalance();
     }
 
     /** Allocates pages for a spilled part of a node. */

@@ -45,7 +45,8 @@ public final class Scrub {
         return step.unsummed;
     }
 
-    private void noteDamage(BoltException e) {
+    /** Throws any other failure again. */
+    void noteDamage(BoltException e) {
         if (e.kind() != BoltException.Kind.CORRUPT_PAGE) throw e;
         pages.damaged(e);
         clean = false;

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -102,27 +103,53 @@ final class FullPagesTest {
     @ParameterizedTest
     @CsvSource({"2003, 0.9", "4051, 0.9", "1324, 1.0"})
     void fullLeavesOfBboltGetTheirChecksumsWithoutGrowing(int length, double fill) throws IOException {
-        MemoryDisk disk = new MemoryDisk();
-        filled(disk, length, RECORDS, fill).close();
-        byte[] bytes = BboltPages.of(disk.bytes(DB));
-        fillLeaves(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
-        System.arraycopy(bytes, 0, Check.present(disk.files.get(DB)).bytes, 0, bytes.length);
+        MemoryDisk disk = fullLeavesOfBbolt(length, fill);
 
         try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
                 BoltSnapshot before = file.snapshot()) {
             file.begin().rollback(); // finds the free pages
             long liveBytes = file.liveBytes();
             assertThat(file.unsummedBytes()).isGreaterThan(liveBytes * 99 / 100);
-            for (Scrub pass = file.scrub(); !pass.hasEnded(); ) {
-                BoltWriter writer = file.begin();
-                writer.fillPercent(KEY, 0.9);
-                if (writer.scrub(pass, 20)) writer.commit();
-                writer.rollback();
-            }
+            scrub(file);
 
             assertThat(file.unsummedBytes()).isZero();
             assertThat(file.liveBytes()).isLessThan(liveBytes * 101 / 100);
             BoltFiles.assertHolds(file, KEY, BoltFiles.pairs(before, KEY));
+        }
+    }
+
+    @Test
+    void aFullLeafBesideADamagedOneDoesNotFailTheScrub() throws IOException {
+        for (int damaged = 100; damaged < 104; damaged++) { // on either side of a join
+            MemoryDisk disk = fullLeavesOfBbolt(2003, 0.9);
+            try (BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults())) {
+                file.begin().rollback(); // finds the free pages
+                long unsummedBytes = file.unsummedBytes();
+                Check.present(disk.files.get(DB)).bytes[damaged * PAGE] ^= 1;
+
+                scrub(file);
+
+                assertThat(file.damage()).isNotNull();
+                assertThat(file.unsummedBytes()).isLessThan(unsummedBytes / 10);
+            }
+        }
+    }
+
+    private static MemoryDisk fullLeavesOfBbolt(int length, double fill) throws IOException {
+        MemoryDisk disk = new MemoryDisk();
+        filled(disk, length, RECORDS, fill).close();
+        byte[] bytes = BboltPages.of(disk.bytes(DB));
+        fillLeaves(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
+        System.arraycopy(bytes, 0, Check.present(disk.files.get(DB)).bytes, 0, bytes.length);
+        return disk;
+    }
+
+    private static void scrub(BoltFile file) {
+        for (Scrub pass = file.scrub(); !pass.hasEnded(); ) {
+            BoltWriter writer = file.begin();
+            writer.fillPercent(KEY, 0.9);
+            if (writer.scrub(pass, 20)) writer.commit();
+            writer.rollback();
         }
     }
 
