@@ -49,6 +49,25 @@ export const REQUESTS: Claims = {
     assert.equal((await member.range("/three/", "/three0")).size, 3);
   },
 
+  "the undo of a folder that is gone since a snapshot names the rest of its request": async ({ browser, member }) => {
+    await fill(member, ["/app/a", "/app/b", "/app-config/db", "/apple"]);
+    const snapshot = member.snapshot();
+    await member.delete("/app", "/apq");
+    const ui = await Console.start(browser, `--endpoints=${member.url}`, `--snapshot=${snapshot}`, "--allow-writes");
+    try {
+      const page = await ui.open("/history");
+      await link(card(page, "Gone since night.db").getByRole("row", { name: /^\/app\/ / }), "Undo").click();
+      await putBack(page, "Put back 2 keys", "2 keys that this plan leaves out: /app-config/db, /apple");
+      assert.equal(await page.locator(".notice.good").count(), 0);
+      await link(page, "Undo all of it").click();
+      await putBack(page, "Put back 2 keys", "Put back 2 keys.");
+      assert.equal((await member.range("/app", "/apq")).size, 4);
+      ui.checkFaults();
+    } finally {
+      await ui.stop();
+    }
+  },
+
   "keys without a folder come back, and a deletion nearby stays": async ({ ui, member }) => {
     await fill(member, [...numbered("user:", 40), "unrelated"]);
     await member.delete("user:", "user;");

@@ -27,9 +27,9 @@ export interface Member {
   server?: "binnacle" | "etcd" | "unknown";
   /** The version of etcd that it is, or stands in for. */
   version?: string;
-  /** Binnacle's own release and commit. Earlier builds report none. */
-  release?: string | null;
-  commit?: string | null;
+  /** Binnacle's own release and commit. */
+  release?: string;
+  commit?: string;
   committedIndex?: number;
   appliedIndex?: number;
   lag?: number;

@@ -67,8 +67,7 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
 }
 
 function Program({ member: { server, version, release, commit } }: { member: Member }) {
-  if (server !== "binnacle") return <>{(server === "etcd" ? "etcd " : "") + (version || UNKNOWN)}</>;
-  if (!release) return <>Binnacle (no release reported)</>;
+  if (!release) return <>{(server === "etcd" ? "etcd " : "") + (version || UNKNOWN)}</>;
   return <span title={`Commit ${commit}, compatible with etcd ${version}`}>Binnacle {release}</span>;
 }
 

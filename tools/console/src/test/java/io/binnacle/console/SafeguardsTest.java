@@ -125,6 +125,15 @@ final class SafeguardsTest extends WithMember {
     }
 
     @Test
+    void etcdbrctlWarnsOfAPrefixWithAllOfKubernetes() {
+        writer.put(NAMESPACE, object("n", ""));
+        long at = writer.put(CLAIM, object("c", ""));
+        writer.delete(CLAIM);
+        assertThat(goBack("etcdbrctl", at, "--prefix=/ --dry-run").err()).contains("all over Kubernetes");
+        assertThat(goBack("etcdbrctl", at, "--namespace=shop").err()).doesNotContain("all over Kubernetes");
+    }
+
+    @Test
     void anUnreadableKeyFailsTheCommandBehindAThousandOmittedOnes() throws IOException {
         writer.fill(1_000, at -> "/registry/configmaps/shop/" + at, object("old", ""));
         long before = writer.put(SECRET, object("s", ""));

@@ -28,6 +28,12 @@ class TypedWordTest {
     }
 
     @Test
+    void aSpaceBeyondAsciiSeparatesWordsToo() throws IOException {
+        assertThat(read("pä\u00a0ss\n", 0)).isEqualTo("pä");
+        assertThat(read("\u3000 \u3000pw\u3000rest\nmore", 4)).isEqualTo("pw");
+    }
+
+    @Test
     void anEmptyLineIsAnEmptyPassword() throws IOException {
         assertThat(read("\npw\n", 3)).isEmpty();
         assertThat(read("\r\npw\n", 3)).isEmpty();

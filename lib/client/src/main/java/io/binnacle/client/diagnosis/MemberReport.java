@@ -86,17 +86,13 @@ public record MemberReport(
 
     /** The program and its own release, for people. */
     public String program() {
-        return switch (server) {
-            case BINNACLE -> release == null ? "Binnacle (no release reported)" : "Binnacle " + release.version();
-            case ETCD -> "etcd " + version;
-            case UNKNOWN -> version;
-        };
+        if (release != null) return "Binnacle " + release.version();
+        return server == Server.ETCD ? "etcd " + version : version;
     }
 
     /** The same, with all else that tells two builds of Binnacle apart. */
     public String build() {
-        if (server != Server.BINNACLE) return program();
-        return release == null ? program() + " for etcd " + version : "Binnacle " + release;
+        return release == null ? program() : "Binnacle " + release;
     }
 
     /** What fills the database, if the member says. */

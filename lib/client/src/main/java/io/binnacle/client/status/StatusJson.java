@@ -153,11 +153,8 @@ public final class StatusJson {
                     .field("inUseBytes", sample.inUseBytes())
                     .field("chargedBytes", sample.chargedBytes())
                     .field("quotaBytes", sample.quotaBytes() == 0 ? null : sample.quotaBytes());
-            if (sample.server() == MemberReport.Server.BINNACLE) {
-                Release release = sample.release();
-                json.field("release", release == null ? null : release.version())
-                        .field("commit", release == null ? null : release.commit());
-            }
+            Release release = sample.release();
+            if (release != null) json.field("release", release.version()).field("commit", release.commit());
             MemberMetrics.Volume volume = member.volume();
             if (volume != null) json.field("diskFreeBytes", volume.freeBytes()).field("diskBytes", volume.sizeBytes());
             if (sample.autopilot() != null) sample.autopilot().write(json.name("autopilot"));

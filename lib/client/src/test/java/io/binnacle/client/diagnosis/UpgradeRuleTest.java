@@ -36,16 +36,15 @@ class UpgradeRuleTest {
     }
 
     @Test
-    void aHalfDoneUpgradeNamesEachMembersBuildAndGuessesNone() {
+    void aHalfDoneUpgradeNamesEachMembersBuild() {
         add(Role.VOTER, Server.BINNACLE, "3.7.5", NEW);
         add(Role.VOTER, Server.BINNACLE, "3.7.5", NEW);
         assertThat(notes()).isEmpty();
 
-        add(Role.VOTER, Server.BINNACLE, "3.7.5", null);
         add(Role.STANDBY, Server.BINNACLE, "3.7.5", OLD);
         assertThat(notes()).containsExactly("""
-            the members run different releases: Binnacle (no release reported) for etcd 3.7.5 on m3; \
-            Binnacle 1.0.0 (commit aaaaaaa) on m4; Binnacle 1.0.0 (commit bbbbbbb) on m1, m2. \
+            the members run different releases: \
+            Binnacle 1.0.0 (commit aaaaaaa) on m3; Binnacle 1.0.0 (commit bbbbbbb) on m1, m2. \
             Finish the upgrade, one member at a time\
             """);
     }

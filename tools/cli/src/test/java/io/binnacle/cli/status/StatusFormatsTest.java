@@ -70,18 +70,6 @@ class StatusFormatsTest {
     }
 
     @Test
-    void anEarlierBuildIsSaidToReportNoRelease() {
-        var earlier = new MemberReport(MemberReport.Server.BINNACLE, "3.7.4", true, -1, 9, 7, 900, 250, 1000);
-        var member = new MemberStatus(2, "b", Role.VOTER, List.of(), "b:1", State.HEALTHY, "", earlier, null, null);
-        List<MemberStatus> members = List.of(STATUS.members().getFirst(), member);
-        ClusterStatus status = new ClusterStatus(NOW, 0xc1, true, members, List.of(), List.of(), List.of());
-
-        assertThat(StatusText.of(status))
-                .contains("│ Binnacle (no release reported) │", "\nthe members run different releases: ");
-        assertThat(StatusJson.of(status, List.of())).contains("\"release\":null,\"commit\":null");
-    }
-
-    @Test
     void bothFormatsListWhatTheAutopilotsDid() {
         var taken = new AutopilotStatus.Taken(NOW.plusMillis(5), "hand-over", "slow");
         MemberReport acted =

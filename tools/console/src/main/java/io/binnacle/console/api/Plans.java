@@ -266,7 +266,7 @@ public final class Plans implements Closeable {
     }
 
     /** The cluster to write to. It borrows the connection's client, so the caller must not close it. */
-    private LiveCluster cluster() throws Problem {
+    LiveCluster cluster() throws Problem {
         FailoverClient connection = Check.present(source.connection());
         return new LiveCluster(connection.cluster(), connection.client());
     }

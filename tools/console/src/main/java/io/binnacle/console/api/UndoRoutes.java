@@ -60,12 +60,12 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         KeySelection keys = goal.keys;
         RevisionView past = goal.past;
         if (past.origin() == Origin.BACKUP) source.checkBackups(clusterId);
-        RevisionView live = source.at("");
         List<String> dangers = new ArrayList<>();
-        if (query.has("prefix") && hasAllObjects(query.key("prefix"), live)) {
-            String everywhere = " objects all over Kubernetes: choose a namespace or a longer prefix";
-            if (query.flag("deleteNewer")) throw Problem.invalid("this would delete newer" + everywhere);
-            dangers.add("this would write old" + everywhere);
+        if (query.has("prefix")) {
+            boolean deletes = query.flag("deleteNewer");
+            String breadth = plain(query).breadthDanger(source.decoder().prefixes(), plans.cluster(), deletes);
+            if (deletes && !breadth.isEmpty()) throw Problem.invalid(breadth);
+            dangers.add(breadth);
         }
         List<String> warnings = new ArrayList<>();
         Revisions gap = source.unlisted();
@@ -114,7 +114,11 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
                 });
             }
         }
-        for (Edit edit : source.editsSoFar(span.first(), span.last())) {
+        follow(rest, source.editsSoFar(span.first(), span.last()));
+    }
+
+    private static void follow(Remainder rest, List<Edit> edits) {
+        for (Edit edit : edits) {
             if (!edit.after().exists()) rest.add(edit.revision(), edit.key());
         }
     }
@@ -156,8 +160,12 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         return span == null ? moment(query, past) : deletion(query, span, past);
     }
 
+    /** To bring back only what is missing undoes deletions, whose requests are known while they are listed. */
     private Goal moment(Query query, RevisionView past) throws IOException {
-        return new Goal(selection(query, past), past, Reversal.NONE, "--at=" + past.revision(), Remainder.none());
+        KeySelection keys = selection(query, past);
+        Remainder rest = new Remainder(keys::contains);
+        if (query.flag("onlyMissing")) follow(rest, source.edits(past.revision() + 1, source.last()));
+        return new Goal(keys, past, Reversal.NONE, "--at=" + past.revision(), rest);
     }
 
     /** To delete the newer keys means the whole moment. A namespace's deletion takes all that it held at its mark. */
@@ -199,14 +207,6 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
             return "deletion " + Keys.text(query.key("deletion"));
         if (given.size() != 1) throw Problem.invalid("give one of key, prefix and namespace");
         return given.getFirst() + " " + Keys.text(query.key(given.getFirst()));
-    }
-
-    private boolean hasAllObjects(Bytes prefix, RevisionView live) throws IOException {
-        for (Bytes registry : source.decoder().prefixes().bytes()) {
-            if (registry.startsWith(prefix)
-                    && !live.names(Keys.under(registry), 1).isEmpty()) return true;
-        }
-        return false;
     }
 
     static KeySelection selection(NavigableSet<Bytes> keys) {

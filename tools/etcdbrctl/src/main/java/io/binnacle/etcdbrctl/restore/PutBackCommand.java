@@ -40,6 +40,7 @@ import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code put-back}: writes a part of the past into the live cluster. */
@@ -150,7 +151,7 @@ public final class PutBackCommand {
                 summary.moment(past.plan(), past.revision(), past.time())
                         .put("cluster", Long.toHexString(clusterId))
                         .put("endpoints", cluster.endpoints());
-                PutBack.Risks risks = writes.risks(cluster, deletion == null ? Remainder.none() : deletion.rest());
+                PutBack.Risks risks = risks(cluster, writes, deletion);
                 String unreadable = writes.encryptionDanger(cluster);
                 show(writes, risks, unreadable, summary);
                 checkEncryption(unreadable);
@@ -163,6 +164,17 @@ public final class PutBackCommand {
                 PutBack.checkWhole(writes.shortfall(), risks.losses());
             }
         }
+    }
+
+    private PutBack.Risks risks(LiveCluster cluster, PutBack writes, @Nullable ArchivedDeletion deletion)
+            throws IOException, CommandFailure {
+        PutBack.Risks risks = writes.risks(cluster, deletion == null ? Remainder.none() : deletion.rest());
+        if (!KeySelection.isGiven(flags)) return risks;
+        String breadth = prefixes.keys().breadthDanger(decoder.prefixes(), cluster, given(Consent.DELETE_NEWER));
+        if (breadth.isEmpty()) return risks;
+        return new PutBack.Risks(
+                risks.losses(),
+                Stream.concat(Stream.of(breadth), risks.warnings().stream()).toList());
     }
 
     private void compare(

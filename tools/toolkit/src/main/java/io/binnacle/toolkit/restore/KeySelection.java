@@ -13,6 +13,7 @@ import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.kubernetes.PrefixSurvey;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.toolkit.cli.Options;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
@@ -97,6 +98,24 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
 
     public Scope scope(KubernetesPrefixes prefixes) {
         return new Scope(this::contains, shape, prefixes);
+    }
+
+    /**
+     * Why to think twice before putting back a range that has all objects of a living Kubernetes; empty for other keys.
+     *
+     * @param deletes whether the keys that did not exist then are deleted
+     */
+    public String breadthDanger(KubernetesPrefixes prefixes, LiveCluster cluster, boolean deletes) throws IOException {
+        if (shape != Scope.Shape.RANGE) return "";
+        Bytes end = range.to();
+        for (Bytes registry : prefixes.bytes()) {
+            boolean encloses = range.contains(registry) && (end == null || !end.startsWith(registry));
+            if (encloses && new LivePairs(cluster, prefix(RawText.of(registry))).next() != null) {
+                return "this would " + (deletes ? "delete newer" : "write old")
+                        + " objects all over Kubernetes: choose a namespace or a longer prefix";
+            }
+        }
+        return "";
     }
 
     public boolean contains(Bytes key) {
