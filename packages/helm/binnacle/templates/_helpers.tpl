@@ -141,7 +141,7 @@ imagePullSecrets:
 
 {{/*
 A container of etcdbrctl. Takes the root, the values that name the store or its claim, and the arguments.
-It ends with the mounts, so that more can follow.
+It ends with the mounts, so that more can follow. If those values say "optional", it starts without the Secrets too.
 */}}
 {{- define "binnacle.etcdbrctl" -}}
 {{- $backup := (first .).Values.backup -}}
@@ -153,7 +153,7 @@ args:
   - {{ quote . }}
   {{- end }}
 {{- with $backup.extraEnvVarsSecret }}
-envFrom: [{secretRef: {name: {{ quote . }}}}]
+envFrom: [{secretRef: {name: {{ quote . }}{{ if $source.optional }}, optional: true{{ end }}}}]
 {{- end }}
 volumeMounts:
   - {name: scratch, mountPath: /tmp}
@@ -171,6 +171,6 @@ volumeMounts:
 - {name: backups, persistentVolumeClaim: {claimName: {{ quote . }}}}
 {{- end }}
 {{- with (first .).Values.backup.existingSecret }}
-- {name: store, secret: {secretName: {{ quote . }}}}
+- {name: store, secret: {secretName: {{ quote . }}{{ if (last $).optional }}, optional: true{{ end }}}}
 {{- end }}
 {{- end -}}

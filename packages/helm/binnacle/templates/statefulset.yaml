@@ -9,7 +9,11 @@
 {{- /* With a restore's id no pod founds anyway. A backup's claim may fit only one node, so the members cannot look. */}}
 {{- $checksStore := and .Values.backup.store (not .Values.backup.existingClaim) (not $restore.id) }}
 {{- $marker := "/tmp/forbid-founding" }}
-{{- if $checksStore }}{{ $_ := set $settings "BINNACLE_FORBID_FOUNDING_FILE" $marker }}{{ end -}}
+{{- if $checksStore }}
+  {{- $_ := set $settings "BINNACLE_FORBID_FOUNDING_FILE" $marker }}
+  {{- /* A member must start even if the store's Secrets are gone. */}}
+  {{- $source = dict "store" .Values.backup.store "optional" true }}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "binnacle.metadata" (list . "") }}
@@ -84,7 +88,7 @@ spec:
           env: [{name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           {{- $args := list "check-founding" "--name=$(ETCD_NAME)" (print "--only-on=" $settings.BINNACLE_STATEFULSET "-0")
                 (print "--data-dir=" $settings.ETCD_DATA_DIR) (print "--marker=" $marker) }}
-          {{- include "binnacle.etcdbrctl" (list . .Values.backup $args) | nindent 10 }}
+          {{- include "binnacle.etcdbrctl" (list . $source $args) | nindent 10 }}
             - {name: data, mountPath: /var/lib/etcd, readOnly: true}
       {{- end }}
       containers:
