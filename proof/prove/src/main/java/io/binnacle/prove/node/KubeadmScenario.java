@@ -85,7 +85,7 @@ final class KubeadmScenario {
                 ctr run --rm --memory-limit $((512 << 20)) --mount type=bind,src=/var/lib,dst=/node,options=bind \
                   "$(ctr image ls -q | grep /etcdbrctl:)" restore etcdbrctl restore --store /node/etcdbrctl \
                   --data-dir /node/etcd --name node --initial-cluster node=$peer --initial-advertise-peer-urls $peer \
-                  --to-revision=\
+                  --accept --to-revision=\
                 """ + revision);
         } finally {
             Shell.run("cd /etc/kubernetes; mv etcd.yaml kube-apiserver.yaml manifests");

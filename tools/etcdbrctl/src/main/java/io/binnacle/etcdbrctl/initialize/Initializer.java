@@ -237,7 +237,7 @@ public final class Initializer {
     private static IOException unreadable(Exception cause) {
         return refusal(
                 Log.describe(cause),
-                "Run this again once the store can be read, or run etcdbrctl restore with one that can");
+                "Run this again once the store can be read, or run etcdbrctl restore --accept with one that can");
     }
 
     private static IOException refusal(String why, String remedy) {
@@ -282,7 +282,7 @@ public final class Initializer {
                 "refusing to restore " + settings.dataDir() + " as a cluster of one: " + evidence + " shows " + members
                         + " members",
                 "While a majority works, replace this member with etcdctl member remove and member add, and start it"
-                        + " with the settings that those print; otherwise run etcdbrctl restore");
+                        + " with the settings that those print; otherwise run etcdbrctl restore --accept");
     }
 
     private IOException inDoubt(Validation.Result validation, String why) {
@@ -291,7 +291,7 @@ public final class Initializer {
                 : "";
         return refusal(
                 "refusing to replace the data in " + settings.dataDir() + ": " + why,
-                "Check the volume and the store's prefix. To replace it, run etcdbrctl restore" + keep);
+                "Check the volume and the store's prefix. To replace it, run etcdbrctl restore --accept" + keep);
     }
 
     private void restore(Archive source) throws IOException, InterruptedException {
@@ -339,7 +339,7 @@ public final class Initializer {
             throw refusal(
                     "refusing to start empty: " + settings.dataDir() + " has no usable data, and " + why
                             + (sign == null ? "" : "; " + sign),
-                    "Fix that or run etcdbrctl restore; to begin anew, pass --empty-start=always");
+                    "Fix that or run etcdbrctl restore --accept; to begin anew, pass --empty-start=always");
         }
         setAside();
         log.info("The member will start empty: " + why);
