@@ -8,6 +8,7 @@ import io.binnacle.archive.format.Unpacker;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.io.GradualOutput;
 import io.binnacle.io.WriteBehind;
+import io.binnacle.objects.ArchivedObject;
 import io.binnacle.objects.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and checks bases and deltas. One that is missing or damaged is read from the secondary store if that has it,
- * and is otherwise reported as a {@link DamagedObject}. Thread-safe.
+ * and is otherwise reported as a {@link DamagedObject}. One in an archive tier is read from there too. Thread-safe.
  */
 public final class ArchiveReader {
 
@@ -114,6 +116,19 @@ public final class ArchiveReader {
         }
     }
 
+    /** Why the first store breaks off an object that it has begun to serve. Empty if it serves all of it. */
+    public Optional<IOException> breakOff(Item item) throws IOException {
+        try (InputStream in = stored(item)) {
+            try {
+                in.transferTo(OutputStream.nullOutputStream());
+                return Optional.empty();
+            } catch (IOException failed) {
+                if (Thread.currentThread().isInterrupted()) throw failed;
+                return Optional.of(failed);
+            }
+        }
+    }
+
     /** One thread fetches and decrypts, one expands, one hashes, and this one feeds the sink. */
     private void unpack(Unpacker base, boolean skipHashCheck, BaseStream.Sink sink) throws IOException {
         try (Unpacker fetched = base.decrypt(keys).ahead("fetch");
@@ -155,7 +170,7 @@ public final class ArchiveReader {
     private <T> T fromEither(Item item, Reading<T> reading) throws IOException {
         try {
             return reading.from(this, item);
-        } catch (DamagedObject damaged) {
+        } catch (DamagedObject | ArchivedObject damaged) {
             if (secondary == null) throw damaged;
             Item copy = secondary.copyOf(item);
             if (copy == null) throw damaged;

@@ -2,6 +2,7 @@ package io.binnacle.cloud;
 
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
+import io.binnacle.objects.ArchivedObject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;
@@ -26,7 +27,7 @@ record StoreCall(String action, String location) {
                 case AccessDeniedException unused -> new AccessDeniedException(null, null, message);
                 case HttpError refusal
                 when refusal.isArchived() ->
-                    new IOException(
+                    new ArchivedObject(
                             "cannot " + action + " " + location + ": it lies in an archive tier; have the provider"
                                     + " restore or rehydrate it, and exempt this prefix from the lifecycle rule ("
                                     + e.getMessage() + ")");

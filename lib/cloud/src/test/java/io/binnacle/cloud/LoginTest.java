@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -215,6 +216,23 @@ final class LoginTest {
         assertThatThrownBy(() -> authorization(open(Provider.S3)))
                 .hasMessageContaining("the login failed")
                 .hasMessageNotContaining("hush");
+    }
+
+    @Test
+    void aProgramThatHangsFailsTheLoginAndIsNotStartedAgain() throws IOException {
+        Path hold = setup.write("hold", "");
+        Path starts = setup.write("starts", "");
+        Path program =
+                setup.write("program", "echo >>'%s'; while [ -e '%s' ]; do sleep 1; done".formatted(starts, hold));
+        setup.write("config", "[default]\ncredential_process = sh " + program);
+        setup.variables.put("AWS_CONFIG_FILE", "config");
+        setup.timeout = Duration.ofMillis(300);
+        ObjectStore store = open(Provider.S3);
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> authorization(store)).hasMessageContaining("has not ended after 300ms");
+        }
+        assertThat(Files.size(starts)).isLessThan(2);
+        Files.delete(hold);
     }
 
     private Gateway entra(Gateway.Handler handler, String variable, String value) throws Exception {

@@ -78,6 +78,20 @@ final class TransferTest {
         assertThat(arrivalsNanos.get(1) - arrivalsNanos.get(0)).isGreaterThanOrEqualTo(1_000_000_000);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Retry-After: 3, 3",
+        "retry-after: 86400, 20",
+        "'Retry-After: Fri, 01 Jan 2100 00:00:00 GMT', ''",
+        "x-ms-retry-after-ms: 86400000, ''"
+    })
+    void noClientIsAskedForALongPause(String header, String seconds) throws IOException {
+        Gateway gateway = setup.gateway((request, client) -> Gateway.reply(503, "", header));
+        var response = setup.transport().send("GET", gateway.url(), Map.of(), Body.NONE);
+        assertThat(response.header("Retry-After") + response.header("x-ms-retry-after-ms"))
+                .isEqualTo(seconds);
+    }
+
     @Test
     void anUploadThatNobodyReadsTimesOut() throws Exception {
         setup.timeout = Duration.ofMillis(100);

@@ -33,6 +33,7 @@ public interface ObjectStore extends Closeable {
      * Reads an object from an offset. A transfer that is cut short throws; it never looks like the end.
      *
      * @throws NoSuchFileException if there is no such object
+     * @throws ArchivedObject if it lies in an archive tier
      */
     InputStream read(String name, long offset) throws IOException;
 

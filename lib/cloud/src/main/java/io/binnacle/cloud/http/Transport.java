@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -79,11 +80,22 @@ public final class Transport implements Closeable {
                 await(client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofPublisher()), movedNanos, target);
         var stream = new ResponseStream(timeout);
         received.body().subscribe(stream);
-        var response = new Response(received.statusCode(), received.headers(), stream);
+        var response = new Response(received.statusCode(), withBoundedPause(received.headers()), stream);
         String flaw = method.equals("GET") ? downloadFlaw(received.request(), response) : null;
         if (flaw == null) return response;
         stream.close();
         throw new IOException(proxies.route(target) + " " + flaw);
+    }
+
+    /** The clients of Amazon and Azure would wait for as long as any header of this kind asks. */
+    private static HttpHeaders withBoundedPause(HttpHeaders received) {
+        Map<String, List<String>> headers = new HashMap<>(received.map());
+        headers.keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).contains("retry-after"));
+        received.firstValue("Retry-After")
+                .filter(seconds -> seconds.matches("\\d{1,18}"))
+                .map(seconds -> Math.min(Long.parseLong(seconds), Retries.PAUSE_MAX.toSeconds()))
+                .ifPresent(seconds -> headers.put("Retry-After", List.of(seconds.toString())));
+        return HttpHeaders.of(headers, (name, value) -> true);
     }
 
     private static @Nullable String downloadFlaw(HttpRequest request, Response response) {

@@ -152,10 +152,8 @@ final class AwsClients {
                 .type(ProfileFile.Type.CONFIGURATION)
                 .content(credentials.get(at + AwsSettings.PROFILE_TEXT))
                 .build();
-        return ProfileCredentialsProvider.builder()
-                .profileFile(file)
-                .profileName("default")
-                .build();
+        var profile = ProfileCredentialsProvider.builder().profileFile(file).profileName("default");
+        return new TimedLogin(profile.build(), access.settings().timeout());
     }
 
     private AwsCredentialsProvider machine() throws IOException {

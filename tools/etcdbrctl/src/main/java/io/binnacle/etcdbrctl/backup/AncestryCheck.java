@@ -10,6 +10,7 @@ import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.io.GradualShrink;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.objects.ArchivedObject;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
@@ -76,7 +77,7 @@ record AncestryCheck(Context context, Catalog catalog, Database snapshot) {
                     if (holds(item, sample, revision)) return Evidence.AGREES;
                     evidence = Evidence.CONTRADICTS;
                     break;
-                } catch (DamagedObject _) {
+                } catch (DamagedObject | ArchivedObject _) {
                     // A later base holds the change too.
                 }
             }

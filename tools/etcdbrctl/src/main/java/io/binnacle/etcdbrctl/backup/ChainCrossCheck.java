@@ -11,6 +11,7 @@ import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Fact;
+import io.binnacle.objects.ArchivedObject;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.restore.OrderedPairs;
@@ -47,7 +48,7 @@ record ChainCrossCheck(Context context, Relation.Continues timeline) {
                                 _ -> {})
                         .exactly(plan)) {
             written = difference(stored, snapshot, scratch.path());
-        } catch (DamagedObject | MalformedDatabase unreadable) {
+        } catch (DamagedObject | ArchivedObject | MalformedDatabase unreadable) {
             snapshot.checkRecords(); // it may be the one that is malformed
             return;
         }

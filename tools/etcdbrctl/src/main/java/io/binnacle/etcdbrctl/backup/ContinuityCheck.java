@@ -17,6 +17,7 @@ import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.backup.AncestryCheck.Evidence;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
+import io.binnacle.objects.ArchivedObject;
 import io.binnacle.restore.Database;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
@@ -124,7 +125,7 @@ record ContinuityCheck(Context context, MemberConnection member) {
                 return new Relation.Continues(
                         branch.number(), tip.timeline(), compacted <= tip.revision() ? tip.revision() : tip.end());
             }
-        } catch (DamagedObject e) {
+        } catch (DamagedObject | ArchivedObject e) {
             return new Relation.Begins(anew.apply(Log.describe(e)), true);
         }
         return check.lacksKey() ? new Relation.Begins(anew.apply("the key has changed"), false) : null;

@@ -80,6 +80,11 @@ public final class Verification {
             return failed(plan, Log.describe(e));
         } catch (MalformedDatabase e) {
             return failed(plan, plan.base().path() + ": " + e.getMessage());
+        } catch (IOException e) {
+            if (Thread.currentThread().isInterrupted()) throw e;
+            // A plain second reading tells a lasting fault of the base from a passing one, and from one of the disk.
+            IOException lasting = archive.reader().breakOff(plan.base()).orElseThrow(() -> e);
+            return failed(plan, plan.base().path() + " cannot be read to its end: " + Log.describe(lasting));
         }
     }
 

@@ -103,6 +103,18 @@ final class ScratchCommandsTest {
     }
 
     @Test
+    void aBaseThatKeepsBreakingOffFailsButOneThatDoesSoOnceGetsNoVerdict() throws IOException {
+        site.archive().adopt();
+        Plan plan = RestorePoint.LATEST.planTarget(site.archive());
+        FaultyStore store = new FaultyStore(site.store());
+        Verification verification = new Verification(new Archive(store, Archive.Settings.plain()), site.root, _ -> {});
+        store.inject(FaultyStore.Fault.CUT, plan.base().path()::equals, 1);
+        assertThatThrownBy(() -> verification.replay(plan)).hasMessageContaining("connection reset");
+        store.inject(FaultyStore.Fault.CUT, plan.base().path()::equals, Integer.MAX_VALUE);
+        assertThat(verification.replay(plan).failure()).contains("cannot be read to its end", "connection reset");
+    }
+
+    @Test
     void verifyWritesAndReleasesAPin() throws IOException {
         site.archive().adopt();
         long before = storedFiles();
