@@ -164,7 +164,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
     private Goal moment(Query query, RevisionView past) throws IOException {
         KeySelection keys = selection(query, past);
         Remainder rest = new Remainder(keys::contains);
-        if (query.flag("onlyMissing")) follow(rest, source.edits(past.revision() + 1, source.last()));
+        if (query.flag("onlyMissing")) follow(rest, source.editsSoFar(past.revision() + 1, source.last()));
         return new Goal(keys, past, Reversal.NONE, "--at=" + past.revision(), rest);
     }
 
