@@ -1,10 +1,13 @@
 """A drill runs beside production and its variables, reads a store with authentication, and leaves nothing behind.
 
-With --keep, the printed commands reach the member and remove it. It serves nobody who lacks the drill's certificate.
+With --keep, the printed command reaches the member. It serves nobody who lacks the drill's certificate.
 """
 
 import http.client
 import json
+import os
+import shutil
+import signal
 import ssl
 from pathlib import Path
 
@@ -47,8 +50,9 @@ try:
     except OSError:
         served = False
 finally:
-    run("sh", "-c", kept["toRemove"]).expect()
+    os.kill(kept["process"], signal.SIGKILL)
+    shutil.rmtree(kept["directory"])
 read.expect(0, "backed up")
 expect(not served, "the member answers a client without its certificate")
-expect(not list(Path("temp").iterdir()), "the printed command has left files behind")
+expect(not list(Path("temp").iterdir()), "there are files outside the printed directory")
 end(stored() == before, "after three drills the store is " + ("unchanged" if stored() == before else "changed"))

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** One value of the leader is not in memory, and its disk does not answer. Keys and values are written in Base64. */
 @Timeout(120)
 class ColdKeyTest {
-    /** Stands for 90 KB of "x", which is sent as the client reads it. */
-    private static final String VALUE = "eHh4".repeat(30_000);
+    /** Stands for 93 KB of "x", which is sent as the client reads it. */
+    private static final String VALUE = "eHh4".repeat(31_000);
 
     private final BlockingQueue<String> waitingThreads = new LinkedBlockingQueue<>();
     private final Semaphore answers = new Semaphore(0);

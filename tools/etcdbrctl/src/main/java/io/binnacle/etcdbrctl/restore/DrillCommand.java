@@ -2,7 +2,6 @@ package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.base.MemberIds;
-import io.binnacle.base.text.ReportText;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -54,7 +53,9 @@ public final class DrillCommand {
                 .flags(LeasePolicy.flags())
                 .flags(
                         ProgressDisplay.FLAG,
-                        Flag.bool("keep", "leave the member running, and print how to reach and remove it"),
+                        Flag.bool(
+                                "keep",
+                                "leave the member running, and print its process, its directory and how to reach it"),
                         Flag.of(FlagType.STRING, "server", "etcd", "the server's program, Binnacle's or etcd's"),
                         Flag.of(FlagType.DURATION, "start-timeout", "30m0s", "how long the member may take to serve"))
                 .exactly(0)
@@ -99,9 +100,9 @@ public final class DrillCommand {
         try (DrillMember member = new DrillMember(directory)) {
             long pid = rehearse(member);
             summary.forPrograms("endpoint", member.clientUrl())
-                    .forPrograms("directory", directory.toString())
-                    .put("toReach", member.export())
-                    .put("toRemove", "kill -9 " + pid + "; rm -r " + ReportText.forShell(directory.toString()));
+                    .put("process", pid)
+                    .put("directory", directory.toString())
+                    .put("toReach", member.export());
             member.keep();
             kept = true;
         } finally {
@@ -114,8 +115,9 @@ public final class DrillCommand {
         ProgressDisplay display = new ProgressDisplay(call);
         RestoreProgress progress = new RestoreProgress(display, display::note);
         long beganNanos = System.nanoTime();
-        Restore.Result restored =
-                new Restore(archive, Founders.one(settings(member)), false, progress, Log.of(call)::warn).to(moment);
+        Restore.Result restored = new Restore(
+                        archive, FoundingMembers.one(settings(member)), false, progress, Log.of(call)::warn)
+                .to(moment);
         long restoredNanos = System.nanoTime();
         long pid = member.start(server, call.console().environment());
         Duration patience = Duration.ofNanos(call.flags().nanos("start-timeout"));

@@ -32,7 +32,7 @@ final class InstalledMember {
         } catch (IOException | GoNumbers.Malformed e) {
             throw Options.invalid("cannot use " + file.path() + ": " + Log.describe(e) + "; give --data-dir");
         }
-        if (!flags.bool("dry-run") && (accepted || flags.given(Founders.CLUSTER_ID.name()))) {
+        if (!flags.bool("dry-run") && (accepted || flags.given(FoundingMembers.CLUSTER_ID.name()))) {
             throw Options.invalid(file.path() + " does not describe this member: give its --data-dir, and its --name"
                     + " unless it is to be the only one");
         }

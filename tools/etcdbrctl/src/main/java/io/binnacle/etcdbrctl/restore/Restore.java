@@ -78,18 +78,23 @@ public final class Restore {
 
     private final Archive archive;
     private final RestoreSettings settings;
-    private final Founders founders;
+    private final FoundingMembers founders;
     private final boolean recorded;
     private final RestoreProgress progress;
     private final Consumer<String> warnings;
 
     /** Prepares the restore of the member that the settings name. */
     public Restore(Archive archive, RestoreSettings settings, RestoreProgress progress, Consumer<String> warnings) {
-        this(archive, Founders.one(settings), true, progress, warnings);
+        this(archive, FoundingMembers.one(settings), true, progress, warnings);
     }
 
     /** A restore that is not {@code recorded} is a rehearsal: it leaves the store as it is, and spares the disk. */
-    Restore(Archive archive, Founders founders, boolean recorded, RestoreProgress progress, Consumer<String> warnings) {
+    Restore(
+            Archive archive,
+            FoundingMembers founders,
+            boolean recorded,
+            RestoreProgress progress,
+            Consumer<String> warnings) {
         this.archive = archive;
         this.settings = founders.settings();
         this.founders = founders;

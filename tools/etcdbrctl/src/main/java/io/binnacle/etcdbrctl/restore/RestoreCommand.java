@@ -53,13 +53,13 @@ public final class RestoreCommand {
     private final RestorePoint moment;
     private final CommandResult summary;
     private final RestoreProgress progress;
-    private final Founders founders;
+    private final FoundingMembers founders;
     private final Restore restore;
-    private final OtherMembers others;
+    private final PrintedCommands others;
 
     private RestoreCommand(Invocation call, Archive store) throws CommandFailure, IOException {
         this.call = call;
-        others = new OtherMembers(call.flags(), InstalledMember.complete(call));
+        others = new PrintedCommands(call.flags(), InstalledMember.complete(call));
         log = Log.of(call);
         settings = RestoreFlags.read(call.flags(), call.console());
         archive = own(store);
@@ -67,7 +67,7 @@ public final class RestoreCommand {
         summary = new CommandResult(call);
         ProgressDisplay display = new ProgressDisplay(call);
         progress = new RestoreProgress(display, display::note);
-        founders = Founders.read(call.flags(), settings);
+        founders = FoundingMembers.read(call.flags(), settings);
         restore = new Restore(archive, founders, !call.flags().bool("dry-run"), progress, log::warn);
     }
 
@@ -106,8 +106,8 @@ public final class RestoreCommand {
                         KeySelection.KUBERNETES_PREFIX,
                         PlainSnapshot.FLAG,
                         RestoreFlags.ACCEPT,
-                        Founders.ALL,
-                        Founders.CLUSTER_ID,
+                        FoundingMembers.ALL,
+                        FoundingMembers.CLUSTER_ID,
                         Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
                         Flag.string("progress-address", "serve /restore/progress at this host:port"))
                 .exactly(0)

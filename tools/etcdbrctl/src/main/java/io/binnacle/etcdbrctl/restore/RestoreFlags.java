@@ -112,7 +112,7 @@ public final class RestoreFlags {
         }
         if (flags.string("data-dir").isEmpty()) throw Options.invalid("--data-dir is empty");
         Once once = flags.has("once") ? Once.read(flags) : Once.NONE;
-        boolean fillsIn = flags.has(Founders.ALL.name()) && !once.isNamed();
+        boolean fillsIn = flags.has(FoundingMembers.ALL.name()) && !once.isNamed();
         // A pod begins alone, under ids that no volume of an earlier cluster has.
         return new RestoreSettings(
                 console.file(flags.string("data-dir")),
@@ -136,7 +136,8 @@ public final class RestoreFlags {
     /** etcd's default name stands for its default cluster, which has one member on localhost. */
     private static boolean wantsBackupsMembers(FlagValues flags) {
         return !flags.given("initial-cluster")
-                && (flags.bool(Founders.ALL.name()) || !flags.string("name").equals(USUAL_NAME));
+                && (flags.bool(FoundingMembers.ALL.name())
+                        || !flags.string("name").equals(USUAL_NAME));
     }
 
     private static RestoreSettings.Claim claim(FlagValues flags, boolean itself) throws CommandFailure {

@@ -21,22 +21,22 @@ import java.util.OptionalLong;
  * @param all whether each member gets the directory {@code NAME.etcd} in the settings' directory
  * @param clusterId the id that an earlier member's restore gave the cluster
  */
-record Founders(RestoreSettings settings, boolean all, OptionalLong clusterId) {
+record FoundingMembers(RestoreSettings settings, boolean all, OptionalLong clusterId) {
     static final Flag ALL = Flag.bool("all-members", "restore every member, each to DATA-DIR/NAME.etcd");
     static final Flag CLUSTER_ID =
             Flag.string("cluster-id", "refuse unless the member joins this cluster, as the first restore printed it");
 
     /** Only the member that the settings name. */
-    static Founders one(RestoreSettings settings) {
-        return new Founders(settings, false, OptionalLong.empty());
+    static FoundingMembers one(RestoreSettings settings) {
+        return new FoundingMembers(settings, false, OptionalLong.empty());
     }
 
-    static Founders read(FlagValues flags, RestoreSettings settings) throws CommandFailure {
+    static FoundingMembers read(FlagValues flags, RestoreSettings settings) throws CommandFailure {
         String id = flags.string(CLUSTER_ID.name());
         if (!flags.given(CLUSTER_ID.name()))
-            return new Founders(settings, flags.bool(ALL.name()), OptionalLong.empty());
+            return new FoundingMembers(settings, flags.bool(ALL.name()), OptionalLong.empty());
         if (!id.matches("[0-9a-f]{1,16}")) throw Options.invalid("--cluster-id must be up to 16 hexadecimal digits");
-        return new Founders(settings, flags.bool(ALL.name()), OptionalLong.of(Long.parseUnsignedLong(id, 16)));
+        return new FoundingMembers(settings, flags.bool(ALL.name()), OptionalLong.of(Long.parseUnsignedLong(id, 16)));
     }
 
     /** Refuses wrong flags before anything is downloaded, as far as they do not depend on the backup. */

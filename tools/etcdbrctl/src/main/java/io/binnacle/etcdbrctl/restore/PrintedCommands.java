@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param flags the first member's
  * @param installed whether its directories are those of the installed service, as each other host's then are
  */
-record OtherMembers(FlagValues flags, boolean installed) {
+record PrintedCommands(FlagValues flags, boolean installed) {
     /** Beside those of the store, the flags that decide what a member's database holds. */
     private static final List<String> REPEATED = List.of(
             "snapshot-file",
@@ -45,7 +45,7 @@ record OtherMembers(FlagValues flags, boolean installed) {
                     .forEach(name -> words.add(word(name, flags.argument(name))));
             words.add(word("initial-cluster", String.join(",", cluster.peers())));
             words.add(planFlags);
-            words.add(word(Founders.CLUSTER_ID.name(), Long.toHexString(cluster.clusterId())));
+            words.add(word(FoundingMembers.CLUSTER_ID.name(), Long.toHexString(cluster.clusterId())));
             commands.put(member.name(), String.join(" ", words));
         }
         return commands;
