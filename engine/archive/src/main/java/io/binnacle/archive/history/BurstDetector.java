@@ -34,7 +34,6 @@ final class BurstDetector {
     private @Nullable Burst runBefore;
 
     BurstDetector(Burst.Group group, Consumer<Burst> bursts) {
-
         this.group = group;
         this.bursts = bursts;
     }

@@ -29,10 +29,13 @@ class BarrierWaitTest {
         sim.run(TestCall.of(wired.methods(), "/etcdserverpb.Cluster/MemberAdd", Metadata.EMPTY, absentVoter)::ended);
 
         WeakReference<byte[]> request = readAndLeave(wired.methods());
-        System.gc();
+        try {
+            System.gc();
+        } finally {
+            Reference.reachabilityFence(wired);
+        }
 
         assertThat(request.get()).as("the request").isNull();
-        Reference.reachabilityFence(wired);
     }
 
     private static WeakReference<byte[]> readAndLeave(List<RpcMethod> methods) {
