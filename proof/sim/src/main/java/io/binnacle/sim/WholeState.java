@@ -13,7 +13,7 @@ import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.MemberStart;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.replication.transport.RemoteCluster;

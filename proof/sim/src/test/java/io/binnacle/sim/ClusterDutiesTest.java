@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Level;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Outcome;

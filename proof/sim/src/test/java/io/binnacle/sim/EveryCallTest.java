@@ -10,7 +10,7 @@ import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.base.Seed;
 import io.binnacle.member.replication.consensus.LinearizableRead;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.sim.world.Host;

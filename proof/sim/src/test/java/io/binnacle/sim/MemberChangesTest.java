@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Seed;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.member.replication.consensus.Leadership;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Outcome;

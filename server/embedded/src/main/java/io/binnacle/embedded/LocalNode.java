@@ -5,7 +5,7 @@ import io.binnacle.base.Threads;
 import io.binnacle.embedded.log.QuietLoggers;
 import io.binnacle.etcd.InProcessMember;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.rpc.HttpTarget;
 import java.io.IOException;
 import java.net.URI;

@@ -14,7 +14,7 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.DefragmentJob;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Lease;

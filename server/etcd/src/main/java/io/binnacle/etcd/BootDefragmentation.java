@@ -2,7 +2,7 @@ package io.binnacle.etcd;
 
 import io.binnacle.backend.Backend;
 import io.binnacle.base.text.HumanBytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

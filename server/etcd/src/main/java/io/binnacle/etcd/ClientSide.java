@@ -13,7 +13,7 @@ import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Offload;
 import io.binnacle.jsonapi.JsonApi;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.serving.service.Services;
 import io.binnacle.member.wiring.WiredMember;

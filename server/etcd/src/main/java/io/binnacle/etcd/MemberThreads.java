@@ -8,7 +8,7 @@ import io.binnacle.io.AgentThread;
 import io.binnacle.io.Offload;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.io.Waker;
-import io.binnacle.member.replication.consensus.MemberClosed;
+import io.binnacle.member.replication.ports.MemberClosed;
 import io.binnacle.member.replication.world.MemberThread;
 import io.binnacle.member.state.health.DamagedPage;
 import io.binnacle.member.wiring.WiredMember;

@@ -27,7 +27,7 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.replication.cluster.CompactionPolicy;
 import io.binnacle.member.replication.cluster.LeadershipHandover;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.DataDirectory;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.replication.world.MemberListener;

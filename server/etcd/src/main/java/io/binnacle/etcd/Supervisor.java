@@ -3,7 +3,7 @@ package io.binnacle.etcd;
 import io.binnacle.base.Threads;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.log.Markers;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.safety.autopilot.space.MemoryUse;
 import io.binnacle.member.state.commands.Member;

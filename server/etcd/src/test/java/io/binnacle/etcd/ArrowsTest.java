@@ -222,9 +222,20 @@ class ArrowsTest {
     @Test
     void consensusAndItsNeighboursKnowNoNetworkAndNoProcess() {
         usesNoneOf("member.state..", "etcd..", "rpc..");
-        for (String name : List.of("transport", "consensus", "startup")) {
+        for (String name : List.of("transport", "consensus", "ports", "assembly", "startup")) {
             usesNoneOf("member.replication." + name, "etcd..", PEER_PROTOCOL, "rpc..");
         }
+    }
+
+    @Test
+    void theAgentsAreReachedOnlyThroughTheirPorts() {
+        String replication = MEMBER + "replication.";
+        hold(noClasses()
+                .that()
+                .resideOutsideOfPackages(replication + "consensus", replication + "ports", replication + "assembly")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(replication + "(consensus.Consensus|ports.MemberParts)"));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Ports;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.health.Reopening;
 import java.io.IOException;
 import java.lang.ref.WeakReference;

@@ -1,6 +1,6 @@
 package io.binnacle.sim.check;
 
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.snapshots.StartState;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.raft.ConfState;

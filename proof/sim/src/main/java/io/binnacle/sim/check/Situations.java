@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
 import ch.qos.logback.classic.Level;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.guard.Amnesia;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.health.LogEnd;

@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Alarms;
 import io.binnacle.member.state.commands.Lease;
 import io.binnacle.member.state.commands.Membership;

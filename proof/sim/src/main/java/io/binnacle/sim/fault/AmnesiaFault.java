@@ -2,7 +2,7 @@ package io.binnacle.sim.fault;
 
 import io.binnacle.base.json.Json;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.safety.guard.Amnesia;
 import io.binnacle.member.state.commands.Member;

@@ -3,7 +3,7 @@ package io.binnacle.sim.fault;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.client.etcd.Rpc;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.SemVer;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;

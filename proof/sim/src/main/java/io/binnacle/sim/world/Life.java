@@ -8,7 +8,7 @@ import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.io.sim.PowerLost;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.NewIdentity;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.replication.transport.http.LocalPeer;

@@ -4,7 +4,7 @@ import io.binnacle.base.url.Lookups.Found;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.cluster.PeerCalls;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.DiallingPeer;
 import io.binnacle.member.replication.transport.RemoteCluster;
 import io.binnacle.member.replication.transport.SnapshotSource;

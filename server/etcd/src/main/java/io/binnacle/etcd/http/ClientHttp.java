@@ -9,7 +9,7 @@ import io.binnacle.etcd.metrics.MetricsHttp;
 import io.binnacle.io.Offload;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.member.replication.cluster.PeerHttp;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;

@@ -3,7 +3,7 @@ package io.binnacle.etcd.http;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.raft.core.Status;
 import io.binnacle.rpc.HttpExchange;

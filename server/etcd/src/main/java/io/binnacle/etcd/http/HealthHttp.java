@@ -6,7 +6,7 @@ import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Space;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.space.MemoryUse;
 import io.binnacle.member.state.actions.Mode;
 import io.binnacle.member.state.commands.Member;

@@ -2,7 +2,7 @@ package io.binnacle.etcd.metrics;
 
 import io.binnacle.base.Release;
 import io.binnacle.base.metrics.Series;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.commands.SemVer;

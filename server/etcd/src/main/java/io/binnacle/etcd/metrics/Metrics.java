@@ -7,7 +7,7 @@ import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.FeatureGates;
 import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.cluster.Reconfiguration;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.standby.StandbyWatch;
 import io.binnacle.member.serving.audit.AuditLog;
 import io.binnacle.member.state.commands.Refusal;

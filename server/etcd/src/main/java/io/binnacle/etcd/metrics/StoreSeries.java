@@ -4,7 +4,7 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.backend.BackendCounts;
 import io.binnacle.base.Histogram;
 import io.binnacle.base.metrics.Series;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.MemberCounts;
 import io.binnacle.mvcc.StoreCounts;

@@ -23,7 +23,7 @@ import io.binnacle.member.replication.cluster.Reconfiguration;
 import io.binnacle.member.replication.cluster.StepDown;
 import io.binnacle.member.replication.cluster.VersionMonitor;
 import io.binnacle.member.replication.consensus.Admission;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.NewIdentity;
 import io.binnacle.member.replication.startup.RejoinFile;
 import io.binnacle.member.replication.startup.RepairingStart;

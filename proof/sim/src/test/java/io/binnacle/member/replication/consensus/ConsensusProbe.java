@@ -1,5 +1,6 @@
 package io.binnacle.member.replication.consensus;
 
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.raft.core.RaftNode;
 
 /** Lets the simulator's tests reach the parts of a member that only its own package can see. */

@@ -4,7 +4,7 @@ import io.binnacle.api.kv.Compaction;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Agent;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Outcome;
 import io.binnacle.member.state.commands.Refusal;
 import java.util.ArrayDeque;

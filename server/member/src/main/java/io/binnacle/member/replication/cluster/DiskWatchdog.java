@@ -3,7 +3,7 @@ package io.binnacle.member.replication.cluster;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.io.WatchedDisk;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.world.MemberListener;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.commands.Member;

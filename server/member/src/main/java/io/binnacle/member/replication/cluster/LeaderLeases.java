@@ -4,7 +4,7 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.cluster.OtherMembers.LeaseTimes;
 import io.binnacle.member.replication.consensus.Leadership;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Lease;
 import io.binnacle.member.state.commands.Leases;

@@ -1,7 +1,7 @@
 package io.binnacle.member.replication.cluster;
 
 import io.binnacle.member.replication.consensus.Leadership;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.raft.NodeId;
 import java.util.concurrent.CompletableFuture;

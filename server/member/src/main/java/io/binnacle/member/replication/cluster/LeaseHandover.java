@@ -3,7 +3,7 @@ package io.binnacle.member.replication.cluster;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.commands.Leases.Handover;
 import io.binnacle.member.state.commands.Member;

@@ -13,7 +13,7 @@ import io.binnacle.api.leasepb.LeaseInternalRequest;
 import io.binnacle.api.leasepb.LeaseInternalResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.cluster.OtherMembers.LeaseTimes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Lease;
 import io.binnacle.member.state.commands.Leases;
 import io.binnacle.member.state.commands.Refusal;

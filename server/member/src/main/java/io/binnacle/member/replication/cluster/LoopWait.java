@@ -1,6 +1,6 @@
 package io.binnacle.member.replication.cluster;
 
-import io.binnacle.member.replication.consensus.ApplyAccess;
+import io.binnacle.member.replication.ports.ApplyAccess;
 import io.binnacle.member.state.commands.Lease;
 import io.binnacle.rpc.Loop;
 import java.util.concurrent.TimeUnit;

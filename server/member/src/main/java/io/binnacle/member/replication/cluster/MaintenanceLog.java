@@ -2,7 +2,7 @@ package io.binnacle.member.replication.cluster;
 
 import io.binnacle.backend.Backend;
 import io.binnacle.base.text.HumanBytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.mvcc.CompactionJob;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.binnacle.member.replication.cluster;
 
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;

@@ -2,7 +2,7 @@ package io.binnacle.member.replication.cluster;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.member.state.commands.SemVer;

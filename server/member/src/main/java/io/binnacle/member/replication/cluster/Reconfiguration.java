@@ -4,7 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.MemberIds;
 import io.binnacle.base.url.MemberUrl;
 import io.binnacle.member.replication.consensus.Leadership;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Membership;

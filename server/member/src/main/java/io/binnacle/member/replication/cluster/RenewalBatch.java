@@ -1,7 +1,7 @@
 package io.binnacle.member.replication.cluster;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Leases;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.HttpExchange;

@@ -1,6 +1,6 @@
 package io.binnacle.member.replication.cluster;
 
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.SnapshotStage;

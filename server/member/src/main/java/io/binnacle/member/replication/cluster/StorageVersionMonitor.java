@@ -1,7 +1,7 @@
 package io.binnacle.member.replication.cluster;
 
-import io.binnacle.member.replication.consensus.LocalMember;
-import io.binnacle.member.replication.consensus.StorageVersion;
+import io.binnacle.member.replication.ports.LocalMember;
+import io.binnacle.member.replication.ports.StorageVersion;
 import io.binnacle.member.state.commands.SemVer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -211,7 +211,7 @@ public final class Admission {
     }
 
     /** A sole voter need not wait for an election timeout. */
-    void campaignIfAlone() {
+    public void campaignIfAlone() {
         boolean idle = raft.role() == Role.FOLLOWER && raft.leader() == NodeId.NONE;
         if (idle && raft.isSoleVoter() && mayCampaign()) raft.campaign();
     }

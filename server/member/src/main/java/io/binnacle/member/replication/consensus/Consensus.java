@@ -43,7 +43,7 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
  *
  * <p>Other threads only add to its inboxes and read a few volatile fields.
  */
-final class Consensus implements Agent {
+public final class Consensus implements Agent {
 
     /** Inbox capacity. Further requests are rejected with "too many requests". */
     static final int INBOX_MAX = 1 << 16;
@@ -96,7 +96,7 @@ final class Consensus implements Agent {
 
     private record AppliedBatch(Message batch, List<ConfChange> changes, Runnable then) {}
 
-    Consensus(
+    public Consensus(
             RaftNode raft,
             MemoryStorage log,
             LogHandoff handoff,
@@ -156,26 +156,26 @@ final class Consensus implements Agent {
 
     // Callable from any thread.
 
-    Leadership leadership() {
+    public Leadership leadership() {
         return leader.leadership();
     }
 
-    LeaderView leaderView() {
+    public LeaderView leaderView() {
         return leader;
     }
 
     /** The highest index known to be committed. */
-    long committed() {
+    public long committed() {
         return committed;
     }
 
     /** This member's proposals in flight. */
-    PendingCalls pending() {
+    public PendingCalls pending() {
         return pending;
     }
 
     /** Whether apply is so far behind that new requests are refused. Favoured ones tolerate twice the lag. */
-    boolean overloaded(boolean favoured) {
+    public boolean overloaded(boolean favoured) {
         return committed - apply.published().appliedIndex() > (favoured ? 2 * applyLagMax : applyLagMax);
     }
 
@@ -183,7 +183,7 @@ final class Consensus implements Agent {
      * Whether this member is the leader and has not stalled since that was last confirmed. After a stall it may have
      * been deposed without noticing.
      */
-    boolean leadsSurely() {
+    public boolean leadsSurely() {
         return leadership().local() && pace.isSure();
     }
 
@@ -191,17 +191,17 @@ final class Consensus implements Agent {
      * Whether reading the latest published state is linearizable without a round trip: this member is the only voter,
      * and no other member can have acknowledged a write that is not yet applied here.
      */
-    boolean readsLocally() {
+    public boolean readsLocally() {
         return apply.published().appliedIndex() >= leader.localReadsFrom();
     }
 
     /** Tracks how much of the log other members need. */
-    KeptLog kept() {
+    public KeptLog kept() {
         return kept;
     }
 
     /** Proposes a command. Returns false, with no effect, if too much is pending. */
-    boolean propose(Proposal proposal) {
+    public boolean propose(Proposal proposal) {
         if (!pending.reserve(proposal.entry())) return false;
         if (execute(() -> proposals.add(proposal))) return true;
         pending.free(proposal.entry());
@@ -209,52 +209,52 @@ final class Consensus implements Agent {
     }
 
     /** Proposes a membership change. Returns false, with no effect, if the inbox is full. */
-    boolean propose(Proposal proposal, ConfChange change) {
+    public boolean propose(Proposal proposal, ConfChange change) {
         return execute(() -> changes().add(proposal, change));
     }
 
     /** Runs a task on this agent. Returns false if the inbox is full or the agent has stopped. */
-    boolean execute(Runnable task) {
+    public boolean execute(Runnable task) {
         return !closed && inbox.offer(task);
     }
 
-    Revocations revocations() {
+    public Revocations revocations() {
         return revocations;
     }
 
     /** The pending linearizable reads. Use only inside {@link #execute}. */
-    ReadBarriers reads() {
+    public ReadBarriers reads() {
         return reads;
     }
 
     /** What lets peers' messages reach the core. Use only on the core thread. */
-    Admission admission() {
+    public Admission admission() {
         return admission;
     }
 
     /** The queued membership changes. Use only on the core thread. */
-    MemberChanges changes() {
+    public MemberChanges changes() {
         return proposals.changes();
     }
 
-    Departure departure() {
+    public Departure departure() {
         return departure;
     }
 
     /** The Raft core. Use only on the core thread. */
-    RaftNode raft() {
+    public RaftNode raft() {
         return raft;
     }
 
     // Called by the other agents.
 
     /** Reads entries that are no longer in memory. Consensus agent only. */
-    LogFetches fetches() {
+    public LogFetches fetches() {
         return fetches;
     }
 
     /** Reports that a batch is durable. Log writer only. */
-    void stored(Message batch) {
+    public void stored(Message batch) {
         appends.stored(batch);
     }
 
@@ -262,7 +262,7 @@ final class Consensus implements Agent {
      * Reports that a batch was applied or a snapshot installed; {@code then} runs once its changes take effect. Apply
      * agent only.
      */
-    void applied(Message batch, List<ConfChange> changes, Runnable then) {
+    public void applied(Message batch, List<ConfChange> changes, Runnable then) {
         Check.that(
                 appliedBatches.offer(new AppliedBatch(batch, changes, then)),
                 "the apply loop returned more batches than were submitted");
@@ -293,7 +293,7 @@ final class Consensus implements Agent {
      * Whether nothing more may be taken in until the disk has caught up. The member is then as silent as if this thread
      * waited for the disk itself: input stays in its bounded queues, and a leader is replaced.
      */
-    boolean waitsForLog() {
+    public boolean waitsForLog() {
         return !held.isEmpty() || appends.isFull();
     }
 
@@ -332,7 +332,7 @@ final class Consensus implements Agent {
     }
 
     /** The number of items waiting for a response, a deadline or a transfer to finish. Consensus agent only. */
-    int waiting() {
+    public int waiting() {
         return inbox.size() + appliedBatches.size() + proposals.size() + reads.size() + transfers.open();
     }
 

@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
  *   <li>A read follows the forwarded proposals to the new leader, and its answer shows that they have arrived.
  * </ol>
  */
-final class Departure {
+public final class Departure {
 
     /** How long after its leadership has ended a member still waits for the others. */
-    static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(5);
+    public static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
 
@@ -75,12 +75,12 @@ final class Departure {
     }
 
     /** Whether others may take this member for the leader. If not, its stop need not wait for the core. Thread-safe. */
-    boolean isNeeded() {
+    public boolean isNeeded() {
         return leads || clock.nanoTime() - lingerEndNanos < 0;
     }
 
     /** Completes {@code done} when the member may stop, on any agent's thread. Only eligible voters become heirs. */
-    void begin(LongPredicate eligible, CompletableFuture<Void> done) {
+    public void begin(LongPredicate eligible, CompletableFuture<Void> done) {
         stop = new Stop(eligible, done);
     }
 

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What the consensus agent publishes about leadership. Only that agent updates it; any thread may read it. */
-final class LeaderView {
+public final class LeaderView {
 
     private static final Logger LOG = LoggerFactory.getLogger("raft"); // same logger as the Raft core
 
@@ -43,7 +43,7 @@ final class LeaderView {
         return leadership;
     }
 
-    boolean missesLeader() {
+    public boolean missesLeader() {
         Leadership seen = leadership;
         if (seen.leader() != NodeId.NONE || lostDuringWrite || clock.nanoTime() - transferEndNanos < 0) return false;
         return leadership.sameAs(seen); // or the write or the transfer may have ended only after a new leader came
@@ -61,7 +61,7 @@ final class LeaderView {
         if (lostDuringWrite) lostDuringWrite = false;
     }
 
-    long leaderChanges() {
+    public long leaderChanges() {
         return leaderChanges;
     }
 

@@ -35,7 +35,7 @@ public record Leadership(long leader, boolean local, long term, boolean soleVote
     }
 
     /** Whether the core may act on a request that was decided in this term. */
-    static boolean stands(long term, RaftNode raft) {
+    public static boolean stands(long term, RaftNode raft) {
         return term == ANY_TERM || (raft.role() == Role.LEADER && raft.term() == term);
     }
 }

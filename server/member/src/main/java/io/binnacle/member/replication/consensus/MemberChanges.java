@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A change the core has accepted can still be lost if its leader fails or does not queue changes; it fails after the
  * request timeout. Part of the consensus agent.
  */
-final class MemberChanges {
+public final class MemberChanges {
 
     static final int CHANGES_MAX = 1024;
 
@@ -79,7 +79,7 @@ final class MemberChanges {
         this.whyLost = whyLost;
     }
 
-    void check(ChangeCheck next) {
+    public void check(ChangeCheck next) {
         check = next;
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * and never keep out the messages that elect one. Those are taken in every turn, and only the appends among them count
  * against a budget. Appends go to followers and proposals to leaders, so both budgets are full only for a moment.
  */
-final class PeerInbox implements TransportInbox {
+public final class PeerInbox implements TransportInbox {
 
     /** The outcome of sending a snapshot. */
     record SnapshotReport(long to, boolean delivered) {}
@@ -70,7 +70,7 @@ final class PeerInbox implements TransportInbox {
      * @param selfRemoved called when a peer reports that this member was removed
      * @param install notified of incoming databases
      */
-    PeerInbox(
+    public PeerInbox(
             long self,
             MemberLimits limits,
             LongPredicate removed,

@@ -12,14 +12,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Keeps the transport's peers in sync with the membership. Part of the consensus agent. */
-final class Peers {
+public final class Peers {
 
     private final long self;
     private final Transport transport;
     private final Map<Long, List<String>> urls = new TreeMap<>(Long::compareUnsigned);
 
     /** Seeds the transport with the members already known: those of the cluster being joined. */
-    Peers(long self, Transport transport, List<Member> known) {
+    public Peers(long self, Transport transport, List<Member> known) {
         this.self = self;
         this.transport = transport;
         known.forEach(this::reach);

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Linearizable reads waiting for a read index. Concurrent reads share one round. Part of the consensus agent. */
-final class ReadBarriers {
+public final class ReadBarriers {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadBarriers.class);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -69,7 +69,7 @@ final class ReadBarriers {
     }
 
     /** Adds a reader to the next round. */
-    void add(LinearizableRead reader, long deadlineNanos) {
+    public void add(LinearizableRead reader, long deadlineNanos) {
         if (gathering.size() >= WAITING_MAX) {
             reader.refused(Refusal.TOO_MANY_REQUESTS);
         } else {

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The leases whose revocation a leader has logged and not yet applied. A follower may apply it first, and tell its
  * client. Only the consensus agent updates it; any thread may ask.
  */
-final class Revocations {
+public final class Revocations {
 
     /** Bounded by the entries that wait for apply. */
     private final Map<Long, Long> indexByLease = new ConcurrentHashMap<>();
@@ -43,7 +43,7 @@ final class Revocations {
         indexByLease.values().removeIf(logged -> logged <= index);
     }
 
-    boolean has(long lease) {
+    public boolean has(long lease) {
         return indexByLease.containsKey(lease);
     }
 }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Stops a member shortly after it applies its own removal or a peer rejects it as removed. The delay lets it propagate
  * the removal, or apply it if it is still in flight, and respond to the caller that requested it.
  */
-final class SelfRemoval implements Agent {
+public final class SelfRemoval implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(SelfRemoval.class);
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -28,7 +28,7 @@ final class SelfRemoval implements Agent {
     private volatile boolean removed;
     private volatile long endNanos;
 
-    SelfRemoval(long self, Clock clock, Runnable listener, Supplier<Admission.Policy> policy) {
+    public SelfRemoval(long self, Clock clock, Runnable listener, Supplier<Admission.Policy> policy) {
         this.policy = policy;
         this.self = self;
         this.clock = clock;
@@ -39,12 +39,12 @@ final class SelfRemoval implements Agent {
      * Records that a peer rejected this member as removed. May be called from any thread, which must then wake the
      * agent.
      */
-    void refused(long by) {
+    public void refused(long by) {
         refusedBy.set(by);
     }
 
     /** Called by the apply agent when the membership changes. */
-    void look(Membership.State members) {
+    public void look(Membership.State members) {
         if (!removed && members.removed().contains(self)) begin();
     }
 

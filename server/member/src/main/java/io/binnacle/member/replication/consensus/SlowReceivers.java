@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * its pages are pinned: writes cannot reuse them, and a defragmentation cannot move them. The receiver learns of the
  * loss at its next read. Thread-safe, but for {@link #look}.
  */
-final class SlowReceivers {
+public final class SlowReceivers {
     private static final Logger LOG = LoggerFactory.getLogger(SlowReceivers.class);
 
     /** The pages may exceed the quota by this part of it. etcd stops all writes earlier, and we at a quarter. */
@@ -42,7 +42,7 @@ final class SlowReceivers {
     private long settledNanos;
 
     /** A negative quota is none. */
-    SlowReceivers(Backend backend, long quotaBytes, Clock clock) {
+    public SlowReceivers(Backend backend, long quotaBytes, Clock clock) {
         this.backend = backend;
         this.quotaBytes = quotaBytes;
         this.clock = clock;
@@ -55,7 +55,7 @@ final class SlowReceivers {
      * @param release closes it
      * @param learner whether the receiver is one. A voter or a backup is worth more than a defragmentation
      */
-    SnapshotSource lend(Checkpoint checkpoint, Runnable release, String receiver, boolean learner) {
+    public SnapshotSource lend(Checkpoint checkpoint, Runnable release, String receiver, boolean learner) {
         Pin pin = new Pin(checkpoint, release, receiver, learner);
         pins.add(pin);
         return pin;

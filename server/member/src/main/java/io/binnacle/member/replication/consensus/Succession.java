@@ -13,7 +13,7 @@ import java.util.function.LongPredicate;
  * removal is committed, whatever happens to the departing member, and the cluster does not have to wait for an
  * election. Part of the consensus agent.
  */
-final class Succession {
+public final class Succession {
 
     private final RaftNode raft;
     private final Transport transport;
@@ -49,7 +49,7 @@ final class Succession {
      * The reachable voter with the longest log; {@link NodeId#NONE} if none is eligible. A transfer to one that lags
      * takes long, and may never end if it needs a snapshot. Among equals, the one that has been connected longest wins.
      */
-    static long heir(RaftNode raft, Transport transport, LongPredicate eligible) {
+    public static long heir(RaftNode raft, Transport transport, LongPredicate eligible) {
         long heir = NodeId.NONE;
         long heirSince = 0;
         for (long voter : raft.confState().voters()) {

@@ -1,8 +1,9 @@
 /**
- * Drives the Raft core: takes proposals, reads and peers' messages, and passes entries to the log and the apply loop.
+ * The agent that drives the Raft core: it takes proposals, reads and peers' messages, and passes entries to the log and
+ * the apply loop.
  *
- * <p>{@code MemberAssembly} builds the agents from an open database and log. They exchange work through bounded queues,
- * so they can share a thread or run in a simulator. The rest of the process uses the ports of {@code LocalMember}.
+ * <p>Start at {@code Consensus}. Most other classes are its parts, and belong to the core thread with it. It knows no
+ * network and no process. Only {@code ports} and {@code assembly} may call it.
  */
 @NullMarked
 package io.binnacle.member.replication.consensus;

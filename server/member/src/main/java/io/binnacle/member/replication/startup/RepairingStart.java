@@ -8,7 +8,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.member.replication.consensus.Admission;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.world.MemberListener;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.state.actions.Action;

@@ -5,7 +5,7 @@ import io.binnacle.io.Offload;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.consensus.Admission;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.replication.transport.DiallingPeer;

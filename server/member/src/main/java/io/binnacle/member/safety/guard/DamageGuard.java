@@ -2,7 +2,7 @@ package io.binnacle.member.safety.guard;
 
 import io.binnacle.io.DataPart;
 import io.binnacle.member.replication.cluster.PeerCalls;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.member.replication.startup.RepairingStart;
 import io.binnacle.member.replication.startup.StartError;

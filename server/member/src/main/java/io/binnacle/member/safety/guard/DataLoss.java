@@ -3,7 +3,7 @@ package io.binnacle.member.safety.guard;
 import io.binnacle.io.DataPart;
 import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.replication.consensus.Admission;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.Losses;
 import io.binnacle.member.replication.startup.RejoinFile;

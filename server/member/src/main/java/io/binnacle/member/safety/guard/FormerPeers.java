@@ -1,7 +1,7 @@
 package io.binnacle.member.safety.guard;
 
 import io.binnacle.base.MemberIds;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.ClusterToken;
 import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.member.replication.transport.DiallingPeer;

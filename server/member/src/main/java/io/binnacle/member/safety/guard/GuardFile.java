@@ -7,7 +7,7 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.state.commands.Member;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.binnacle.member.safety.guard;
 
 import io.binnacle.base.MemberIds;
 import io.binnacle.member.replication.consensus.Admission;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.DataOwner;
 import io.binnacle.member.replication.startup.Losses;
 import io.binnacle.member.replication.startup.Remedy;

@@ -6,7 +6,7 @@ import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.OtherMembers;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerHttp;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.replication.transport.http.PeerAnswer.Answered;
 import io.binnacle.member.state.commands.Member;

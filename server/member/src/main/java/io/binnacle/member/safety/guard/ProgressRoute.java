@@ -3,7 +3,7 @@ package io.binnacle.member.safety.guard;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.rpc.HttpExchange;

@@ -1,7 +1,7 @@
 package io.binnacle.member.safety.guard;
 
 import io.binnacle.base.Check;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Membership;
 import io.binnacle.member.state.config.MemberSetup.Timing;

@@ -3,7 +3,7 @@ package io.binnacle.member.safety.guard;
 import io.binnacle.base.Check;
 import io.binnacle.io.Disk;
 import io.binnacle.io.WaitSignal;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

@@ -7,7 +7,7 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.Offload;
 import io.binnacle.io.Turns;
 import io.binnacle.member.replication.cluster.PeerHttp;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Refusal;

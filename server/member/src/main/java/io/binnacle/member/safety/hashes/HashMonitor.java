@@ -7,7 +7,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.PeerCalls;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Alarms;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.mvcc.CompactionHashes;

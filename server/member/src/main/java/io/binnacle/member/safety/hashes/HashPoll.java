@@ -10,7 +10,7 @@ import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerGuard;
 import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.cluster.Reply;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.safety.hashes.PeerHash.Source;
 import io.binnacle.member.state.commands.Member;

@@ -1,7 +1,7 @@
 package io.binnacle.member.safety.hashes;
 
 import io.binnacle.member.replication.cluster.PeerCalls;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Member;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

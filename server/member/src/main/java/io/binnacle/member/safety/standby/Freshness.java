@@ -1,7 +1,7 @@
 package io.binnacle.member.safety.standby;
 
 import io.binnacle.member.replication.cluster.Duty;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.raft.core.Status;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -6,7 +6,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerHttp;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.safety.hashes.HashPoll;
 import io.binnacle.member.safety.hashes.KeysHash;

@@ -4,7 +4,7 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.Alarms;
 import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Identity;

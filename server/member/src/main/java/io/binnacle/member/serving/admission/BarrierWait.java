@@ -1,7 +1,7 @@
 package io.binnacle.member.serving.admission;
 
 import io.binnacle.member.replication.consensus.LinearizableRead;
-import io.binnacle.member.replication.consensus.RaftControl;
+import io.binnacle.member.replication.ports.RaftControl;
 import io.binnacle.member.state.commands.Refusal;
 import io.binnacle.rpc.Call;
 import java.util.concurrent.atomic.AtomicReference;

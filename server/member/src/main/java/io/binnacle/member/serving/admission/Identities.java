@@ -1,7 +1,7 @@
 package io.binnacle.member.serving.admission;
 
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.credentials.TokenScheme;

@@ -7,7 +7,7 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Code;
 import io.binnacle.base.text.HumanBytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.space.MemoryUse;
 import io.binnacle.member.safety.autopilot.space.SpaceGuard;
 import io.binnacle.member.state.commands.Lease;

@@ -4,7 +4,7 @@ import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.HeapShares;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.space.SpaceGuard;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.commands.Refusal;

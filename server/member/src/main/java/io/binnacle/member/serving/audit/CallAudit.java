@@ -5,7 +5,7 @@ import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.credentials.PasswordAsker;

@@ -12,7 +12,7 @@ import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.HeapShares;
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.space.SpaceGuard;
 import io.binnacle.member.serving.admission.AnonymousCalls;
 import io.binnacle.member.serving.admission.BarrierWait;

@@ -11,7 +11,7 @@ import io.binnacle.base.Digests;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.io.Offload;
-import io.binnacle.member.replication.consensus.ClientCheckpoint;
+import io.binnacle.member.replication.ports.ClientCheckpoint;
 import io.binnacle.member.replication.transport.SnapshotSource;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.member.state.commands.Refusal;

@@ -2,7 +2,7 @@ package io.binnacle.member.serving.service;
 
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.io.Waker;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.mvcc.watch.WatchLimits;

@@ -6,7 +6,7 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.serving.admission.IndexMemory;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.member.state.commands.Identity;

@@ -13,7 +13,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
-import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.member.replication.ports.SimMember;
 import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.state.health.Reopening;

@@ -7,8 +7,8 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.LocalMember;
-import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.member.replication.ports.LocalMember;
+import io.binnacle.member.replication.ports.SimMember;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

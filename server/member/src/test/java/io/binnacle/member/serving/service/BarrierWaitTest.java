@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.member.replication.ports.SimMember;
 import io.binnacle.member.serving.admission.RefusalStatus;
 import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.CallReceiver;

@@ -14,7 +14,7 @@ import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.api.v3electionpb.LeaderRequest;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.SimMember;
+import io.binnacle.member.replication.ports.SimMember;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.MessageBody;

@@ -1,7 +1,7 @@
 package io.binnacle.member.serving.service;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.serving.admission.Identities;
 import io.binnacle.member.state.credentials.TokenScheme;
 import io.binnacle.rpc.ManualLoop;

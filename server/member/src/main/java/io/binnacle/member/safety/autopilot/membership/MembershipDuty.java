@@ -4,7 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.consensus.Leadership;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.membership.MembershipDecision.Change;
 import io.binnacle.member.safety.autopilot.membership.MembershipDecision.Kind;
 import io.binnacle.member.safety.autopilot.membership.MembershipDecision.Response;

@@ -3,7 +3,7 @@ package io.binnacle.member.safety.autopilot.membership;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerHttp;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.safety.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.safety.guard.ProgressRoute;

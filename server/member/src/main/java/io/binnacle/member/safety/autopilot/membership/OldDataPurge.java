@@ -2,7 +2,7 @@ package io.binnacle.member.safety.autopilot.membership;
 
 import io.binnacle.io.Agent;
 import io.binnacle.io.Offload;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.commands.Member;

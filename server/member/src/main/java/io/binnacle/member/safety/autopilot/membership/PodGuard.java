@@ -5,7 +5,7 @@ import io.binnacle.io.RestoreIds;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerHttp;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.guard.AmnesiaGuard;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Membership;

@@ -1,7 +1,7 @@
 package io.binnacle.member.safety.autopilot.membership;
 
 import io.binnacle.io.Agent;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.RejoinFile;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.member.state.commands.Member;

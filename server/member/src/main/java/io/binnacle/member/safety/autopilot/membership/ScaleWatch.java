@@ -3,7 +3,7 @@ package io.binnacle.member.safety.autopilot.membership;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.consensus.Leadership;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.Transport;
 import io.binnacle.member.safety.autopilot.membership.PodReport.Holds;
 import io.binnacle.member.safety.autopilot.membership.PodReport.Stop;

@@ -3,7 +3,7 @@ package io.binnacle.member.safety.autopilot.repair;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.cluster.Duty;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.health.DamagedPage;
 import java.util.concurrent.TimeUnit;
 

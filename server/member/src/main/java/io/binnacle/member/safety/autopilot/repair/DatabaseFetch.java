@@ -15,7 +15,7 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.GradualShrink;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerGuard;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.snapshots.IndexLoad;
 import io.binnacle.member.replication.snapshots.IndexRoom;
 import io.binnacle.member.replication.snapshots.Replica;

@@ -2,7 +2,7 @@ package io.binnacle.member.safety.autopilot.repair;
 
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.PeerCalls;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.safety.autopilot.repair.RepairRules.Fetch;

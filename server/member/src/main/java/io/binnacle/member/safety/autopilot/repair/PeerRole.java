@@ -4,7 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.cluster.Countdown;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerGuard;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.transport.http.PeerAnswer;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.rpc.Metadata;

@@ -5,7 +5,7 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.replication.cluster.Duty;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.repair.RepairRules.Observation;
 import io.binnacle.member.safety.autopilot.repair.RepairRules.Step;
 import io.binnacle.member.safety.guard.GuardFile;

@@ -5,7 +5,7 @@ import io.binnacle.backend.StoreDamage;
 import io.binnacle.io.Agent;
 import io.binnacle.member.replication.cluster.PeerCalls;
 import io.binnacle.member.replication.cluster.PeerGuard;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.world.MemberWorld;
 import io.binnacle.member.safety.guard.GuardFile;
 import io.binnacle.member.state.actions.Action;

@@ -5,7 +5,7 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.HumanBytes;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.actions.Action;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.ArrayList;

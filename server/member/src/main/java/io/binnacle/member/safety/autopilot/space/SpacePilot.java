@@ -12,7 +12,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.consensus.Leadership;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.safety.autopilot.space.SpaceRules.Observation;
 import io.binnacle.member.safety.autopilot.space.SpaceRules.Step;
 import io.binnacle.member.safety.autopilot.space.Surveys.Survey;

@@ -3,7 +3,7 @@ package io.binnacle.member.safety.autopilot.space;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.HeapShares;
 import io.binnacle.io.Offload;
-import io.binnacle.member.replication.consensus.LocalMember;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.mvcc.MvccView;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

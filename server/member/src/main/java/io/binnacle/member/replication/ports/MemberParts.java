@@ -1,9 +1,12 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import io.binnacle.backend.Backend;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.member.replication.applyloop.ApplyLoop;
+import io.binnacle.member.replication.consensus.Consensus;
+import io.binnacle.member.replication.consensus.SelfRemoval;
+import io.binnacle.member.replication.consensus.SlowReceivers;
 import io.binnacle.member.replication.raftlog.LogHandoff;
 import io.binnacle.member.replication.raftlog.LogWriter;
 import io.binnacle.member.replication.snapshots.DatabaseOrigin;
@@ -17,8 +20,8 @@ import io.binnacle.member.state.commands.Quota;
 import io.binnacle.member.state.health.Health;
 import io.binnacle.member.state.slowrequests.SlowRequests;
 
-/** The components that {@link MemberAssembly} builds for {@link LocalMember}. */
-record MemberParts(
+/** The components that {@code MemberAssembly} builds for {@link LocalMember}. */
+public record MemberParts(
         Clock clock,
         Backend backend,
         Quota quota,

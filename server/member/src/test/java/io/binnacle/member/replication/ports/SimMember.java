@@ -1,4 +1,4 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AlarmRequest;

@@ -1,9 +1,16 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.Proposal;
+import io.binnacle.member.replication.consensus.Admission;
+import io.binnacle.member.replication.consensus.ChangeCheck;
+import io.binnacle.member.replication.consensus.Consensus;
+import io.binnacle.member.replication.consensus.Departure;
+import io.binnacle.member.replication.consensus.Leadership;
+import io.binnacle.member.replication.consensus.LinearizableRead;
+import io.binnacle.member.replication.consensus.Succession;
 import io.binnacle.member.replication.transport.Transport;
 import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.Outcome;

@@ -1,4 +1,4 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +16,7 @@ import io.binnacle.io.Waker;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.replication.applyloop.ApplyLoop;
+import io.binnacle.member.replication.consensus.Consensus;
 import io.binnacle.member.replication.startup.MemberStart;
 import io.binnacle.member.replication.world.MemberLimits;
 import io.binnacle.member.state.commands.Identity;

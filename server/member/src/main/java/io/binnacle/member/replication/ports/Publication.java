@@ -1,4 +1,4 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.Attributes;
@@ -8,6 +8,7 @@ import io.binnacle.base.StandbyNames;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.member.replication.applyloop.Published;
+import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Member;
 import io.binnacle.member.state.commands.Outcome;

@@ -1,4 +1,4 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import io.binnacle.backend.Checkpoint;
 import java.util.concurrent.Semaphore;

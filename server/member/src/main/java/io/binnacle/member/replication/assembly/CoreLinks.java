@@ -1,7 +1,8 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.assembly;
 
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.ApplyLoop;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.raftlog.LogWriter;
 import io.binnacle.member.replication.world.MemberListener;
 import io.binnacle.member.state.commands.Identity;

@@ -1,10 +1,12 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.Published;
+import io.binnacle.member.replication.consensus.Consensus;
+import io.binnacle.member.replication.consensus.RequestIds;
 import io.binnacle.member.replication.transport.StandbyGate;
 import io.binnacle.member.state.actions.Autopilot;
 import io.binnacle.member.state.commands.Member;
@@ -14,7 +16,7 @@ import io.binnacle.member.state.config.MemberSetup;
 import io.binnacle.member.state.health.Health;
 import java.io.IOException;
 
-/** Who a member is, and the ports to its parts. Built by {@link MemberAssembly}. Thread-safe. */
+/** Who a member is, and the ports to its parts. Built by {@code MemberAssembly}. Thread-safe. */
 public final class LocalMember {
 
     private final long id;
@@ -32,11 +34,11 @@ public final class LocalMember {
 
     /** Builds the parts of a member, which they may keep but cannot use until its agents run. */
     @FunctionalInterface
-    interface Assembly {
+    public interface Assembly {
         MemberParts parts(LocalMember member) throws IOException;
     }
 
-    LocalMember(long id, long clusterId, MemberSetup setup, Waker waker, Assembly assembly) throws IOException {
+    public LocalMember(long id, long clusterId, MemberSetup setup, Waker waker, Assembly assembly) throws IOException {
         this.id = id;
         this.clusterId = clusterId;
         this.setup = setup;
@@ -67,11 +69,11 @@ public final class LocalMember {
         return setup;
     }
 
-    Consensus consensus() {
+    public Consensus consensus() {
         return parts.consensus();
     }
 
-    MemberParts parts() {
+    public MemberParts parts() {
         return parts;
     }
 
@@ -106,7 +108,7 @@ public final class LocalMember {
         return parts.health();
     }
 
-    ResponseHeader header() {
+    public ResponseHeader header() {
         Published now = published();
         return new ResponseHeader(clusterId, id, now.kv().revision(), now.appliedTerm());
     }

@@ -1,9 +1,11 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.assembly;
 
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
+import io.binnacle.member.replication.consensus.Leadership;
+import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.state.commands.AuthView;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Leases;

@@ -1,4 +1,4 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
@@ -7,6 +7,9 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.Proposal;
+import io.binnacle.member.replication.consensus.Consensus;
+import io.binnacle.member.replication.consensus.Leadership;
+import io.binnacle.member.replication.consensus.RequestIds;
 import io.binnacle.member.state.commands.Completion;
 import io.binnacle.member.state.commands.Identity;
 import io.binnacle.member.state.commands.Outcome;

@@ -1,4 +1,4 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.ports;
 
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.AppliedWait;

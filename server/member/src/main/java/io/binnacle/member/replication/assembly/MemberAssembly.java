@@ -1,4 +1,4 @@
-package io.binnacle.member.replication.consensus;
+package io.binnacle.member.replication.assembly;
 
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
@@ -14,6 +14,15 @@ import io.binnacle.member.replication.applyloop.ReplicaCompactor;
 import io.binnacle.member.replication.applyloop.Replies;
 import io.binnacle.member.replication.applyloop.RequestEnds;
 import io.binnacle.member.replication.applyloop.StateMachine;
+import io.binnacle.member.replication.consensus.Admission;
+import io.binnacle.member.replication.consensus.Consensus;
+import io.binnacle.member.replication.consensus.PeerInbox;
+import io.binnacle.member.replication.consensus.Peers;
+import io.binnacle.member.replication.consensus.SelfRemoval;
+import io.binnacle.member.replication.consensus.SlowReceivers;
+import io.binnacle.member.replication.ports.LocalMember;
+import io.binnacle.member.replication.ports.MemberParts;
+import io.binnacle.member.replication.ports.StorageVersion;
 import io.binnacle.member.replication.raftlog.LogHandoff;
 import io.binnacle.member.replication.raftlog.LogPurge;
 import io.binnacle.member.replication.raftlog.LogWriter;
