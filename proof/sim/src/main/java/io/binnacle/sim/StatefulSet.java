@@ -206,7 +206,7 @@ abstract class StatefulSet {
     /** A member dials the URL that it lists, and needs a certificate if that has TLS. */
     private boolean dials(Host from, Host to) {
         List<String> listed =
-                from.member().raft().admission().peers().get(to.member().id());
+                from.member().raft().filter().peers().get(to.member().id());
         return resolves(to) && (listed == null || listed.contains(url(to))) && (hasTls(from) || !hasTls(to));
     }
 

@@ -140,11 +140,11 @@ class PlannedStopTest {
     void anHeirThatCampaignsAfterTheTransferHasTimedOutLacksNoEntry() throws Exception {
         Host leader = found(3);
         drain(leader);
-        long lastIndex = script.member(leader).raft().admission().lastIndex();
+        long lastIndex = script.member(leader).raft().filter().lastIndex();
         script.net.overrides.drops = message -> message.type() == MessageType.TIMEOUT_NOW;
         CompletableFuture<Void> done = LeadershipHandover.begin(script.member(leader));
         script.run(2500 * MILLI);
-        assertThat(script.member(leader).raft().admission().lastIndex()).isEqualTo(lastIndex);
+        assertThat(script.member(leader).raft().filter().lastIndex()).isEqualTo(lastIndex);
         script.net.overrides.drops = _ -> false;
         script.until("it may stop", done::isDone);
         leader.stop();

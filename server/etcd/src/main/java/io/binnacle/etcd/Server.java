@@ -137,7 +137,7 @@ public final class Server implements AutoCloseable {
                     offload,
                     this::bind);
             this.peers = peerSide.bind(wired, this::bind);
-            meetPeers(restarted && !member.raft().admission().isEmpty()); // a rejoin has emptied it
+            meetPeers(restarted && !member.raft().filter().isEmpty()); // a rejoin has emptied it
 
             if (audit != null) audit.start();
             threads.start(wired);

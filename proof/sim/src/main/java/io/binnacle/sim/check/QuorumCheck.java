@@ -50,7 +50,7 @@ public final class QuorumCheck {
     void started(Life life, WireInvariants wire) {
         LocalMember member = life.member();
         started.add(member.id());
-        long before = wire.provenChange(member.raft().admission().logEnd());
+        long before = wire.provenChange(member.raft().filter().logEnd());
         if (before > member.raft().committed()) {
             throw violation(
                     life.host(),

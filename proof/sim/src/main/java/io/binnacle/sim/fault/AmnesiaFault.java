@@ -66,7 +66,7 @@ final class AmnesiaFault {
 
     void begin() {
         long applied = before.published().appliedIndex();
-        long last = before.raft().admission().lastIndex();
+        long last = before.raft().filter().lastIndex();
         if (kind != FaultKind.WIPE) {
             image = victim.image();
             if (faults.trouble(victim).flipped() != null || guardFile(image) == null) {

@@ -22,7 +22,7 @@ import io.binnacle.member.replication.cluster.PeerHttp;
 import io.binnacle.member.replication.cluster.Reconfiguration;
 import io.binnacle.member.replication.cluster.StepDown;
 import io.binnacle.member.replication.cluster.VersionMonitor;
-import io.binnacle.member.replication.consensus.Admission;
+import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.NewIdentity;
 import io.binnacle.member.replication.startup.RejoinFile;
@@ -399,8 +399,8 @@ public final class WiredMember {
     }
 
     /** There is no guard only while a failed start closes the core, which then stores and sends nothing. */
-    private Admission.Policy policy() {
-        return guard == null ? Admission.TRUSTING : guard;
+    private MessageFilter.Policy policy() {
+        return guard == null ? MessageFilter.TRUSTING : guard;
     }
 
     /** Feeds the watchers, and passes everything on to the host. */

@@ -14,8 +14,8 @@ import io.binnacle.member.replication.applyloop.ReplicaCompactor;
 import io.binnacle.member.replication.applyloop.Replies;
 import io.binnacle.member.replication.applyloop.RequestEnds;
 import io.binnacle.member.replication.applyloop.StateMachine;
-import io.binnacle.member.replication.consensus.Admission;
 import io.binnacle.member.replication.consensus.Consensus;
+import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.consensus.PeerInbox;
 import io.binnacle.member.replication.consensus.Peers;
 import io.binnacle.member.replication.consensus.SelfRemoval;
@@ -75,7 +75,7 @@ public final class MemberAssembly {
     private final Clock clock;
     private final MemberCounts counts;
     private final MemberListener listener;
-    private final Supplier<Admission.Policy> policy;
+    private final Supplier<MessageFilter.Policy> policy;
     private final PendingCalls pending = new PendingCalls();
     private final Quota quota;
     private final SlowReceivers receivers;
@@ -94,7 +94,7 @@ public final class MemberAssembly {
             OpenLog log,
             MemberCounts counts,
             MemberListener listener,
-            Supplier<Admission.Policy> policy)
+            Supplier<MessageFilter.Policy> policy)
             throws IOException {
         this.setup = setup;
         this.world = world;
@@ -175,7 +175,7 @@ public final class MemberAssembly {
         Transport transport = world.transports().open(log.memberId(), log.clusterId(), fromPeers);
         Consensus consensus = consensus(raft, memory, handoff, apply, fromPeers, transport, ends, health);
         // a bootstrapping member must first apply its own addition
-        if (!log.founded()) consensus.execute(consensus.admission()::campaignIfAlone);
+        if (!log.founded()) consensus.execute(consensus.filter()::campaignIfAlone);
         Agent compactor = new ReplicaCompactor(apply, clock, world.coreWaker());
         return new MemberParts(
                 clock,

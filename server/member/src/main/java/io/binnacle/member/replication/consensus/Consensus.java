@@ -63,7 +63,7 @@ public final class Consensus implements Agent {
     private final ReadBarriers reads;
     private final HeartbeatWatch heartbeats;
     private final PeerInbox fromPeers;
-    private final Admission admission;
+    private final MessageFilter filter;
     private final Peers peers;
     private final Transport transport;
     private final SnapshotTransfers transfers;
@@ -113,7 +113,7 @@ public final class Consensus implements Agent {
             Autopilot autopilot,
             Health health,
             MemberLimits limits,
-            Supplier<Admission.Policy> policy) {
+            Supplier<MessageFilter.Policy> policy) {
         this.raft = raft;
         this.log = log;
         this.handoff = handoff;
@@ -126,7 +126,7 @@ public final class Consensus implements Agent {
         this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.timing().requestTimeoutNanos());
         this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
         this.fromPeers = fromPeers;
-        this.admission = new Admission(
+        this.filter = new MessageFilter(
                 raft,
                 fromPeers,
                 peers,
@@ -228,8 +228,8 @@ public final class Consensus implements Agent {
     }
 
     /** What lets peers' messages reach the core. Use only on the core thread. */
-    public Admission admission() {
-        return admission;
+    public MessageFilter filter() {
+        return filter;
     }
 
     /** The queued membership changes. Use only on the core thread. */
@@ -370,7 +370,7 @@ public final class Consensus implements Agent {
                 } else {
                     peers.replace(apply.published().membership());
                 }
-                admission.campaignIfAlone();
+                filter.campaignIfAlone();
                 publishLeadership();
             }
             kept.trim();
@@ -398,7 +398,7 @@ public final class Consensus implements Agent {
         for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
             leader.heard(next);
             fromPeers.gate().acquaintance().heard(next);
-            if (departure.passes(next) && !changes().takeRefusal(next)) admission.step(next);
+            if (departure.passes(next) && !changes().takeRefusal(next)) filter.step(next);
         }
         for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) {
             raft.reportUnreachable(id);
@@ -410,7 +410,7 @@ public final class Consensus implements Agent {
         while (proposed < PROPOSALS_PER_TURN && proposals.taken()) {
             Message next = fromPeers.nextProposal();
             if (next == null) break;
-            if (admission.admitsProposal(next)) proposals.forwarded(next);
+            if (filter.admitsProposal(next)) proposals.forwarded(next);
             proposed++;
         }
         return work + proposed;
@@ -419,7 +419,7 @@ public final class Consensus implements Agent {
     private int tick() {
         int ticks = pace.take(peers, leader.leaderChanges() > 0);
         if (ticks == 0) return 0;
-        for (int done = 0; done < ticks; done++) admission.tick();
+        for (int done = 0; done < ticks; done++) filter.tick();
         pace.clearDoubt(leadership().local(), reads);
         long now = clock.nanoTime();
         proposals.expire(now);

@@ -22,13 +22,13 @@ public final class SelfRemoval implements Agent {
     private final long self;
     private final Clock clock;
     private final Runnable listener;
-    private final Supplier<Admission.Policy> policy;
+    private final Supplier<MessageFilter.Policy> policy;
     private boolean reported;
     private final AtomicLong refusedBy = new AtomicLong();
     private volatile boolean removed;
     private volatile long endNanos;
 
-    public SelfRemoval(long self, Clock clock, Runnable listener, Supplier<Admission.Policy> policy) {
+    public SelfRemoval(long self, Clock clock, Runnable listener, Supplier<MessageFilter.Policy> policy) {
         this.policy = policy;
         this.self = self;
         this.clock = clock;

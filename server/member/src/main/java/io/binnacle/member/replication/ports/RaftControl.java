@@ -4,12 +4,12 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.replication.applyloop.Proposal;
-import io.binnacle.member.replication.consensus.Admission;
 import io.binnacle.member.replication.consensus.ChangeCheck;
 import io.binnacle.member.replication.consensus.Consensus;
 import io.binnacle.member.replication.consensus.Departure;
 import io.binnacle.member.replication.consensus.Leadership;
 import io.binnacle.member.replication.consensus.LinearizableRead;
+import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.consensus.Succession;
 import io.binnacle.member.replication.transport.Transport;
 import io.binnacle.member.state.commands.Completion;
@@ -73,8 +73,8 @@ public final class RaftControl {
     }
 
     /** What lets peers' messages reach the core. Use only on the core thread. */
-    public Admission admission() {
-        return consensus.admission();
+    public MessageFilter filter() {
+        return consensus.filter();
     }
 
     /**

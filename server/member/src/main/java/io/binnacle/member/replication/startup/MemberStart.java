@@ -14,7 +14,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.DataPart;
 import io.binnacle.io.Disk;
 import io.binnacle.member.replication.assembly.MemberAssembly;
-import io.binnacle.member.replication.consensus.Admission;
+import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.ports.StorageVersion;
 import io.binnacle.member.replication.raftlog.ChangeCommits;
@@ -63,7 +63,7 @@ public final class MemberStart {
     private final MemberSetup setup;
     private final MemberWorld world;
     private final MemberListener listener;
-    private final Supplier<Admission.Policy> policy;
+    private final Supplier<MessageFilter.Policy> policy;
     private final Disk disk;
     private final Clock clock;
     private final DataDirectory directory;
@@ -73,12 +73,12 @@ public final class MemberStart {
 
     /** For a member that nobody listens to, and that trusts its peers. */
     public MemberStart(MemberSetup setup, MemberWorld world) {
-        this(setup, world, MemberListener.NONE, () -> Admission.TRUSTING);
+        this(setup, world, MemberListener.NONE, () -> MessageFilter.TRUSTING);
     }
 
     /** Takes the member's configuration and environment. {@code policy} is not asked before {@link #start} returns. */
     public MemberStart(
-            MemberSetup setup, MemberWorld world, MemberListener listener, Supplier<Admission.Policy> policy) {
+            MemberSetup setup, MemberWorld world, MemberListener listener, Supplier<MessageFilter.Policy> policy) {
         this.setup = setup;
         this.world = world;
         this.listener = listener;

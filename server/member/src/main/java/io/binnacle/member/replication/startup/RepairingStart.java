@@ -7,7 +7,7 @@ import io.binnacle.backend.StoreDamage;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
-import io.binnacle.member.replication.consensus.Admission;
+import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.world.MemberListener;
 import io.binnacle.member.replication.world.MemberWorld;
@@ -42,7 +42,7 @@ public final class RepairingStart {
             MemberSetup setup,
             MemberWorld world,
             MemberListener listener,
-            Supplier<Admission.Policy> policy,
+            Supplier<MessageFilter.Policy> policy,
             @Nullable NewIdentity granted) {
         this.setup = setup;
         this.world = world;

@@ -4,7 +4,7 @@ import io.binnacle.base.Check;
 import io.binnacle.io.Offload;
 import io.binnacle.member.replication.cluster.Duty;
 import io.binnacle.member.replication.cluster.PeerCalls;
-import io.binnacle.member.replication.consensus.Admission;
+import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.Remedy;
 import io.binnacle.member.replication.startup.StartError;
@@ -33,7 +33,7 @@ import java.util.function.BooleanSupplier;
  *       also goes on checking new peers, since a host with the old data may boot at any time.
  * </ol>
  */
-public final class AmnesiaGuard extends Duty implements Admission.Policy {
+public final class AmnesiaGuard extends Duty implements MessageFilter.Policy {
 
     /** How long a sole voter listens for former peers, which dial every 100 ms. */
     public static final long LISTEN_NANOS = 250_000_000L;
@@ -54,7 +54,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
      */
     public record Listening(long nanos, BooleanSupplier connected) {}
 
-    private final Admission admission;
+    private final MessageFilter filter;
     private final GuardFile file;
     private final Offload offload;
     private final Listening listening;
@@ -75,36 +75,36 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     private volatile LogEnd log;
 
     /**
-     * Creates the guard, which is both an agent of the member and the policy of its {@link Admission}.
+     * Creates the guard, which is both an agent of the member and the policy of its {@link MessageFilter}.
      *
      * @throws StartError if an earlier run found that the member has lost its memory
      */
     public AmnesiaGuard(LocalMember member, MemberWorld world, GuardFile file, PeerCalls calls, Listening listening)
             throws StartError, IOException {
         super("amnesia-guard", member, member.setup().timing().tickNanos());
-        this.admission = member.raft().admission();
+        this.filter = member.raft().filter();
         this.file = file;
         this.offload = world.offload();
         this.listening = listening;
         this.dataLoss = new DataLoss(member, file);
-        if (admission.isBlank() && !admission.isEmpty() && !file.isRestored()) {
+        if (filter.isBlank() && !filter.isEmpty() && !file.isRestored()) {
             file.restored(member.clock().wallMillis(), member.published().kv().revision());
         }
         dataLoss.check();
-        this.log = admission.logEnd();
+        this.log = filter.logEnd();
         this.notice = new WaitNotice(member, world.disk());
         PeerQueries queries = new PeerQueries(member, calls, this);
         this.peers = new PeerCheck(member, file, queries);
         this.formerPeers = new FormerPeers(member, file, queries);
         this.quarantine = new Quarantine(member, file, queries, peers);
-        boolean forced = member.setup().cluster().forceNewCluster() && !admission.isEmpty();
+        boolean forced = member.setup().cluster().forceNewCluster() && !filter.isEmpty();
         // After a crash in its first moments, a founder knows its voters only once it has replayed its log.
-        boolean founds = admission.isEmpty() && admission.peers().isEmpty();
-        boolean alone = (admission.isSoleVoter() || founds) && !forced;
-        boolean listens = alone && listening.nanos() > 0 && (admission.isBlank() || file.isStale());
+        boolean founds = filter.isEmpty() && filter.peers().isEmpty();
+        boolean alone = (filter.isSoleVoter() || founds) && !forced;
+        boolean listens = alone && listening.nanos() > 0 && (filter.isBlank() || file.isStale());
         GuardPhase usual = listens ? new AwaitingCallers() : new CatchingUp();
         this.phase = new Replaying(member.raft().committed(), forced ? new Forced() : usual);
-        if (alone && admission.isEmpty()) file.foundedAlone(true);
+        if (alone && filter.isEmpty()) file.foundedAlone(true);
         member.health().listens(listens);
         this.saveNanos = member.clock().nanoTime();
         repeatIn(0);
@@ -160,19 +160,18 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
                 List.of(),
                 peers.report(leader),
                 "leader " + Member.hex(leader) + " holds its acknowledgement of entry " + index
-                        + ", but its log ends at " + admission.lastIndex());
+                        + ", but its log ends at " + filter.lastIndex());
     }
 
     @Override
     protected void turn() {
         if (!isNeeded()) return;
         if (phase instanceof Replaying replaying) enter(replaying.next());
-        for (DiallingPeer caller = admission.nextCaller(); caller != null; caller = admission.nextCaller())
-            called(caller);
+        for (DiallingPeer caller = filter.nextCaller(); caller != null; caller = filter.nextCaller()) called(caller);
         if (!(phase instanceof CaughtUp) && member.health().isReady()) {
             enter(new CaughtUp());
             saveNanos = member.clock().nanoTime();
-            admission.reconsider();
+            filter.reconsider();
         }
         if (file.isStale() && member.health().isDurablyReady()) {
             file.stale(false);
@@ -190,7 +189,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     protected void round() throws IOException {
         long now = member.clock().nanoTime();
         if (phase instanceof CaughtUp) repeatIn(SAVE_NANOS);
-        log = admission.logEnd();
+        log = filter.logEnd();
         if (!(phase instanceof Forced)) peers.askAll();
         if (now - saveNanos >= 0) save(now);
         if (!(phase instanceof CaughtUp)) holdBack(now);
@@ -199,7 +198,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     private void holdBack(long now) throws IOException {
         quarantine.tick(notice.isReleased());
         if (phase instanceof AwaitingCallers) listen(now);
-        if (admission.disownsLeader()) {
+        if (filter.disownsLeader()) {
             notice.show("the others have gone on from an earlier state, and this member may have the only copy of some"
                     + " writes. Keep its data. "
                     + Remedy.replace(member.id(), member.setup()));
@@ -254,7 +253,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
             case CatchingUp unused -> peers.called(caller);
             case CaughtUp unused -> {
                 formerPeers.called(caller);
-                if (file.isRestored() && !admission.isSoleVoter()) peers.called(caller);
+                if (file.isRestored() && !filter.isSoleVoter()) peers.called(caller);
             }
         }
     }
@@ -269,18 +268,18 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
             formerPeers.askAll();
         } else if (!busy
                 || now - enteredNanos >= LISTEN_NANOS_MAX
-                || !admission.peers().isEmpty()) {
+                || !filter.peers().isEmpty()) {
             enter(new CatchingUp());
             member.health().listens(false);
-            admission.reconsider();
+            filter.reconsider();
         }
     }
 
     /** A member without peers leaves its own progress out, and so writes nothing while it serves. */
     private void save(long now) {
         saveNanos = now + SAVE_NANOS;
-        AppliedIndexes known = file.progress().only(admission.peers().keySet());
-        if (!admission.peers().isEmpty()) {
+        AppliedIndexes known = file.progress().only(filter.peers().keySet());
+        if (!filter.peers().isEmpty()) {
             known = withOwn(known);
             file.foundedAlone(false);
         }

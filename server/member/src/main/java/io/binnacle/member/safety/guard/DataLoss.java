@@ -2,7 +2,7 @@ package io.binnacle.member.safety.guard;
 
 import io.binnacle.io.DataPart;
 import io.binnacle.member.replication.applyloop.Published;
-import io.binnacle.member.replication.consensus.Admission;
+import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.replication.startup.Losses;
@@ -28,9 +28,9 @@ record DataLoss(LocalMember member, GuardFile file) {
      * @param report what that member has said
      */
     RuntimeException of(long knownId, List<String> witness, PeerReport report, String evidence) {
-        Admission admission = member.raft().admission();
+        MessageFilter filter = member.raft().filter();
         List<String> urls = new ArrayList<>(witness);
-        admission.peers().values().forEach(urls::addAll);
+        filter.peers().values().forEach(urls::addAll);
         return store(new Loss(member.clusterId(), knownId, urls, evidence), report);
     }
 
@@ -54,9 +54,9 @@ record DataLoss(LocalMember member, GuardFile file) {
      * it has acknowledged alone. Only a person may set those aside.
      */
     private boolean mayHoldOwnData(PeerReport witness) {
-        Admission admission = member.raft().admission();
+        MessageFilter filter = member.raft().filter();
         if (witness.progress().missesRestore(member.id(), file.restore())) return true;
-        if (admission.isEmpty() || !admission.isSoleVoter()) return false;
+        if (filter.isEmpty() || !filter.isSoleVoter()) return false;
         Published now = member.published();
         return !member.health().isReady()
                 || now.kv().revision() > 1
@@ -80,7 +80,7 @@ record DataLoss(LocalMember member, GuardFile file) {
         if (loss == null || !new Losses(member.setup()).rejoins() || file.isUnsaved()) return new Amnesia(message());
         try {
             // A start on an empty log follows the note before any guard runs, and an older loss there names no such id.
-            if (member.raft().admission().isEmpty())
+            if (member.raft().filter().isEmpty())
                 new RejoinFile(file.disk(), member.setup()).write(new RejoinFile.Note(loss, OptionalLong.empty()));
         } catch (StartError | IOException unwritten) {
             return new Amnesia(message() + ". It cannot rejoin by itself: " + unwritten.getMessage());

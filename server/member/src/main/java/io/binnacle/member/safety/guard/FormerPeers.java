@@ -183,7 +183,7 @@ final class FormerPeers {
      * founds a new cluster, with ids that differ from those it had.
      */
     private boolean isSuspect(DiallingPeer caller) {
-        if (!member.raft().admission().isSoleVoter()) return false;
+        if (!member.raft().filter().isSoleVoter()) return false;
         if (caller.clusterId() != member.clusterId() || caller.to() != member.id())
             return file.foundedAlone() && member.setup().cluster().pod() == null; // a pod has asked all others first
 

@@ -74,7 +74,7 @@ public final class GuardFile {
             Long recorded = json.get("created").whole();
             stale = json.get("copy").isTrue()
                     || (recorded != null && recorded != created)
-                    || known.of(member.id()) > member.raft().admission().lastIndex();
+                    || known.of(member.id()) > member.raft().filter().lastIndex();
             if (stale) return; // drop the indexes: the peers may have gone back to still older copies
             progress = known;
             stored = fields();

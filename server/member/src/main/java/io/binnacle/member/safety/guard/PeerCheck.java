@@ -1,7 +1,7 @@
 package io.binnacle.member.safety.guard;
 
 import io.binnacle.base.MemberIds;
-import io.binnacle.member.replication.consensus.Admission;
+import io.binnacle.member.replication.consensus.MessageFilter;
 import io.binnacle.member.replication.ports.LocalMember;
 import io.binnacle.member.replication.startup.DataOwner;
 import io.binnacle.member.replication.startup.Losses;
@@ -76,7 +76,7 @@ final class PeerCheck {
     }
 
     private final LocalMember member;
-    private final Admission admission;
+    private final MessageFilter filter;
     private final GuardFile file;
     private final PeerQueries queries;
     private final DataLoss dataLoss;
@@ -84,7 +84,7 @@ final class PeerCheck {
 
     PeerCheck(LocalMember member, GuardFile file, PeerQueries queries) {
         this.member = member;
-        this.admission = member.raft().admission();
+        this.filter = member.raft().filter();
         this.file = file;
         this.queries = queries;
         this.dataLoss = new DataLoss(member, file);
@@ -131,7 +131,7 @@ final class PeerCheck {
 
     /** Asks every peer that may have news. Once the member is ready, it knows all the peers that there are. */
     void askAll() {
-        Set<Long> listed = admission.peers().keySet();
+        Set<Long> listed = filter.peers().keySet();
         if (member.health().isReady()) peers.keySet().retainAll(listed);
         listed.forEach(this::peer);
         long applied = member.published().appliedIndex();
@@ -185,7 +185,7 @@ final class PeerCheck {
     }
 
     private List<String> urls(long id, Peer peer) {
-        Set<String> urls = new LinkedHashSet<>(admission.peers().getOrDefault(id, List.of()));
+        Set<String> urls = new LinkedHashSet<>(filter.peers().getOrDefault(id, List.of()));
         urls.addAll(peer.advertised);
         return new ArrayList<>(urls);
     }
@@ -203,7 +203,7 @@ final class PeerCheck {
         peer.asking = true;
         peer.nextNanos = now + member.setup().timing().tickNanos();
         queries.report(id, urls, report -> {
-            if (report == null || !admission.isBlank()) {
+            if (report == null || !filter.isBlank()) {
                 onAnswer(id, peer, report, List.of());
             } else {
                 queries.members(
@@ -219,8 +219,8 @@ final class PeerCheck {
         peer.asking = false;
         peer.answers = report != null;
         if (report == null) return;
-        OptionalLong formerId = admission.isBlank() ? formerId(members) : OptionalLong.empty();
-        if (formerId.isPresent() && admission.isEmpty()) {
+        OptionalLong formerId = filter.isBlank() ? formerId(members) : OptionalLong.empty();
+        if (formerId.isPresent() && filter.isEmpty()) {
             throw dataLoss.of(
                     formerId.getAsLong(),
                     urls(id, peer),
@@ -237,7 +237,7 @@ final class PeerCheck {
         peer.report = shared ? report : PeerReport.NONE;
         boolean wasVerified = peer.verified;
         peer.verified = shared && compareProgress(id, peer);
-        if (peer.verified && !wasVerified) admission.reconsider();
+        if (peer.verified && !wasVerified) filter.reconsider();
     }
 
     /**
@@ -257,7 +257,7 @@ final class PeerCheck {
         boolean unknownThere = firstMeeting && theirs.of(member.id()) == 0 && !report.stale();
         if (firstMeeting && hasRunElsewhere(id, report)) return Lineage.OLDER;
         if (theirs.missesRestore(member.id(), file.restore())
-                && theirs.of(member.id()) > (knownConflict || unknownHere ? 0 : admission.lastIndex()))
+                && theirs.of(member.id()) > (knownConflict || unknownHere ? 0 : filter.lastIndex()))
             return Lineage.OLDER;
         boolean newer = ours.missesRestore(id, report.restore())
                 && ours.of(id)
@@ -285,16 +285,16 @@ final class PeerCheck {
     private boolean compareProgress(long id, Peer peer) {
         AppliedIndexes theirs = peer.report.progress();
         long reached = theirs.of(member.id());
-        if (reached <= admission.lastIndex()) {
+        if (reached <= filter.lastIndex()) {
             // A caller that is not listed may be of the cluster before a restore, and know the same ids.
-            Set<Long> listed = admission.peers().keySet();
+            Set<Long> listed = filter.peers().keySet();
             if (listed.contains(id)) file.progress(file.progress().merged(theirs.only(listed)));
             return true;
         }
-        if (admission.isSoleVoter() && !admission.peers().containsKey(id)) return false; // FormerPeers judges it
+        if (filter.isSoleVoter() && !filter.peers().containsKey(id)) return false; // FormerPeers judges it
         String evidence = "member " + Member.hex(id) + " knows that it had applied entry " + reached
-                + ", but its log ends at " + admission.lastIndex();
-        if (admission.isEmpty() || admission.isSoleVoter()) {
+                + ", but its log ends at " + filter.lastIndex();
+        if (filter.isEmpty() || filter.isSoleVoter()) {
             throw dataLoss.of(member.id(), urls(id, peer), peer.report, evidence);
         }
         if (!member.health().isReady() && !file.isStale()) {

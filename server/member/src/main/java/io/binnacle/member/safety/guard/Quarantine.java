@@ -60,7 +60,7 @@ final class Quarantine {
 
     /** What the member waits for; empty if it is not held back. */
     String waitsFor() {
-        if (member.health().state().mayVote(member.raft().admission().logEnd())) return "";
+        if (member.health().state().mayVote(member.raft().filter().logEnd())) return "";
         return "the data directory is a copy and may be out of date, or its disk was rolled back. It waits for a"
                 + " leader that has the newest writes. " + outlook();
     }
@@ -71,7 +71,7 @@ final class Quarantine {
         List<Long> present = others.stream().filter(peers::answers).toList();
         int half = member.membership().voters() / 2;
         boolean hasNewest = newest(present).compareTo(awaited) >= 0
-                || member.raft().admission().logEnd().compareTo(awaited) >= 0;
+                || member.raft().filter().logEnd().compareTo(awaited) >= 0;
         boolean canElect = elects && hasNewest && present.size() >= half;
         if (canElect || current(present) > half) return "Enough members answer, so this ends by itself";
         if (waitedTicks > 0) {
@@ -135,7 +135,7 @@ final class Quarantine {
         (voters.isEmpty() ? LOG.atInfo() : LOG.atWarn())
                 .addKeyValue("reason", why)
                 .log("taking part in elections on data that may be out of date; the newest log leads");
-        member.raft().admission().reconsider();
+        member.raft().filter().reconsider();
     }
 
     private void askForQuorum() {
@@ -146,7 +146,7 @@ final class Quarantine {
                 if (follows || has == null || !has) return;
                 follows = true;
                 LOG.info("the data directory may be out of date; catching up with the leader before voting");
-                member.raft().admission().reconsider();
+                member.raft().filter().reconsider();
             });
         });
     }

@@ -55,7 +55,7 @@ public final class PodGuard extends Duty {
         this.calls = calls;
         this.guard = guard;
         this.restores = new RestoreIds(disk, member.setup().storage().dataDir()).read();
-        member.health().hold(!member.raft().admission().isEmpty(), "");
+        member.health().hold(!member.raft().filter().isEmpty(), "");
         repeatIn(0);
     }
 
@@ -81,7 +81,7 @@ public final class PodGuard extends Duty {
         if (member.health().isReady()) {
             if (foreign && !confirmed) throw new Reopening(conflict()); // it is held at its next start
         } else if (member.health().hold(foreign, foreign ? conflict() : "")) {
-            member.raft().admission().reconsider();
+            member.raft().filter().reconsider();
         }
     }
 

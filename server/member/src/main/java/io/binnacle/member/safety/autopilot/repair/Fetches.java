@@ -45,7 +45,7 @@ final class Fetches {
         this.backoffNanos = member.setup().timing().electionNanos();
         this.notBeforeNanos = member.clock().nanoTime();
         if (member.health().standsIn()) {
-            member.raft().admission().limitLog(member.published().appliedIndex() + STAND_IN_ENTRIES_MAX);
+            member.raft().filter().limitLog(member.published().appliedIndex() + STAND_IN_ENTRIES_MAX);
         }
     }
 
@@ -93,7 +93,7 @@ final class Fetches {
         switch (outcome) {
             case DatabaseFetch.Confirmed(long index) -> {
                 confirmed = index;
-                member.raft().admission().limitLog(Long.MAX_VALUE);
+                member.raft().filter().limitLog(Long.MAX_VALUE);
             }
             case DatabaseFetch.Failed(String why) -> failed(why);
             case DatabaseFetch.Crowded(String why) -> // a stand-in has no index

@@ -56,7 +56,7 @@ public final class SelfRepair {
         this.member = member;
         this.unreadable = DatabaseMark.unreadable(world.disk(), member.setup());
         this.audit = new HashAudit(member, calls, world, file);
-        if (member.raft().admission().isBlank()) file.agreed(); // it begins with the same keys as its peers, or none
+        if (member.raft().filter().isBlank()) file.agreed(); // it begins with the same keys as its peers, or none
         this.donor = new DatabaseDonor(member, world.offload(), calls, secrets);
         DamageWatch watch = new DamageWatch(member, world.offload());
         Health health = member.health();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Stands between the peers' messages and the core, so that a member which may have lost its memory can be kept from
  * acting on them. Part of the consensus agent, and confined to the core thread.
  */
-public final class Admission {
+public final class MessageFilter {
 
     private static final int HELD_MAX = 64;
 
@@ -80,7 +80,7 @@ public final class Admission {
 
     private long lastIndexMax = Long.MAX_VALUE;
 
-    Admission(
+    MessageFilter(
             RaftNode raft,
             PeerInbox inbox,
             Peers peers,
