@@ -25,11 +25,6 @@ final class Comparison {
         this.nameOfB = nameOfB;
     }
 
-    /** The first line of a table. */
-    static String columns(String nameOfA, String nameOfB) {
-        return "| figure | %1$s | %2$s | %1$s / %2$s | better |".formatted(nameOfA, nameOfB);
-    }
-
     void add(Figures ofA, Figures ofB) {
         a.add(ofA);
         b.add(ofB);
@@ -47,11 +42,14 @@ final class Comparison {
 
     /**
      * A Markdown table with the median and range for each server and for the per-pair ratios; empty before the first
-     * pair.
+     * pair. If only the first server was measured, it has only that column.
      */
     String table() {
         if (a.isEmpty()) return "";
-        StringBuilder table = new StringBuilder(columns(nameOfA, nameOfB)).append("\n|---|---:|---:|---:|---|\n");
+        if (b.getFirst().all().isEmpty()) return tableOfA();
+        StringBuilder table =
+                new StringBuilder("| figure | %1$s | %2$s | %1$s / %2$s | better |\n|---|---:|---:|---:|---|\n"
+                        .formatted(nameOfA, nameOfB));
         for (Figures.Figure figure : a.getFirst().all()) {
             double[] ofA = values(a, figure.name());
             double[] ofB = values(b, figure.name());
@@ -65,6 +63,14 @@ final class Comparison {
                     spread(ofB),
                     spread(ratios),
                     better(ratios, figure.moreIsBetter())));
+        }
+        return table.toString();
+    }
+
+    private String tableOfA() {
+        StringBuilder table = new StringBuilder("| figure | " + nameOfA + " |\n|---|---:|\n");
+        for (Figures.Figure figure : a.getFirst().all()) {
+            table.append("| %s | %s |\n".formatted(figure.name(), spread(values(a, figure.name()))));
         }
         return table.toString();
     }

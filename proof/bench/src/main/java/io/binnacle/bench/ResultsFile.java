@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A results page: a summary, then one section per scenario. Rerunning a scenario replaces its section. */
+/** A results page: one section per scenario. Rerunning a scenario replaces its section. */
 final class ResultsFile {
 
     private static final Pattern SECTION = Pattern.compile("(?ms)^## (\\S+)\\R(.*?)(?=^## |\\z)");
@@ -20,9 +20,6 @@ final class ResultsFile {
 
         Binnacle beside etcd on one machine, with one member unless the load says otherwise. `bin/bench` writes this page.
         [PROFILES.md](PROFILES.md) explains the figures.
-
-        """;
-    private static final String METHOD = """
 
         A figure is the median of its runs, with their range in brackets. The servers run in turns, each run with a fresh
         process and directory, and the ratio is taken pair by pair. Client and server share the machine, so server CPU per
@@ -73,8 +70,7 @@ final class ResultsFile {
     }
 
     private void write(Map<String, String> sections) throws IOException {
-        StringBuilder page =
-                new StringBuilder(HEAD).append(Summary.of(sections)).append(METHOD);
+        StringBuilder page = new StringBuilder(HEAD);
         sections.forEach((each, text) ->
                 page.append("## ").append(each).append("\n\n").append(text).append("\n\n"));
         Files.createDirectories(path.toAbsolutePath().getParent());

@@ -15,7 +15,7 @@ public final class Figures {
     private final List<String> failures = new ArrayList<>();
 
     /** Adds a measurement for which lower is better; NaN if it is unavailable. */
-    void less(String name, double value) {
+    public void less(String name, double value) {
         figures.add(new Figure(name, false, value));
     }
 
