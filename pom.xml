@@ -102,6 +102,8 @@
     <test.args/>
     <!-- Tells the tally which tests were asked for. -->
     <test.scope>all</test.scope>
+    <!-- A module whose tests run whole members or clusters sets this, in place of the tag "slow" on each. -->
+    <test.slow>false</test.slow>
     <!-- Tests and the servers they start exit before the optimising compiler pays off. bin/prove, bin/cases and etcd's
          suites run the server with its production flags. bin/test repeats these options. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -581,7 +583,8 @@
       <properties>
         <test.scope>quick</test.scope>
         <skipITs>true</skipITs>
-        <surefire.excludesFile>${maven.multiModuleProjectDirectory}/.ci/slow</surefire.excludesFile>
+        <skipTests>${test.slow}</skipTests>
+        <excludedGroups>slow</excludedGroups>
       </properties>
     </profile>
     <!-- Native calls need Java 25. Their classes are compiled first; the others load them only on such a JVM. -->

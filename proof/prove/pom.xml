@@ -15,6 +15,7 @@
     clients.</description>
 
   <properties>
+    <test.slow>true</test.slow>
     <java.release>25</java.release>
     <dist.phase>package</dist.phase>
   </properties>

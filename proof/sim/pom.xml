@@ -14,6 +14,7 @@
   <description>A deterministic simulator of whole clusters, with clients and faults.</description>
 
   <properties>
+    <test.slow>true</test.slow>
     <java.release>25</java.release>
     <dist.phase>package</dist.phase>
     <!-- Read by the script coverage. -->

@@ -14,6 +14,7 @@
   <description>An etcd-compatible member or cluster inside your JVM.</description>
 
   <properties>
+    <test.slow>true</test.slow>
     <!-- On Java 17 to 20, the classes of this module run the bundled ones in a child JVM. -->
     <java.release>17</java.release>
     <maven.compiler.testRelease>21</maven.compiler.testRelease>

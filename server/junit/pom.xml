@@ -14,6 +14,7 @@
   <description>An etcd-compatible cluster for JUnit 5 and 6 tests, with faults and without Docker.</description>
 
   <properties>
+    <test.slow>true</test.slow>
     <java.release>17</java.release>
     <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <maven.javadoc.skip>false</maven.javadoc.skip>

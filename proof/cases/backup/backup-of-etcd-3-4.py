@@ -4,6 +4,9 @@ Its snapshots, changes and users must be backed up, verified, put back and resto
 or where .ci/install unpacks it.
 """
 
+# @Covers(seconds = 36, paths = {"tools/etcdbrctl/src/main", "tools/toolkit/src/main", "engine/archive/src/main",
+#     "harness/backups"})
+
 import json
 import os
 from pathlib import Path

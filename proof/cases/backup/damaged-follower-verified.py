@@ -3,6 +3,9 @@
 A server that repairs or stops the follower first passes too.
 """
 
+# @Covers(seconds = 36, paths = {"tools/etcdbrctl/src/main", "tools/toolkit/src/main", "engine/archive/src/main",
+#     "harness/backups"})
+
 import gzip
 import time
 

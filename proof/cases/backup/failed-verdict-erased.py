@@ -1,5 +1,8 @@
 """Once `verify` has found the newest state unrestorable, one of an earlier moment must not turn `status` green."""
 
+# @Covers(seconds = 36, paths = {"tools/etcdbrctl/src/main", "tools/toolkit/src/main", "engine/archive/src/main",
+#     "harness/backups"})
+
 from harness import end, require, sole
 from harness.backups import back_up, etcdbrctl, objects
 

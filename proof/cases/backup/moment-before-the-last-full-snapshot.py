@@ -3,6 +3,9 @@
 An accident at 02:58 is noticed after 03:00.
 """
 
+# @Covers(seconds = 36, paths = {"tools/etcdbrctl/src/main", "tools/toolkit/src/main", "engine/archive/src/main",
+#     "harness/backups"})
+
 import re
 import time
 

@@ -1,5 +1,8 @@
 """One more backup by hand, without retention flags, must not delete what the regular runs keep with --keep-window."""
 
+# @Covers(seconds = 36, paths = {"tools/etcdbrctl/src/main", "tools/toolkit/src/main", "engine/archive/src/main",
+#     "harness/backups"})
+
 import time
 
 from harness import end, sole

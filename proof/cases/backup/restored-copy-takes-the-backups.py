@@ -5,6 +5,9 @@ store for restores and backups (coreos/etcd-operator#1417 is such a drill). The 
 status must ask for a ruling, and the first's own next restore must bring back its own keys. No counterpart in etcd.
 """
 
+# @Covers(seconds = 36, paths = {"tools/etcdbrctl/src/main", "tools/toolkit/src/main", "engine/archive/src/main",
+#     "harness/backups"})
+
 from harness import BIN, PORT, Process, end, expect, stop, tool, until
 from harness.pods import Pod, Release, own_node
 

@@ -3,6 +3,8 @@
 etcd starts, elects a member with a newer log, and serves.
 """
 
+# @Covers(seconds = 35, paths = {"safety/guard/"})
+
 import time
 
 from harness import cluster, end, kill, until

@@ -4,6 +4,9 @@ The member goes on in a file that says whose it is, and what is lost is declared
 advances while the member is idle, but not while it is cut off. No counterpart in etcd.
 """
 
+# @Covers(seconds = 60, paths = {"serving/audit/", "api/audit/", "log/Audit", "log/RotatingFile",
+#     "console/AuditCommand", "source/AuditFiles"})
+
 import time
 from datetime import datetime
 

@@ -3,6 +3,9 @@
 It declares what it has lost, and rotation bounds the files. No counterpart in etcd.
 """
 
+# @Covers(seconds = 60, paths = {"serving/audit/", "api/audit/", "log/Audit", "log/RotatingFile",
+#     "console/AuditCommand", "source/AuditFiles"})
+
 import os
 from pathlib import Path
 

@@ -3,6 +3,9 @@
 It skips only requests for keys, and escapes keys. No counterpart in etcd.
 """
 
+# @Covers(seconds = 60, paths = {"serving/audit/", "api/audit/", "log/Audit", "log/RotatingFile",
+#     "console/AuditCommand", "source/AuditFiles"})
+
 import json
 from contextlib import closing
 from pathlib import Path

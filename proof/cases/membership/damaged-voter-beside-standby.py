@@ -5,6 +5,8 @@ After a restart it ends, and advises a restore.
 No counterpart in etcd.
 """
 
+# @Covers(seconds = 20, paths = {"repair/DamageWatch", "repair/SelfRepair", "startup/RepairingStart"})
+
 from harness import end, kill, sole, until
 from harness.standbys import Standby
 

@@ -4,6 +4,8 @@ They go through the follower. The puts may fail, but the cluster serves again on
 memory.
 """
 
+# @Covers(seconds = 130, paths = {"consensus/PeerInbox", "consensus/ProposalQueue"})
+
 import json
 import queue
 import socket

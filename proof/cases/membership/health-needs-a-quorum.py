@@ -5,6 +5,8 @@ cutting only the connections to its peer port, as etcd's `TestHTTPHealthHandler`
 streams were open by then.
 """
 
+# @Covers(seconds = 35, paths = {"http/HealthHttp", "consensus/ReadBarriers"})
+
 import socket
 from contextlib import suppress
 

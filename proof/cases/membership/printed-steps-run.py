@@ -3,6 +3,8 @@
 Each must work as it is printed, in any directory, also with a --wal-dir and with spaces in the paths.
 """
 
+# @Covers(seconds = 40, paths = {"cli/directory/", "startup/Remedy"})
+
 import json
 import re
 import shutil

@@ -3,6 +3,8 @@
 etcd compares only keys. EARLIER may name the server of an earlier release, to take etcd's place.
 """
 
+# @Covers(seconds = 60, paths = {"safety/hashes/Records", "commands/RecordsHash"})
+
 import os
 from pathlib import Path
 

@@ -4,6 +4,8 @@ Patroni (since 4.0.6) remembers the highest raft_term of a cluster id, and refus
 etcd this case uses --force-new-cluster, once.
 """
 
+# @Covers(seconds = 27, paths = {"cli/recover/"})
+
 from itertools import pairwise
 
 from harness import BIN, Json, cluster, end, kill, leader_first, require, run, tool, until, wipe

@@ -4,6 +4,8 @@ They must not take writes as a second cluster. After etcd's --force-new-cluster,
 program `binnacle`, the survivor tells them that they are removed, and they exit.
 """
 
+# @Covers(seconds = 27, paths = {"cli/recover/"})
+
 from harness import BIN, cluster, end, expect, kill, serving, tool, until
 
 m1, m2, m3 = cluster(3)

@@ -3,6 +3,8 @@
 One and the same command is run on both hosts, as a playbook does. Only one of them may become a cluster.
 """
 
+# @Covers(seconds = 27, paths = {"cli/recover/"})
+
 import time
 
 from harness import end, kill, members, require, serving, tool

@@ -4,6 +4,8 @@ etcd forwards one at a time, so a further round trip for each lets leases expire
 the leader's peers are frozen.
 """
 
+# @Covers(seconds = 20, paths = {"cluster/LeaseHttp", "cluster/LeaderLeases"})
+
 from http.client import HTTPConnection
 
 from harness import cluster, end, leader_first, require

@@ -3,6 +3,8 @@
 That also holds if all restart at once. If two pods are deleted at once, the third must go on with the data.
 """
 
+# @Covers(seconds = 80, paths = {"membership/ScaleWatch", "membership/StopRules", "harness/pods"})
+
 from harness import end, expect, require, stop, until
 from harness.pods import Release, bring_up, delete, own_node
 

@@ -3,6 +3,8 @@
 A rollback then stops pod 2 first, which here is the leader. The cluster must keep its data, and become whole again.
 """
 
+# @Covers(seconds = 80, paths = {"membership/ScaleWatch", "membership/StopRules", "harness/pods"})
+
 from harness import end, expect, until
 from harness.pods import Release, bring_up, delete, own_node
 

@@ -4,6 +4,8 @@ A defragmentation still shrinks the file, and writes that fitted before still fi
 raises NOSPACE at the second.
 """
 
+# @Covers(seconds = 40, paths = {"consensus/SlowReceivers"})
+
 from harness import cluster, end, expect, kill
 from harness.standbys import SHORT_LOG, Standby, fill
 

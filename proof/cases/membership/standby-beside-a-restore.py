@@ -5,6 +5,9 @@ a proposal from a member that it does not list. Nor may it acknowledge entries t
 back.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 import shutil
 
 from harness import Member, end, kill, real, serving, until, wipe

@@ -3,6 +3,9 @@
 It names etcd's users, and raises no alarm although its quota is too small. No counterpart in etcd.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 from harness import cluster, end, expect, real, tool, until, wipe
 from harness.standbys import Standby
 

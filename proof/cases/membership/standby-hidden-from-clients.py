@@ -4,6 +4,9 @@ One that an earlier release has listed with its client URL changes over at its n
 on at its refusal. Nobody adds one where k3s would promote it.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 import json
 
 from harness import BIN, cluster, end, expect, kill, real, run, until

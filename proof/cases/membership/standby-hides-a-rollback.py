@@ -4,6 +4,9 @@ The standby must stop for good, and its audit log must declare a gap. A plain re
 broken connection must not cost the voter another hash. No counterpart in etcd.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 import shutil
 
 from harness import cluster, end, real, serving, stop, tool, until, wipe

@@ -3,6 +3,9 @@
 For one that is slow or frozen, status names the command that frees the leader. No counterpart in etcd.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 import resource
 
 from harness import cluster, end, expect, kill, real, until, wipe

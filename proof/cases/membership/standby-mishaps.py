@@ -3,6 +3,9 @@
 It never claims to be current, and comes back by the commands that are named. No counterpart in etcd.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 import shutil
 
 from harness import cluster, end, expect, kill, real, serving, tool, until, wipe

@@ -4,6 +4,9 @@ A standby that lags must give none, or the new member would take the id of the o
 3.7 fails.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 from harness import BIN, EXISTING, PORT, Member, end, kill, real, serving, until, wipe
 from harness.standbys import SHORT_LOG, Standby, fill
 

@@ -3,6 +3,9 @@
 No counterpart in etcd.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 from harness import cluster, end, expect, kill, real, serving, stop, tool, until
 from harness.standbys import Standby, takeover
 

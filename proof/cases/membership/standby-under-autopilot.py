@@ -3,6 +3,9 @@
 One that is promoted by hand is a voter like any other. No counterpart in etcd.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 from harness import EXISTING, FULL, Member, cluster, end, expect, kill, real, serving, until, wipe
 from harness.standbys import Standby
 

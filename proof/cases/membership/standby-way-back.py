@@ -3,6 +3,9 @@
 After the real take-over, the etcd 3.5 or 3.6 that the site had joins again. No counterpart in etcd.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 import os
 import shutil
 

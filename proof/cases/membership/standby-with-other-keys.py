@@ -3,6 +3,9 @@
 An etcd learner would raise CORRUPT.
 """
 
+# @Covers(seconds = 48, paths = {"safety/standby/", "transport/Standby", "member/Standby", "diagnosis/Standby",
+#     "harness/standbys"})
+
 from harness import cluster, end, expect, real, require, stop, until
 from harness.standbys import Standby
 

@@ -1,5 +1,7 @@
 """`check takeover` and `doctor` compare the voters' keys at one revision, and the first says who is still etcd."""
 
+# @Covers(seconds = 30, paths = {"HashComparison", "diagnosis/HashCheck", "etcdctl/CheckTakeover"})
+
 import threading
 
 from harness import BIN, beside, cluster, end, real, stop

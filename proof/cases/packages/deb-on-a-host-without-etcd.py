@@ -3,6 +3,8 @@
 That is no takeover, so the new member must be free to found its store.
 """
 
+# @Covers(seconds = 12, paths = {"packages/deb/", "packages/.functions", "harness/systems"})
+
 from harness import end, expect
 from harness.systems import OWN_UNIT, System, unit
 

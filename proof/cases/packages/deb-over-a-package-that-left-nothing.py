@@ -3,6 +3,8 @@
 Only the link that enabled its unit stays, and that must not start our unit on an empty store.
 """
 
+# @Covers(seconds = 12, paths = {"packages/deb/", "packages/.functions", "harness/systems"})
+
 from harness import end, expect
 from harness.systems import System
 

@@ -4,6 +4,8 @@ The unit that the manual saves must stay in force, and keep its settings and its
 package's purge.
 """
 
+# @Covers(seconds = 12, paths = {"packages/deb/", "packages/.functions", "harness/systems"})
+
 from harness import end, expect
 from harness.systems import OWN_UNIT, System
 

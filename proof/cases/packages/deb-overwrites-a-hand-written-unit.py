@@ -4,6 +4,8 @@ Our Debian package replaces that file. So it must keep the unit in force elsewhe
 force.
 """
 
+# @Covers(seconds = 12, paths = {"packages/deb/", "packages/.functions", "harness/systems"})
+
 from harness import end, expect
 from harness.systems import OWN_UNIT, PACKAGED_UNIT, System, unit
 

@@ -4,6 +4,8 @@ The unit's links stay. Unless the unit was saved, no member may start: it would 
 retired.
 """
 
+# @Covers(seconds = 12, paths = {"packages/deb/", "packages/.functions", "harness/systems"})
+
 from harness import end, expect
 from harness.systems import OWN_UNIT, System
 

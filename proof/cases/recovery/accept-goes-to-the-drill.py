@@ -4,6 +4,9 @@ The operator accepts the next timeline by habit, and then follows the restore's 
 recovery, never to the drill.
 """
 
+# @Covers(seconds = 26, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import re
 
 from harness import expect, stop

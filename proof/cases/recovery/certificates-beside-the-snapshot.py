@@ -3,6 +3,9 @@
 The archive holds no other. Its size does not tell that: here it is the larger file.
 """
 
+# @Covers(seconds = 8, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import base64
 import os
 import tarfile

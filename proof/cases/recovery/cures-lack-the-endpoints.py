@@ -3,6 +3,9 @@
 Without --endpoints, `etcdctl compaction` fails, or compacts whichever member is local. The case runs no such command.
 """
 
+# @Covers(seconds = 7, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import json
 import re
 

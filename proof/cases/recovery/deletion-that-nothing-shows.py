@@ -4,6 +4,9 @@ That is before a compaction, and in a restored cluster that has no backup yet. -
 revocation for that accident.
 """
 
+# @Covers(seconds = 16, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 from harness import end, stop
 from harness.backups import Site, back_up, etcdbrctl
 

@@ -3,6 +3,9 @@
 Both must be backed up, each must find its own keys, and status must fail until the drill is dropped.
 """
 
+# @Covers(seconds = 30, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 from harness import expect
 from harness.backups import Site, back_up, etcdbrctl, objects, plain_restore_gives
 

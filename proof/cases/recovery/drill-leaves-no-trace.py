@@ -3,6 +3,9 @@
 With --keep, the printed command reaches the member. It serves nobody who lacks the drill's certificate.
 """
 
+# @Covers(seconds = 24, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import http.client
 import json
 import os

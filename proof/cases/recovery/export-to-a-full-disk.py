@@ -1,5 +1,8 @@
 """An export that cannot write its file must say so, as cat does. Only a closed pipe may end it in silence."""
 
+# @Covers(seconds = 5, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 from harness import BIN, end, run, sole
 
 member = sole()

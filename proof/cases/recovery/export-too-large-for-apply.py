@@ -3,6 +3,9 @@
 The export must say so, and name `kubectl apply --server-side` or `kubectl create`.
 """
 
+# @Covers(seconds = 8, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 from harness import end, require, sole
 from harness.console import put_object
 

@@ -1,5 +1,8 @@
 """The dump of keys that users of etcd have is that of `etcdctl get --prefix -w json`. Import must take it."""
 
+# @Covers(seconds = 13, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 from pathlib import Path
 
 from harness import end, expect, sole, tool

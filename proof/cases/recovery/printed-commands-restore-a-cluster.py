@@ -3,6 +3,9 @@
 Each host is a folder with the settings of the installed services. Names and addresses come from the backup.
 """
 
+# @Covers(seconds = 26, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import re
 import shlex
 from pathlib import Path

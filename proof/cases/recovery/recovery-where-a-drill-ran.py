@@ -4,6 +4,9 @@ The drill was backed up into the same store, so a pod on an empty volume waits u
 that is restored without the journal must be backed up again.
 """
 
+# @Covers(seconds = 42, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import re
 import shutil
 

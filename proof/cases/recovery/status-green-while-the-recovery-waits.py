@@ -3,6 +3,9 @@
 Until someone has said that it is no drill, status must fail and a restore must list both clusters.
 """
 
+# @Covers(seconds = 32, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import re
 
 from harness import expect, stop

@@ -4,6 +4,9 @@ The sole member is backed up nightly from a container, so each run has another h
 and so must a real restore with --accept.
 """
 
+# @Covers(seconds = 31, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import shutil
 
 from harness import BIN, run, stop

@@ -3,6 +3,9 @@
 Undo beside the deletion must offer those eight keys, and not the old password as well.
 """
 
+# @Covers(seconds = 14, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 import html
 import os
 import re

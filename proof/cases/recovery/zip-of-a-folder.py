@@ -1,5 +1,8 @@
 """A snapshot may be zipped. `zip -r night.zip night` writes the folder as the first entry, and that must open too."""
 
+# @Covers(seconds = 6, paths = {"tools/etcdbrctl/src/main", "tools/console/src/main", "lib/kubernetes/src/main",
+#     "harness/console"})
+
 from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile
 

@@ -3,6 +3,8 @@
 Only --store-login machine asks the metadata service.
 """
 
+# @Covers(seconds = 27, paths = {"lib/cloud/src", "archive/ArchiveHealth", "archive/Upload", "harness/clouds"})
+
 import calendar
 import hashlib
 import json

@@ -3,6 +3,8 @@
 After a compaction, only the archived one could show that the cluster is the same, so a person must confirm that.
 """
 
+# @Covers(seconds = 27, paths = {"lib/cloud/src", "archive/ArchiveHealth", "archive/Upload", "harness/clouds"})
+
 from harness import end, expect, sole
 from harness.clouds import KEYS, S3, Cloud, error
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.objects.ForwardingStore;
 import io.binnacle.objects.MemoryStore;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Commits, fencing, checkpoints and damage to the journal. */
+@Covers(seconds = 10, paths = "archive/journal/")
 class JournalTest extends ArchiveCase {
 
     private void write(int checkpointRecords, int lastRevision) throws IOException {

@@ -19,9 +19,11 @@ import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Objects of many blocks, which several threads read. */
+@Tag("slow")
 class LargeObjectTest extends ArchiveCase {
     private final byte[] database = new byte[3 << 20];
 

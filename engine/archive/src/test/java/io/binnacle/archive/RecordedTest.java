@@ -12,6 +12,7 @@ import io.binnacle.archive.format.DeltaWriter;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.format.Unpacker;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.objects.FolderStore;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares with what etcd-backup-restore wrote, refused and deleted. */
+@Covers(seconds = 15, paths = "engine/archive/src/main")
 class RecordedTest {
     @TempDir
     Path temp;

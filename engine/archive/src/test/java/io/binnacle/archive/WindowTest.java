@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which moments pruning leaves, also when the clock steps. */
+@Tag("slow")
 class WindowTest extends ArchiveCase {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Retention ONE_BASE =

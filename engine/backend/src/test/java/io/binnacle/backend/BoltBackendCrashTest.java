@@ -17,9 +17,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Crashes the disk at each write, sync and resize in turn, then reopens the database. */
+@Tag("slow")
 class BoltBackendCrashTest {
     private static final int ENTRIES = 45;
     private static final int HISTORIES = Seed.count(1);

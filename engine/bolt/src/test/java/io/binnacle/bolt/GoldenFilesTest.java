@@ -15,9 +15,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Database files written by real etcd: opened, checked, read, copied. */
+@Tag("slow")
 final class GoldenFilesTest {
 
     private static final Path DB = Path.of("/golden/db");

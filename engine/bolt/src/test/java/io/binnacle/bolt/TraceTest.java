@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.BboltPages;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the writer against traces from bbolt: but for checksums, the files are the same after every transaction. */
+@Covers(seconds = 20, paths = "engine/bolt/src/main")
 final class TraceTest {
 
     private static final Path DB = Path.of("/trace/db");

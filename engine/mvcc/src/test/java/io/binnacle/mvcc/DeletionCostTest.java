@@ -9,11 +9,13 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The heap that a large deletion holds until it is stored, while readers still have the keys. */
+@Tag("slow")
 class DeletionCostTest {
 
     /** The second row's keys are long, and the third has the longest histories that a write copies. */

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data directories written by real etcd are read exactly as etcd reads them: same keys, revisions and hashes. */
+@Tag("slow")
 class GoldenDirectoriesTest {
 
     private static final Clock CLOCK = new SimClock(new SimTime(), 0);

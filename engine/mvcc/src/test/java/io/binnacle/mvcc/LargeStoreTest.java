@@ -24,11 +24,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What work on a whole store reads from the disk. The store has 80 MB, which counts as large. */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Tag("slow")
 class LargeStoreTest {
     private static final int KEYS = 4_000;
     private static final Bytes VALUE = Bytes.of(new byte[20_000]);

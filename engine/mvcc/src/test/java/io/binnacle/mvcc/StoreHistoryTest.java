@@ -29,9 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs random histories against the store and a naive reference model; all responses must match. */
+@Tag("slow")
 class StoreHistoryTest {
 
     private static final long SEED = Seed.value();

@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replay and rewrite give back what the store held. */
+@Tag("slow")
 final class ReplayTest {
     private static final LeaseChanges UNKNOWN = new LeaseChanges(Map.of(), Set.of(), false, Map.of(), 77);
 

@@ -29,11 +29,13 @@ import java.util.TreeMap;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Round-trips real etcd's logs and snapshot files, record by record. */
+@Tag("slow")
 class GoldenWalTest {
 
     private static final Map<String, Long> TYPES =

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Corruption of synced data is reported and never hidden by a repair. */
+@Tag("slow")
 class WalDamageTest {
 
     private static final Path DIRECTORY = Path.of("/m/wal");

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * A test, or a class of tests, that Maven always leaves out. {@code .ci/run} runs it when a change touches what
- * its row in {@code .ci/long.tsv} names. It is disabled rather than filtered out by its tag, so that the reports count
- * it; {@code bin/test} runs it all the same.
+ * its class {@link Covers}. It is disabled rather than filtered out by its tag, so that the reports count it;
+ * {@code bin/test} runs it all the same.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

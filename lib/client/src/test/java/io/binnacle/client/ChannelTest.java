@@ -18,11 +18,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests calls against both well-behaved and misbehaving servers. */
 @Timeout(60)
+@Tag("slow")
 final class ChannelTest {
     private static final String PATH = "/etcdserverpb.KV/Range";
     private static final byte[] HELLO = {1, 2, 3};

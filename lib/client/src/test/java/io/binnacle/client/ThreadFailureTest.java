@@ -12,11 +12,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An unexpected exception on one of the client's threads is reported, and the work is tried again. */
 @Timeout(60)
+@Tag("slow")
 final class ThreadFailureTest {
     private final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     private final ThreadFactory threads =

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and so is the proxy for every other host. The libraries of Google and Azure take their metadata address from the
  * process, so their machine logins are left to the cases.
  */
+@Tag("slow")
 final class LoginTest {
     private static final String AWS_METADATA_PROPERTY = "aws.ec2MetadataServiceEndpoint";
     private static final String AWS_DEFAULTS_PROPERTY = "aws.defaultsMode";

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Responses that only some servers give, or only under a narrow policy. */
+@Tag("slow")
 final class QuirksTest {
     private static final byte[] DENIED = reply(403, "<Error><Code>AccessDenied</Code></Error>");
     private static final byte[] UNVERSIONED = reply(200, "<VersioningConfiguration/>");

@@ -33,6 +33,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What all providers share: timeouts, retries, resumed reads and proxies. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("slow")
 final class TransferTest {
     @AutoClose
     private final StoreSetup setup;

@@ -2,6 +2,7 @@ package io.binnacle.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Skip;
 import java.io.File;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests how termination by a signal appears to the parent process. */
+@Covers(seconds = 5, paths = "io/Signal")
 class SignalTest {
 
     /** Java cannot distinguish termination by a signal from an exit code. */

@@ -13,9 +13,11 @@ import io.binnacle.base.Seed;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Allocated bytes stand for both memory and time, and do not depend on the machine's load. */
+@Tag("slow")
 final class HostileValuesTest {
     private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int MEGABYTE = 1 << 20;

@@ -1,5 +1,6 @@
 package io.binnacle.lint;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,8 +24,11 @@ class GatesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern TEST = Pattern.compile("(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
     private static final Pattern GATE = Pattern.compile("(?m)^(public )?@interface \\w+Test\\b");
-    private static final Pattern OTHER_WAY = Pattern.compile("(?m)(^import (static )?|@)org\\.[\\w.]*\\."
-            + "(Disabled|Tag|Assumptions|condition|ExecutionCondition|TestAbortedException)\\b");
+    private static final Pattern OTHER_WAY = Pattern.compile("(?m)(^import (static"
+            + " )?|@)org\\.[\\w.]*\\.(Disabled|Assumptions|condition|ExecutionCondition|TestAbortedException)\\b|^"
+            + " *@[\\w.]*Tag\\((?!\"slow\"\\))");
+    private static final Pattern COVERS = Pattern.compile("(?m)^(?:# )?@Covers\\([^)]*?paths = ([^)]*)\\)");
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
     private static final Pattern QUICK_PROFILE = Pattern.compile("(?s)<name>!test\\.all</name>.*?</profile>");
 
     private static List<Path> files = List.of();
@@ -60,16 +65,6 @@ class GatesTest {
     }
 
     @Test
-    void everyTestThatIsListedAsSlowExists() throws IOException {
-        for (String[] row : rows(".ci/slow", "\\*")) {
-            assertThat(SOURCES.keySet().stream()
-                            .anyMatch(file -> file.toString().contains("/java/" + row[0])))
-                    .as("a test matches %s, in .ci/slow", row[0])
-                    .isTrue();
-        }
-    }
-
-    @Test
     void everyGateNamesAPartThatRunsAllItsTests() throws IOException {
         List<String[]> parts = rows(".ci/parts", " +");
         assertThat(matching(GATE)).isNotEmpty();
@@ -99,18 +94,22 @@ class GatesTest {
     }
 
     @Test
-    void everyLongTestHasARowThatSaysWhichChangesCallForIt() throws IOException {
-        List<String[]> rows = rows(".ci/long.tsv", "\t");
+    void everyClassWithALongTestSaysWhatItCovers() {
+        assertThat(matching(COVERS)).containsExactlyElementsOf(matching(Pattern.compile("(?m)^ *@LongTest\\b")));
+    }
 
-        assertThat(rows.stream().map(row -> row[0]).filter(check -> !check.contains("/")))
-                .containsExactlyInAnyOrderElementsOf(matching(Pattern.compile("(?m)^ *@LongTest\\b")).stream()
-                        .map(GatesTest::name)
-                        .toList());
-        for (String[] row : rows) {
-            for (String path : row[2].split(" ", -1)) {
-                assertThat(files.stream().anyMatch(file -> ("/" + file).contains("/" + path)))
-                        .as("a file matches %s, in the row of %s", path, row[0])
-                        .isTrue();
+    @Test
+    void everyPathThatIsCoveredExists() throws IOException {
+        for (Path tagged : files) {
+            if (!tagged.toString().matches(".*(Test\\.java|IT\\.java|\\.py|/[a-z]+)")) continue;
+            String text = new String(Files.readAllBytes(ROOT.resolve(tagged)), ISO_8859_1);
+            for (Matcher tag = COVERS.matcher(text); tag.find(); ) {
+                for (Matcher quoted = QUOTED.matcher(tag.group(1)); quoted.find(); ) {
+                    String path = "/" + quoted.group(1);
+                    assertThat(files.stream().anyMatch(file -> ("/" + file).contains(path)))
+                            .as("a file matches %s, which %s covers", path, tagged)
+                            .isTrue();
+                }
             }
         }
     }

@@ -23,12 +23,15 @@ class TouchedTest {
     void create() throws Exception {
         Path ci = Files.createDirectory(repository.resolve(".ci"));
         Files.copy(Path.of("../../.ci/touched"), ci.resolve("touched"));
-        Files.writeString(ci.resolve("long.tsv"), """
-            # a comment
-            LogIT\t100\twal/
-            VoteIT\t100\traft/ member/Elections
-            pages/check test\t10\tpages/
+        write("proof/LogIT.java", "@Covers(seconds = 100, paths = \"wal/\")\n");
+        write("proof/VoteIT.java", """
+            @Covers(
+                    seconds = 100,
+                    paths = {"raft/", "member/Elections"})
             """);
+        write("pages/check", "# @Covers(seconds = 10, command = \"pages/check test\", paths = {\"pages/\"})\n");
+        write("proof/cases/a/one.py", "# @Covers(seconds = 5, paths = {\"cloud/\"})\n");
+        write("proof/cases/a/two.py", "# @Covers(seconds = 5, paths = {\"objects/\",\n#     \"cloud/\"})\n");
         run("git init -q");
         commit("first", "2026-01-01T00:00:00Z");
     }
@@ -60,14 +63,25 @@ class TouchedTest {
         commit("engine/wal/Wal.java", "2026-01-01T01:00:00Z");
         run("git branch published && git branch -q -u published");
         commit("tools/pages/a.ts", "2026-01-01T02:00:00Z");
-        run("mkdir proof && touch proof/VoteIT.java");
+        run("echo >>proof/VoteIT.java");
 
         assertThat(run("bash .ci/touched")).isEqualTo("pages/check test\nbin/test --part long VoteIT\n");
     }
 
-    private void commit(String file, String date) throws Exception {
+    @Test
+    void casesRunInOneCommand() throws Exception {
+        commit("lib/cloud/Bucket.java", "2026-02-01T00:00:00Z");
+
+        assertThat(run("bash .ci/touched HEAD~")).isEqualTo("bin/cases a/one a/two\n");
+    }
+
+    private void write(String file, String text) throws IOException {
         Files.createDirectories(repository.resolve(file).resolveSibling("."));
-        Files.writeString(repository.resolve(file), date);
+        Files.writeString(repository.resolve(file), text);
+    }
+
+    private void commit(String file, String date) throws Exception {
+        write(file, date);
         run("git add . && GIT_COMMITTER_DATE=" + date + " git -c user.name=a -c user.email=a@example.com commit -qm a");
     }
 

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A program that was built against the supported classes of the last release still compiles and links. */
+@Tag("slow")
 class SupportedApiTest {
     private static final String MEMBER = "io.binnacle.server.boot.EmbeddedMember";
     private static final List<String> MAIN_CLASSES = List.of(

@@ -2,6 +2,7 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+@Covers(seconds = 10, paths = "proof/sim/src/main")
 final class SimulationTest {
 
     private static final int SECONDS = 25;

@@ -24,7 +24,7 @@ import javax.xml.stream.XMLStreamReader;
 public final class Tally {
     private static final int FAILURES_SHOWN_MAX = 20;
     private static final String LEFT_OUT =
-            "Neither run nor counted: every *IT, and the tests in .ci/slow. To run them too: mvn verify -Dtest.all";
+            "Neither run nor counted: every *IT, and the slow tests. To run them too: mvn verify -Dtest.all";
 
     private final Instant since;
     private final List<String> failed = new ArrayList<>();

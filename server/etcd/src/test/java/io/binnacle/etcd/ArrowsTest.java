@@ -25,9 +25,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the allowed dependencies between modules, and the APIs that deterministic modules must not use. */
+@Tag("slow")
 class ArrowsTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -23,12 +23,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One value of the leader is not in memory, and its disk does not answer. Keys and values are written in Base64. */
 @Timeout(120)
+@Tag("slow")
 class ColdKeyTest {
     /** Stands for 93 KB of "x", which is sent as the client reads it. */
     private static final String VALUE = "eHh4".repeat(31_000);

@@ -3,6 +3,7 @@ package io.binnacle.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.server.boot.EmbeddedMember;
@@ -17,6 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 @LongTest
+@Covers(
+        seconds = 15,
+        paths = {"autopilot/space/", "commands/Quota", "engine/backend/src/main"})
 class FullDatabaseTest {
 
     private static final long QUOTA = 4_000_000;

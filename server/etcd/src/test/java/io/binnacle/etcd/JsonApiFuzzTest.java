@@ -33,9 +33,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any HTTP request to a client port gets a response, rejections include a body, and the member keeps running. */
+@Tag("slow")
 class JsonApiFuzzTest {
 
     private static final long SEED = Seed.value();

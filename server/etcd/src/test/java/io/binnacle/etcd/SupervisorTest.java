@@ -16,11 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A member is closed and opened again inside its process. Mutations run these tests, so they have no fixtures. */
 @Timeout(120)
+@Tag("slow")
 class SupervisorTest {
     private static final int COLLECTIONS_MAX = 20;
     private static final long POLL_NANOS = 1_000_000;

@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** No thread of a member or a proxy dies without a report. */
 @Timeout(120)
+@Tag("slow")
 class ThreadRuleTest {
 
     private static final JavaClasses CLASSES = ArchConfiguration.withThreadLocalScope(configuration -> {

@@ -8,11 +8,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands look into Kubernetes' compression frames, and are careful with those that they cannot read. */
+@Tag("slow")
 final class CompressedObjectsTest extends WithMember {
     private static final String NAMESPACE = "/registry/namespaces/shop";
     private static final String CLAIM = "/registry/persistentvolumeclaims/shop/data";

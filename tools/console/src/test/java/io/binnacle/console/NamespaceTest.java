@@ -2,13 +2,19 @@ package io.binnacle.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A namespace is found under its prefixes, and comes back whole. */
+@Tag("slow")
+@Covers(
+        seconds = 10,
+        paths = {"tools/console/src/main", "lib/kubernetes/src/main"})
 final class NamespaceTest extends WithMember {
     private static final String ROUTE = "/openshift.io/routes/shop/web";
     private static final String OWNED = ",\"ownerReferences\":[{\"kind\":\"%s\",\"controller\":true}]";

@@ -3,8 +3,10 @@ package io.binnacle.console;
 import io.binnacle.embedded.EtcdCluster;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** The console on Binnacle. */
+@Tag("slow")
 class OnBinnacleTest extends ClusterCases {
     private @Nullable EtcdCluster cluster;
 

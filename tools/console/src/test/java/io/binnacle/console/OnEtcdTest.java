@@ -1,13 +1,17 @@
 package io.binnacle.console;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** The console on real etcd. */
 @LongTest
+@Tag("slow")
+@Covers(seconds = 35, paths = "tools/console/src")
 class OnEtcdTest extends ClusterCases {
     private @Nullable RealEtcd etcd;
 

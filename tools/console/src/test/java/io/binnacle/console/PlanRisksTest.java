@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The console and both commands name the same risks, and keep out of the controllers' way. */
+@Tag("slow")
 final class PlanRisksTest extends WithMember {
     private static final String VOLUME = "/registry/persistentvolumes/pv-1";
     private static final String POD = "/registry/pods/shop/once";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.embedded.EtcdCluster;
@@ -22,12 +23,15 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
 /** Many keys are written at once: from snapshots, from a file, or from another prefix. */
+@Tag("slow")
+@Covers(seconds = 20, paths = "tools/console/src/main")
 final class PlansTest extends WithMember {
     /** Runs {@code put-back} with the snapshots in the folder. */
     private Run putBack(Object... flags) {

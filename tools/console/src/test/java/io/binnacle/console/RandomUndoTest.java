@@ -10,9 +10,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Others create, change and delete keys around a deletion. Its undo brings back what it took, and nothing else. */
+@Tag("slow")
 final class RandomUndoTest extends WithMember {
     private static final int NAMES = 30;
 

@@ -18,11 +18,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All that one request deleted is one row with one undo, and the undo of a part names the rest. */
+@Tag("slow")
 final class RequestUndoTest extends WithMember {
     private static final List<String> PARTS = List.of("/", "/", ":", "-", "web", "web", "user", "a", "b", "é", "è");
 

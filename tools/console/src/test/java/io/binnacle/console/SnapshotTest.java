@@ -20,10 +20,12 @@ import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console on a snapshot of the {@link ShopCluster}, whose story is known. */
+@Tag("slow")
 class SnapshotTest {
     @TempDir
     static Path directory;

@@ -3,6 +3,7 @@ package io.binnacle.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.base.Skip;
@@ -18,6 +19,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Snapshots as the real tools pack them. Each script finds old.db and new.db, and fills the folder b. */
+@Tag("slow")
+@Covers(seconds = 25, paths = "tools/console/src/main/java/io/binnacle/console/source")
 final class SnapshotTreeTest {
     private static final int NO_SUCH_PROGRAM = 127;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.embedded.EtcdCluster;
@@ -18,10 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console while the cluster is not as it should be. */
+@Tag("slow")
+@Covers(seconds = 20, paths = "tools/console/src/main")
 class TroubleTest {
     @TempDir
     Path directory;

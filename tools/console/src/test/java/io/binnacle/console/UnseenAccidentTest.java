@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An accident comes after the newest backup. No undo takes an older one for it. */
+@Tag("slow")
 final class UnseenAccidentTest extends WithMember {
     private static final String KEY = "/config/db";
     private static final String NAMESPACE = "/registry/namespaces/shop";

@@ -24,11 +24,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares flags and outcomes with those recorded from etcd-backup-restore. The differences are in docs/compat.md. */
+@Tag("slow")
 class RecordedCommandLineTest {
     private static final Pattern FLAG =
             Pattern.compile("(?m)^ +((?:-\\w, )?--[\\w-]+(?: \\w+)?)  .*?( \\(default [^()]*\\))?$");

@@ -2,6 +2,7 @@ package io.binnacle.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.Console;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A long-running command presents the certificate that is in its files when it reconnects. */
 @Timeout(120)
+@Covers(seconds = 5, paths = "lib/client/src/main")
 class CertificateRotationTest {
     private final Path folder;
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();

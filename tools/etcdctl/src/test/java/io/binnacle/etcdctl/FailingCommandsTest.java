@@ -3,6 +3,7 @@ package io.binnacle.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
@@ -12,12 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that cannot succeed end with an error, without harming or burdening the cluster. */
 @Timeout(60)
+@Tag("slow")
+@Covers(seconds = 10, paths = "tools/etcdctl/src/main")
 class FailingCommandsTest {
     private final Path folder;
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();

@@ -13,11 +13,13 @@ import io.binnacle.rpc.Status;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests lease renewal against a member that rejects some attempts. */
 @Timeout(20)
+@Tag("slow")
 class KeepAliveTest {
     private static final Credentials USER = new Credentials("", "u", "pw");
 

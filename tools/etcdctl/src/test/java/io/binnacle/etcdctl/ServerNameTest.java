@@ -29,12 +29,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Host name verification of a member's certificate, and its error messages, match etcd's own tool. */
 @Timeout(60)
+@Tag("slow")
 class ServerNameTest {
     private static final String REFUSED =
             "latest balancer error: connection error: desc = \"transport: authentication handshake failed: "

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bursts, and the search for a deletion among them. */
+@Tag("slow")
 final class DeletionsTest {
     private static final String NAMESPACE = "/registry/namespaces/shop";
     private static final Scope SHOP = Story.of(Scope.Shape.NAMESPACE, "/shop");

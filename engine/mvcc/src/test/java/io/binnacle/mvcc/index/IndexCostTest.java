@@ -7,12 +7,14 @@ import io.binnacle.base.Bytes;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Measures the index's memory use. The figures are printed and the bounds are loose. Use {@code -Dtest.keys=} for more
  * keys.
  */
+@Tag("slow")
 class IndexCostTest {
 
     private static final int KEYS = Integer.getInteger("test.keys", 200_000);

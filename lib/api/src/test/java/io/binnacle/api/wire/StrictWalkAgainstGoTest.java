@@ -24,6 +24,7 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.RequestHeader;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import java.io.IOException;
@@ -37,6 +38,9 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the walk's verdicts against the decoders of etcd 3.7.3 and 3.6.16. */
 @LongTest
+@Covers(
+        seconds = 15,
+        paths = {"api/wire/", "lib/api/src/main/proto"})
 class StrictWalkAgainstGoTest {
 
     /** A request type: its letter in the Go programs, our codec for re-encoding it, and its kind in the log. */

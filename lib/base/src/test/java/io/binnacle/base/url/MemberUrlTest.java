@@ -7,9 +7,11 @@ import io.binnacle.base.Seed;
 import io.binnacle.base.url.MemberUrl.Invalid;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which strings are valid member URLs. */
+@Tag("slow")
 final class MemberUrlTest {
 
     /**

@@ -8,9 +8,11 @@ import io.binnacle.client.dns.DnsResponse.Garbled;
 import io.binnacle.client.dns.FakeNameServer.Asked;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any name server response is either parsed or rejected as malformed. */
+@Tag("slow")
 class AnswerTest {
     private static final long SEED = Seed.value();
     private static final DnsQuery QUESTION = new DnsQuery(4_711, "_etcd-client._tcp.example.test.", DnsQuery.SRV);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  *   <li>Everything is given back, also by a client that has stopped in some calls and goes on making small ones.
  * </ol>
  */
+@Tag("slow")
 class RandomFlowTest {
 
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Flow control in both directions: the data buffered for a slow peer is bounded. */
+@Covers(seconds = 10, paths = "lib/rpc/src/main")
 class FlowTest {
 
     @AutoClose

@@ -32,10 +32,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP/1.1 client, against the server of this package and against raw sockets. */
+@Tag("slow")
 class HttpClientTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

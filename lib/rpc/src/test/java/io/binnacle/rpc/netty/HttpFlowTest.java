@@ -17,9 +17,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests when an HTTP/1 connection is read, how long a client may stall, and what happens on timeout. */
+@Tag("slow")
 class HttpFlowTest {
 
     private static final int LONG_BYTES = 32 << 20; // more than a loopback connection buffers

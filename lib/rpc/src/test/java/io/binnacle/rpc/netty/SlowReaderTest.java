@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.rpc.Metadata;
 import io.netty.channel.epoll.Epoll;
@@ -16,6 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A socket that has megabytes in the kernel asks for more only after many seconds, although its client reads. */
 @LongTest
+@Covers(
+        seconds = 15,
+        paths = {"rpc/flow/", "rpc/netty/WriteGate"})
 class SlowReaderTest {
 
     private static final int RESPONSE_BYTES = 20 << 20;

@@ -23,6 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * TLS between two of this module's servers: the dialler verifies the server's identity, the listener verifies the
  * client's address, and both report why verification failed.
  */
+@Tag("slow")
 class TlsDiallingTest {
 
     private static final List<String> BOTH = List.of("TLSv1.2", "TLSv1.3");

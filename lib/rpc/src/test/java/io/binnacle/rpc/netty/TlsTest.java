@@ -46,10 +46,12 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the JDK's client to check TLS behaviour against recordings of etcd. */
+@Tag("slow")
 class TlsTest {
 
     private static final List<String> BOTH = List.of("TLSv1.2", "TLSv1.3");

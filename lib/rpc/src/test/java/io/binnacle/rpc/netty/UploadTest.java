@@ -4,6 +4,7 @@ import static io.binnacle.rpc.netty.InteropService.request;
 import static io.binnacle.rpc.netty.TestServer.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.TcpRelay;
 import io.binnacle.rpc.CallKind;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * Uploads over a high-latency link: flow control does not make clients wait for round trips, and partially received
  * data is accounted for.
  */
+@Covers(seconds = 5, paths = "lib/rpc/src/main")
 class UploadTest {
 
     private static final int ROUND_TRIP_MILLIS = 400; // large compared with delays on a busy machine

@@ -2,6 +2,7 @@ package io.binnacle.prove.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
@@ -14,6 +15,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster keeps serving through rolling replacements, dead leaders and network partitions. */
+@Covers(
+        seconds = 95,
+        paths = {
+            "engine/raft/src/main",
+            "replication/consensus/",
+            "replication/ports/",
+            "replication/assembly/",
+            "replication/raftlog/",
+            "replication/applyloop/",
+            "replication/snapshots/",
+            "prove/cluster/",
+            "prove/availability/"
+        })
 final class AvailabilityIT {
     @LongTest
     @Test

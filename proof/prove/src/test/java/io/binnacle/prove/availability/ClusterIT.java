@@ -2,6 +2,7 @@ package io.binnacle.prove.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
@@ -17,6 +18,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members are added and removed with {@code etcdctl} while the cluster takes writes. */
+@Covers(
+        seconds = 100,
+        paths = {
+            "engine/raft/src/main",
+            "replication/cluster/",
+            "replication/consensus/",
+            "replication/ports/",
+            "replication/assembly/",
+            "replication/raftlog/",
+            "replication/applyloop/",
+            "replication/snapshots/"
+        })
 final class ClusterIT {
     private static final int KEYS = 200_000;
     private static final int TXN_KEYS = 1_000;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
@@ -41,6 +42,19 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests mixed clusters of our server and real etcd, with either in the majority and during a migration.
  * {@code bin/prove mixed} and {@code peers} run them in full.
  */
+@Covers(
+        seconds = 75,
+        paths = {
+            "engine/raft/src/main",
+            "transport/http/",
+            "replication/consensus/",
+            "replication/ports/",
+            "replication/assembly/",
+            "replication/raftlog/",
+            "replication/applyloop/",
+            "replication/snapshots/",
+            "prove/move/"
+        })
 final class MixedClusterIT {
     private static final long SEED = Seed.value();
 

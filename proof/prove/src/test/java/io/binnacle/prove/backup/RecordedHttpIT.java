@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
@@ -32,6 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The differences are in docs/compat.md. Besides those listed here, a signal always ends the server with code 0,
  * damaged data is kept, and Leases are patched without discovery.
  */
+@Covers(
+        seconds = 80,
+        paths = {"etcdbrctl/sidecar/", "etcdbrctl/http/", "toolkit/web/"})
 class RecordedHttpIT {
     /** Responses that caught the server between two states. Asking for them would test the machine's speed. */
     private static final String RACES = "lifecycle:(31|32|55|56|57|61|62|63)|restore:4|wrapper:5";

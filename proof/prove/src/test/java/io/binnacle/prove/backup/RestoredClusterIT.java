@@ -3,6 +3,7 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
@@ -27,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restored directories start under the source's version of etcd and under Binnacle. */
 @LongTest
+@Covers(
+        seconds = 20,
+        paths = {"etcdbrctl/restore/", "toolkit/restore/", "engine/restore/src/main"})
 final class RestoredClusterIT {
     private static final List<String> FLAGS = List.of(
             "--unsafe-no-fsync",

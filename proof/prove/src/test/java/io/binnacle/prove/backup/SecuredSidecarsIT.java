@@ -2,6 +2,7 @@ package io.binnacle.prove.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
@@ -14,6 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two sidecars where everything is protected: the members by mutual TLS and a password, the API by TLS and a token. */
+@Covers(
+        seconds = 15,
+        paths = {"etcdbrctl/sidecar/", "etcdbrctl/http/", "toolkit/web/"})
 class SecuredSidecarsIT {
 
     @TempDir

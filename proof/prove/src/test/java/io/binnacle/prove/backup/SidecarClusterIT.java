@@ -3,6 +3,7 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The sidecar's duties in a cluster of real etcd and Binnacle. */
 @LongTest
+@Covers(seconds = 10, paths = "etcdbrctl/sidecar/")
 class SidecarClusterIT {
     @TempDir
     private Path home;

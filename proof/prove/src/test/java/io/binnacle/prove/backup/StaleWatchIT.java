@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The requests of an API server that outlives a restore. {@link KubernetesIT} runs the real one. */
+@Covers(
+        seconds = 5,
+        paths = {"etcdbrctl/restore/", "toolkit/restore/", "mvcc/watch/"})
 final class StaleWatchIT {
     private static final String PODS = "/registry/pods/";
     private static final String PODS_END = "/registry/pods0";

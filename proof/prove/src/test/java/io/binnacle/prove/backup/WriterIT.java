@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.base.SharedFolder;
@@ -32,6 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The writer beside one member. {@code bin/prove backup} adds kills, failing stores and a second writer. */
+@Covers(
+        seconds = 10,
+        paths = {"etcdbrctl/backup/", "etcdbrctl/snapshot/", "engine/archive/src/main"})
 final class WriterIT {
     private static final List<String> QUICK = List.of(
             "--unsafe-no-fsync",

@@ -4,6 +4,7 @@ import static io.binnacle.prove.certificates.SecureMember.SOON;
 import static io.binnacle.prove.certificates.SecureMember.admits;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.prove.Needs;
@@ -34,6 +35,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The commands of docs/operations/tls.md replace the CA of three members under load, and no request fails. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 25,
+        paths = {"lib/tls/", "etcd/net/"})
 final class AuthorityRotationIT {
     private static final List<String> HOLDERS = List.of("m0", "m1", "m2", "app");
     private static final int MEMBERS = 3;

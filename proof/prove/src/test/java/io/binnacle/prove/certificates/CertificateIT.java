@@ -3,6 +3,7 @@ package io.binnacle.prove.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.CertificateFolder;
@@ -32,6 +33,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * same alert and logs the same line as real etcd, which is tested in the same run.
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 50,
+        paths = {"lib/tls/", "rpc/netty/Tls", "etcd/net/"})
 final class CertificateIT {
     private static final Duration LINE_MAX = Duration.ofSeconds(15);
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();

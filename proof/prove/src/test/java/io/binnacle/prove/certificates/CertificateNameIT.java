@@ -17,6 +17,7 @@ import io.binnacle.api.kv.RequestHeader;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.prove.Needs;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code --client-cert-auth}, each log entry names its caller's certificate, even while authentication is off. */
 @LongTest
+@Covers(seconds = 10, paths = "admission/Identities")
 final class CertificateNameIT {
 
     private static final Duration CALL_MAX = Duration.ofSeconds(30);

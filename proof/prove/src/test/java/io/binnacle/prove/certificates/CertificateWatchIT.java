@@ -5,6 +5,7 @@ import static io.binnacle.prove.certificates.SecureMember.SOON;
 import static io.binnacle.prove.certificates.Specimen.Verdict.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member and a proxy follow their certificate files, and say what is wrong with them. */
 @LongTest
+@Covers(seconds = 15, paths = "etcd/net/")
 final class CertificateWatchIT {
     private static final String CA = "basicConstraints=CA:true";
     private static final DateTimeFormatter TIME =

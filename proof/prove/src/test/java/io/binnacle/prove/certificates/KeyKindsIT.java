@@ -6,6 +6,7 @@ import static io.binnacle.prove.certificates.Specimens.CA;
 import static io.binnacle.prove.certificates.Specimens.HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
@@ -21,6 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each kind of key that etcd takes works on both ports, without a setting. */
+@Covers(
+        seconds = 45,
+        paths = {"lib/tls/", "rpc/netty/Tls"})
 final class KeyKindsIT {
     private static final String P384 = "EC -pkeyopt ec_paramgen_curve:P-384";
     private static final String RSA = "RSA -pkeyopt rsa_keygen_bits:2048";

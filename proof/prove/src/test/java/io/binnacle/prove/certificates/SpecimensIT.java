@@ -6,6 +6,7 @@ import static io.binnacle.prove.certificates.Specimen.Verdict.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.Needs;
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real etcd gives each specimen its verdict, as a client's, a peer's and a server's certificate, and so do we. */
 @LongTest
+@Covers(
+        seconds = 95,
+        paths = {"lib/tls/", "rpc/netty/Tls"})
 final class SpecimensIT {
     private static Specimens specimens;
     private static Specimen plain;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
 import io.binnacle.tls.Authorities;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Our parsers and checks give etcd's verdicts, without a connection. {@link SpecimensIT} asks real etcd for them. */
+@Covers(seconds = 20, paths = "lib/tls/")
 final class SpecimensTest {
 
     @LongTest

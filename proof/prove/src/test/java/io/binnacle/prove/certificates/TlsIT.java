@@ -3,6 +3,7 @@ package io.binnacle.prove.certificates;
 import static io.binnacle.prove.process.CertificateFolder.CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.CertificateFolder;
@@ -22,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Our server accepts and rejects the same requests as real etcd when the real etcdctl connects over TLS with client
  * certificates that identify users.
  */
+@Covers(
+        seconds = 30,
+        paths = {"rpc/netty/Tls", "etcd/net/"})
 final class TlsIT {
 
     @LongTest

@@ -4,6 +4,7 @@ import static io.binnacle.prove.cluster.MemberDamage.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
@@ -30,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
+@Covers(
+        seconds = 115,
+        paths = {"safety/guard/", "replication/startup/", "autopilot/repair/", "safety/hashes/", "state/health/"})
 class AmnesiaIT {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);

@@ -2,6 +2,7 @@ package io.binnacle.prove.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.RealEtcd;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Binnacle and real etcd members bootstrap a cluster together, knowing only a discovery service, which is real etcd.
  */
+@Covers(seconds = 5, paths = "etcd/discovery/")
 final class DiscoveryIT {
     private static final Duration READY_MAX = Duration.ofMinutes(3);
     private static final Duration END_MAX = Duration.ofMinutes(1);

@@ -7,6 +7,7 @@ import static io.binnacle.prove.cluster.MixedLoad.SWAPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
@@ -44,6 +45,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three members and a gRPC proxy, with eight event loops each, serve every kind of request at once. */
 @LongTest
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Covers(
+        seconds = 25,
+        paths = {"lib/rpc/src/main", "serving/service/", "serving/admission/", "mvcc/watch/", "proxy/grpc/"})
 final class ManyLoopsIT {
 
     private static final int LOOPS = 8;

@@ -1,5 +1,6 @@
 package io.binnacle.prove.cluster;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.ProcessTool;
 import io.binnacle.prove.process.Repository;
@@ -19,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The programs dial a name's new address as soon as it changes. Names come from a hosts file of the test's own. */
 @LongTest
+@Covers(
+        seconds = 10,
+        paths = {"autopilot/membership/", "safety/guard/"})
 final class MovedMemberIT {
     private static final int START_MILLIS_MAX = 120_000;
     private static final int REDIAL_MILLIS_MAX = 20_000; // less than the 30 s for which a JVM caches addresses

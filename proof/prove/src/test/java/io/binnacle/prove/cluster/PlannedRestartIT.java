@@ -3,6 +3,7 @@ package io.binnacle.prove.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
@@ -28,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that is told to stop fails no write and applies none twice, and waits for no watch. */
 @LongTest
+@Covers(
+        seconds = 40,
+        paths = {"cluster/LeadershipHandover", "consensus/Departure", "etcd/Server.java"})
 final class PlannedRestartIT {
 
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);

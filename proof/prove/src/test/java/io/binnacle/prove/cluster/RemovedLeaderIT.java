@@ -7,6 +7,7 @@ import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.prove.Needs;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The leader of two has committed its own removal and exited. The other has the entry, but not its commit. */
 @LongTest
+@Covers(
+        seconds = 30,
+        paths = {"raft/core/Elections", "consensus/SelfRemoval"})
 class RemovedLeaderIT {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);

@@ -3,6 +3,7 @@ package io.binnacle.prove.cluster;
 import static io.binnacle.prove.cluster.MemberDamage.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerCommand;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The database of member 0 goes bad, with default settings. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 90,
+        paths = {"autopilot/repair/", "safety/hashes/", "mvcc/HashSlice"})
 class RepairIT {
 
     private static final Duration WAIT_MAX = Duration.ofMinutes(4);

@@ -2,6 +2,7 @@ package io.binnacle.prove.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
@@ -14,6 +15,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The real etcdctl prints the same output whichever server it talks to. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 30,
+        paths = {"tools/etcdctl/src/main", "prove/ctl/"})
 final class CtlIT {
     @Test
     @FullTest

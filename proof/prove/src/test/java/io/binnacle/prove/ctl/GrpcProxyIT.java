@@ -2,6 +2,7 @@ package io.binnacle.prove.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cluster.Node;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
  * server.
  */
 @LongTest
+@Covers(
+        seconds = 45,
+        paths = {"proxy/grpc/", "etcd/proxy/"})
 final class GrpcProxyIT {
 
     private static final String LEASING = "--experimental-leasing-prefix=held/";

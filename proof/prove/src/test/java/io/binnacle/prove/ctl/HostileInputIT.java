@@ -2,6 +2,7 @@ package io.binnacle.prove.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
@@ -39,6 +40,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
+@Covers(
+        seconds = 20,
+        paths = {"tools/etcdctl/src/main", "lib/command/"})
 final class HostileInputIT {
     private static final Duration RUN_MAX = Duration.ofSeconds(60);
     private static final int ROUNDS = Seed.count(60);

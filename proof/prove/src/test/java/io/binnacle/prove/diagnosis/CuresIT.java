@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.cli.Binnacle;
@@ -38,6 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code binnacle doctor}, {@code member replace} and {@code recover} on members of Binnacle and of etcd. */
+@Covers(
+        seconds = 30,
+        paths = {"tools/cli/src/main", "client/diagnosis/"})
 final class CuresIT {
     private static final Duration SETTLE_MAX = Duration.ofSeconds(90);
     /** Generous timeouts for a busy machine, for commands that no member keeps waiting. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
 import io.binnacle.etcdctl.Etcdctl;
@@ -34,6 +35,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bin/binnacle} on running clusters of Binnacle and etcd. */
+@Covers(
+        seconds = 80,
+        paths = {"cli/status/", "client/diagnosis/", "client/status/"})
 final class StatusIT {
     private static final Duration SETTLE_MAX = Duration.ofSeconds(90);
     private static final long QUOTA_BYTES = 50_000_000;

@@ -9,6 +9,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Facts;
@@ -30,6 +31,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Invalid requests do no harm and get the same responses as from real etcd, which is queried in the same run. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 105,
+        paths = {"serving/service/", "serving/admission/", "lib/api/src/main"})
 final class BadRequestIT {
     private static final Duration CALL_MAX = Duration.ofSeconds(30);
     private static final int BRIEF = 200;

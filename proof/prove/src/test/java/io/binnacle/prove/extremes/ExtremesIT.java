@@ -3,6 +3,7 @@ package io.binnacle.prove.extremes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.base.json.Json;
@@ -22,6 +23,16 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
+@Covers(
+        seconds = 30,
+        paths = {
+            "serving/service/",
+            "serving/admission/",
+            "state/commands/",
+            "server/jsonapi/src/main",
+            "prove/extremes/",
+            "serving/audit/"
+        })
 final class ExtremesIT {
     private static final int REQUESTS = Seed.count(2_000);
 

@@ -2,6 +2,7 @@ package io.binnacle.prove.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests servers on recorded data directories, both intact and corrupted. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 140,
+        paths = {"engine/wal/src/main", "engine/bolt/src/main", "replication/startup/", "prove/golden/"})
 final class GoldenIT {
     @Test
     @FullTest

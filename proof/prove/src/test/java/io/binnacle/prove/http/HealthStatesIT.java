@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
 import io.binnacle.prove.Recording;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * learner, and before a member is ready.
  */
 @LongTest
+@Covers(seconds = 25, paths = "etcd/http/")
 final class HealthStatesIT {
     private static final Pattern REQUEST = Pattern.compile("(GET|POST) (\\S+)( \\{.*?\\})?( with (\\S+): (\\S+))?");
     private static final String FILE = "health-states.jsonl";

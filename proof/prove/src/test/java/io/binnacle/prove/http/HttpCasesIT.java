@@ -2,6 +2,7 @@ package io.binnacle.prove.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
@@ -14,6 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every recorded HTTP request gets the same response that etcd gave. */
+@Covers(
+        seconds = 15,
+        paths = {"etcd/http/", "server/jsonapi/src/main", "prove/http/"})
 final class HttpCasesIT {
     /** Known differences, as described in docs/compat.md. */
     private static final Map<String, String> DIFFERENT =

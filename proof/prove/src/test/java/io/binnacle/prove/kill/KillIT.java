@@ -2,6 +2,7 @@ package io.binnacle.prove.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
@@ -12,6 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a few kills; {@code bin/prove kill} runs the full count. */
+@Covers(
+        seconds = 25,
+        paths = {"engine/wal/src/main", "engine/bolt/src/main", "engine/backend/src/main", "prove/kill/"})
 final class KillIT {
     @Test
     @FullTest

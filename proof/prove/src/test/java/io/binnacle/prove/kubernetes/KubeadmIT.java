@@ -2,6 +2,7 @@ package io.binnacle.prove.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.Needs;
@@ -28,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
  * The unmodified command line from kubeadm's static pod manifest starts our server, the pod's probes succeed, and an
  * upgrade restarts it on its data.
  */
+@Covers(
+        seconds = 25,
+        paths = {"etcd/flags/", "etcd/config/", "etcd/http/"})
 final class KubeadmIT {
     private static final String NODE = "node-1";
     private static final Duration PROBES_MAX = Duration.ofMinutes(4); // the startup probe's 24 tries, 10 s apart

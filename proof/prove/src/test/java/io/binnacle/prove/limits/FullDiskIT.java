@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.SmallDisk;
@@ -29,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
  * messages and codes.
  */
 @LongTest
+@Covers(
+        seconds = 35,
+        paths = {"engine/wal/src/main", "engine/backend/src/main", "lib/io/src/main"})
 final class FullDiskIT {
     private static final Duration END_MAX = Duration.ofSeconds(60);
     private static final Duration PUT_MAX = Duration.ofSeconds(15);

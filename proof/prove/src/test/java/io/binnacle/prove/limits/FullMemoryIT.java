@@ -2,6 +2,7 @@ package io.binnacle.prove.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.cli.Binnacle;
 import io.binnacle.client.status.Scrape;
@@ -33,6 +34,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member whose keys or leases have filled its memory. */
+@Covers(
+        seconds = 60,
+        paths = {"admission/IndexMemory", "space/MemoryUse", "commands/Lease", "commands/FewKeys"})
 final class FullMemoryIT {
 
     private static final int LIMIT_MIB = 128;

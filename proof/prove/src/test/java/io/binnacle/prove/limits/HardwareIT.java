@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Skip;
 import io.binnacle.prove.Needs;
@@ -41,6 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The largest legal requests work with any number of processors and any memory limit. */
 @LongTest
+@Covers(
+        seconds = 120,
+        paths = {"base/Parallelism", "rpc/flow/", "watch/FlowControl", "grpc/Outbox", "bin/etcd"})
 final class HardwareIT {
 
     /** The default {@code --max-request-bytes}, less the key and the entry's header. */

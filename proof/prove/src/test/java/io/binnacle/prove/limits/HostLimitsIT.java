@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
 import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.CallResult;
@@ -27,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients cannot use up a member's threads, memory mappings or inodes, and a lack of inodes loses nothing. */
 @LongTest
+@Covers(
+        seconds = 10,
+        paths = {"etcd/net/", "lib/rpc/src/main"})
 final class HostLimitsIT {
     private static final int CLIENTS_PER_CALL = 100;
     private static final int INODES = 64;

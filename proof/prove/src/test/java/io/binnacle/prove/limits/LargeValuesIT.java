@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
@@ -33,6 +34,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members and tools under a small memory limit that have to handle more large values than their heap holds. */
 @LongTest
+@Covers(
+        seconds = 90,
+        paths = {
+            "base/HeapShares",
+            "wal/WalReading",
+            "etcdutl/LogVersion",
+            "etcdutl/CheckTakeover",
+            "etcd/memory/",
+            "bolt/Node",
+            "admission/IndexMemory",
+            "replication/applyloop/",
+            "mvcc/watch/",
+            "transport/http/",
+            "raft/RaftLimits"
+        })
 final class LargeValuesIT {
 
     private static final int PROCESSORS = 96;

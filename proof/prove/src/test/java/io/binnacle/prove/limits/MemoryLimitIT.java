@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
@@ -29,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member under a container's memory limit, which the JVM is told by {@code MaxRAM}. */
 @LongTest
+@Covers(
+        seconds = 140,
+        paths = {"base/HeapShares", "admission/IndexMemory", "mvcc/index/", "etcd/memory/", "bin/etcd"})
 final class MemoryLimitIT {
 
     private static final int KEYS_PER_TXN = 2_000;

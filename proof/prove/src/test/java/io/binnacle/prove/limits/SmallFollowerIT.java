@@ -5,6 +5,7 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
@@ -24,6 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member with 128 MiB, whose peers have more, and admit what it would refuse. */
 @LongTest
+@Covers(
+        seconds = 90,
+        paths = {"replication/snapshots/", "mvcc/WriteTxn", "mvcc/Tombstone", "bolt/Appendix", "etcd/Supervisor"})
 final class SmallFollowerIT {
 
     private static final int SMALL = 2;

@@ -13,6 +13,7 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.prove.Needs;
@@ -58,6 +59,9 @@ import org.junit.jupiter.api.io.TempDir;
  * for.
  */
 @LongTest
+@Covers(
+        seconds = 50,
+        paths = {"base/HeapShares", "serving/service/", "serving/admission/", "lib/rpc/src/main"})
 final class SmallHeapIT {
     private static final int KEYS = 6;
     private static final int VALUE_BYTES = 1_400_000;

@@ -9,6 +9,7 @@ import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.Kv;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Spans of client calls reach a collector just as real etcd's do. With tracing disabled, the tracing library is not
  * loaded.
  */
+@Covers(seconds = 15, paths = "etcd/tracing/")
 final class TracingIT {
     private static final Duration CALL_MAX = Duration.ofSeconds(20);
     private static final String TRACE = "0af7651916cd43dd8448eb211c80%04x";

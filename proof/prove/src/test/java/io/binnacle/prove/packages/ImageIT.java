@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Skip;
 import io.binnacle.prove.Needs;
@@ -25,6 +26,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
+@Covers(
+        seconds = 15,
+        paths = {"packages/oci/", "packages/packager/", "packages/runtime/"})
 final class ImageIT {
     /** Starts the given command, waits until it serves, writes a key, stops it, and prints the location of its data. */
     private static final String CONTAINER = """

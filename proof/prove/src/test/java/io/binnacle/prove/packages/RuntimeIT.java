@@ -2,6 +2,7 @@ package io.binnacle.prove.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
@@ -25,6 +26,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * peer TLS.
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 25,
+        paths = {"packages/runtime/", "bin/.jdk", "bin/.host"})
 final class RuntimeIT {
     // caches take longer than everything else
     private static final Map<String, String> WITHOUT_CACHES = Map.of("BINNACLE_AOT", "off");

@@ -2,6 +2,7 @@ package io.binnacle.prove.permission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests each JWT algorithm in a cluster of one Binnacle member and one real etcd member. Each accepts the other's
  * tokens, and both reject tampered ones. {@code -Dtest.count=13} tests all algorithms; the default tests a subset.
  */
+@Covers(seconds = 20, paths = "state/credentials/")
 final class JwtIT {
     private static final List<String> ALGORITHMS = List.of(
             "ES256", "EdDSA", "PS256", "HS512", "RS256", "HS384", "RS384", "RS512", "PS384", "PS512", "ES384", "ES512",

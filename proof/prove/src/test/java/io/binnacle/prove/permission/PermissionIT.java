@@ -2,6 +2,7 @@ package io.binnacle.prove.permission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerCommand;
@@ -18,6 +19,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Our server allows and denies every RPC for the same callers as real etcd, with the same messages. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
+@Covers(
+        seconds = 40,
+        paths = {
+            "commands/Auth",
+            "commands/Permissions",
+            "service/Auth",
+            "admission/Identities",
+            "admission/AnonymousCalls"
+        })
 final class PermissionIT {
 
     private static final String SECRET = "0123456789abcdef0123456789abcdef";

@@ -2,6 +2,7 @@ package io.binnacle.prove.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
@@ -25,6 +26,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Invalid starts fail with the same exit code and message as real etcd, which is started in the same run. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
+@Covers(
+        seconds = 50,
+        paths = {"etcd/flags/", "etcd/config/", "replication/startup/"})
 final class BadStartIT {
     private static final Duration END_MAX = Duration.ofSeconds(60);
 

@@ -2,6 +2,7 @@ package io.binnacle.prove.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Skip;
 import io.binnacle.prove.Needs;
@@ -32,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
  * The launcher prints nothing of its own. Standard output and error are byte-identical whether the class cache is
  * absent, being built, valid, corrupted or inaccessible.
  */
+@Covers(
+        seconds = 125,
+        paths = {"bin/etcd", "bin/.jdk", "bin/.host", "bin/.tool"})
 final class LauncherIT {
     private static final Duration TRAINING_MAX = Duration.ofMinutes(5);
     private static final Map<String, String> AT_ONCE = Map.of("BINNACLE_AOT", "on", "BINNACLE_AOT_DELAY_SECONDS", "0");

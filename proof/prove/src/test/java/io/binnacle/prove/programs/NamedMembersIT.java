@@ -2,6 +2,7 @@ package io.binnacle.prove.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.Repository;
@@ -19,6 +20,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Our tools and etcd's discover members through SRV records in the same way, in a network like a Kubernetes pod's. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
+@Covers(
+        seconds = 20,
+        paths = {"base/url/", "client/dns/"})
 final class NamedMembersIT {
     private static final String PLAIN = "first bytes [80]\n"; // the P that starts the HTTP/2 preface
     private static final String SECURED = "first bytes [22]\n"; // a TLS handshake

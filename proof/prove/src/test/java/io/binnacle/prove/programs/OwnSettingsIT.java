@@ -2,6 +2,7 @@ package io.binnacle.prove.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.etcd.flags.OwnFlags;
 import io.binnacle.etcdctl.Etcdctl;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the {@code etcd} program has beyond etcd's: its settings, their help, and its first main class. */
+@Covers(seconds = 5, paths = "etcd/flags/")
 final class OwnSettingsIT {
 
     @Test

@@ -2,6 +2,7 @@ package io.binnacle.prove.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
 import io.binnacle.base.Skip;
@@ -32,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Behaviour that only whole processes show: signals, exit codes and the launchers' settings. */
 @Timeout(300)
+@Covers(
+        seconds = 20,
+        paths = {"bin/etcd", "bin/.jdk", "bin/binnacle"})
 final class ProgramsIT {
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
     /** Longer than the lock's TTL, and than the 10 s that etcdctl allows other commands after a signal. */

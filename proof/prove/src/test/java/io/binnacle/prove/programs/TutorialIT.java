@@ -2,6 +2,7 @@ package io.binnacle.prove.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.Repository;
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs all commands of docs/tutorial.md in one shell. */
 @LongTest
 @Timeout(330)
+@Covers(
+        seconds = 70,
+        paths = {"cli/status/", "etcdbrctl/snapshot/", "docs/tutorial.md"})
 final class TutorialIT {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
     /** The page's ports are free in these namespaces, and no member outlives the shell. */

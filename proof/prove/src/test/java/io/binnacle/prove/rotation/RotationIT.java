@@ -2,6 +2,7 @@ package io.binnacle.prove.rotation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
@@ -10,6 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates are replaced under load without a failed put; {@code bin/prove rotation} does it 100 times. */
+@Covers(
+        seconds = 10,
+        paths = {"rpc/netty/Tls", "etcd/net/", "prove/rotation/"})
 final class RotationIT {
     private static final int COUNT = Seed.count(8);
 

@@ -2,6 +2,7 @@ package io.binnacle.prove.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdctl.Etcdctl;
@@ -37,6 +38,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * rejected and leaves nothing behind.
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 30,
+        paths = {"tools/etcdutl/src/main", "engine/restore/src/main"})
 final class SnapshotIT {
 
     private static final Duration RUN_MAX = Duration.ofMinutes(5);

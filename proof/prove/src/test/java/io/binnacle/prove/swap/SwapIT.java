@@ -2,6 +2,7 @@ package io.binnacle.prove.swap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
@@ -16,6 +17,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A few swap histories; {@code bin/prove swap} runs them in full. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 60,
+        paths = {
+            "engine/wal/src/main",
+            "engine/bolt/src/main",
+            "engine/backend/src/main",
+            "engine/mvcc/src/main",
+            "prove/swap/"
+        })
 final class SwapIT {
     @Test
     @FullTest

@@ -2,6 +2,7 @@ package io.binnacle.prove.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
@@ -18,6 +19,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Replays of the recorded API scenarios. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@Covers(
+        seconds = 175,
+        paths = {
+            "serving/service/",
+            "serving/admission/",
+            "state/commands/",
+            "engine/mvcc/src/main",
+            "prove/transcript/"
+        })
 final class TranscriptIT {
 
     private static final Set<String> BASIC = Set.of("kv-put", "kv-range", "kv-txn", "auth-basic");

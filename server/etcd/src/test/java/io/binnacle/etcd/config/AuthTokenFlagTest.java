@@ -3,6 +3,7 @@ package io.binnacle.etcd.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.member.replication.startup.StartError;
 import io.binnacle.member.state.credentials.TokenScheme;
@@ -17,6 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --auth-token} is parsed and validated as in etcd. */
+@Covers(
+        seconds = 20,
+        paths = {"state/credentials/", "config/Auth"})
 class AuthTokenFlagTest {
 
     @TempDir

@@ -11,10 +11,12 @@ import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that already belongs to a cluster does not need discovery. */
+@Tag("slow")
 class DiscoveryRestartTest {
 
     @TempDir

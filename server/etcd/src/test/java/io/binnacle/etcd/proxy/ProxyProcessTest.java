@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a complete {@code etcd grpc-proxy} in-process. */
+@Tag("slow")
 class ProxyProcessTest {
     private static final Duration SLOWNESS = Duration.ofMillis(1_500); // longer than the health check timeout
 

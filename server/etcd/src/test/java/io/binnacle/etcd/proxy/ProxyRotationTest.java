@@ -2,6 +2,7 @@ package io.binnacle.etcd.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.etcd.net.ClientFiles;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The proxy picks up a replaced client certificate, unless that would log all its clients in as one user. */
 @LongTest
+@Covers(seconds = 5, paths = "etcd/proxy/")
 class ProxyRotationTest {
     private final Path folder;
 

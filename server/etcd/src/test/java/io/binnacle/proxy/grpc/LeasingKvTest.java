@@ -15,6 +15,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.base.Seed;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests reads that a proxy serves locally, in front of a real member. */
 @Timeout(120)
+@Covers(seconds = 10, paths = "proxy/grpc/")
 class LeasingKvTest {
 
     private static final ProxySettings SETTINGS = new ProxySettings("ns/", "host", "", "", 0, 0, false, "leasing/");

@@ -17,11 +17,13 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests individual calls through the proxy. */
 @Timeout(60)
+@Tag("slow")
 class GrpcProxyTest {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("k");

@@ -23,11 +23,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Unary calls wait for a member's budget, and give it all back. */
 @Timeout(60)
+@Tag("slow")
 class RelayTest {
 
     private static final HeapShares HEAP = new HeapShares(1 << 20);

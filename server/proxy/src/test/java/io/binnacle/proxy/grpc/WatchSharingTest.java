@@ -23,11 +23,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Watchers share members' responses, and each sees what it would have seen alone. */
 @Timeout(60)
+@Tag("slow")
 class WatchSharingTest {
 
     private static final String WATCH = "/etcdserverpb.Watch/Watch";

@@ -39,12 +39,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A recovery that is killed after each of its steps, and run again. */
+@Tag("slow")
 class RecoveryTest {
     private static final Disk DISK = new SystemDisk();
     /** Sockets in the file system are not dialled. */

@@ -7,8 +7,10 @@ import io.binnacle.client.status.Scrape;
 import io.binnacle.console.contract.ContractJson;
 import java.time.Instant;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RatesTest {
     private static Map<Long, Scrape> page(long puts, long refused, long quick, long all) {
         return Map.of(1L, Check.present(Scrape.of("""

@@ -22,9 +22,11 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Translates the records of the contract into the pages' TypeScript. */
+@Tag("slow")
 class ContractTest {
     private static final Path FILE = Path.of("../pages/src/main/ts/api/contract.ts");
     private static final String COMMAND = "bin/test -Dcontract.write=true contract.ContractTest";

@@ -11,8 +11,10 @@ import io.binnacle.embedded.EtcdCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class DemoTest {
     private static final String STAGING = "/registry/namespaces/staging";
     private static final String SECRET = "/registry/secrets/shop/database";

@@ -9,11 +9,13 @@ import io.binnacle.base.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class KeysJsonTest {
     /** As PowerShell saves it. */
     private static KeysJson.Contents read(String text) throws IOException {

@@ -22,9 +22,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The order, the filter and the pages of a table of objects. */
+@Tag("slow")
 class ObjectListTest {
     private final Map<Bytes, Bytes> store = new TreeMap<>();
 

@@ -7,9 +7,11 @@ import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.kubernetes.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class PodStatusTest {
     @ParameterizedTest
     @CsvSource({"False, 111", "True, 11"})

@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The answers that the story of the {@link ShopCluster} gives. */
+@Tag("slow")
 final class StoryTest {
     private static final String REPLACED = "/registry/pods/shop/web-55b9554bd8-k9m4f";
     private static final String FLAGS = "/registry/configmaps/shop/flags";

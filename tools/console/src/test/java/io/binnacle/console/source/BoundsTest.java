@@ -17,9 +17,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What keeps the console small, and gentle to a cluster. */
+@Tag("slow")
 class BoundsTest {
     @Test
     void theJournalDropsItsOldestRevisionsWhole() {

@@ -7,8 +7,10 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class FailoverClientTest {
     @Test
     void aDeniedWriteOfAnUndoNamesTheConsolesOwnFlags() throws CommandFailure {

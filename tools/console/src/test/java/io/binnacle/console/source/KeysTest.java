@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class KeysTest {
     @Test
     void whatIsInvisibleOrTurnsTextAroundIsSpelledOut() {

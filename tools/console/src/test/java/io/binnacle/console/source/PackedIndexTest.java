@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PackedIndexTest {
     @Test
     void theIndexAgreesWithASortedMapAndAnOlderIndexStaysAsItWas() throws Problem {

@@ -7,8 +7,10 @@ import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RevisionClockTest {
     private static Instant at(long second) {
         return Instant.ofEpochSecond(second);

@@ -22,11 +22,13 @@ import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restored cluster and its original, which may or may not live, on one store. */
+@Tag("slow")
 class DrillTest extends WithWorld {
     /** Restores the newest backup of a site's cluster elsewhere, with read access only, and writes to it. */
     private ModelSite copy(ModelSite at) throws IOException, InterruptedException {

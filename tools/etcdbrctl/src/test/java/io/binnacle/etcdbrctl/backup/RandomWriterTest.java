@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Seed;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real writer against {@link Operators} and {@link Recoveries}. */
+@Tag("slow")
 class RandomWriterTest {
     private static final int STEPS = 30;
     private static final int RECOVERY_STEPS = 12;

@@ -12,12 +12,14 @@ import io.binnacle.objects.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single accidents, played on the real writer in a {@link World}. */
+@Tag("slow")
 class WriterTest extends WithWorld {
     @Test
     void ofTwoClustersTheSecondIsRefusedUntilItIsAcceptedAndThenTheFirstGoesOnBesideIt() throws Exception {

@@ -10,10 +10,12 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class ClusterFlagsTest {
     private static ClusterConnection read(String line) throws CommandFailure {
         return ClusterFlags.read(Invocations.of(ClusterFlags.flags(), Map.of(), line.split(" ", -1)));

@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member that sends its snapshot in parts, which together take longer than the limit. */
+@Tag("slow")
 final class SlowMemberTest {
     private static final int PARTS = 60;
     private static final long PART_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

@@ -19,10 +19,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Finding and naming a moment, in the {@link PodBackups} and in a snapshot of the {@link ShopCluster}. */
+@Tag("slow")
 final class MomentsTest {
     private static final Instant TAKEN = Instant.parse("2026-12-26T08:27:23Z");
 

@@ -8,6 +8,7 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.base.Check;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.cli.Invocations;
@@ -29,10 +30,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores what etcd-backup-restore wrote, whole and damaged. */
+@Tag("slow")
+@Covers(
+        seconds = 20,
+        paths = {"etcdbrctl/restore/", "toolkit/restore/"})
 final class RecordedBucketsTest {
     /** Damage that stops etcd-backup-restore although the whole history is there. */
     private static final Set<String> OVERCOME =

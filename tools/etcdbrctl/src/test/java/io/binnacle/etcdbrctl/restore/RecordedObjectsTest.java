@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The decoder beside a real API server. The test is here because {@code lib} cannot read a snapshot. */
+@Tag("slow")
 final class RecordedObjectsTest extends StoredValueCases {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final View WHOLE_JSON = new View(View.Syntax.JSON, true);

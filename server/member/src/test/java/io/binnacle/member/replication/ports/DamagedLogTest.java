@@ -27,12 +27,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A member whose log was corrupted after being synced reports the corruption, and everything is intact once it is
  * repaired.
  */
+@Tag("slow")
 class DamagedLogTest {
 
     private static final Path LOG = SimMember.DATA.resolve("member/wal");

@@ -15,8 +15,10 @@ import io.binnacle.member.replication.transport.SnapshotSource;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SlowReceiversTest {
     private static final int QUOTA_BYTES = 16 << 20;
     private static final int VALUE_BYTES = 50_000;

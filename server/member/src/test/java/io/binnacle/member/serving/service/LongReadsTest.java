@@ -30,9 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Slow reads and slow clients do not block other requests. */
+@Tag("slow")
 class LongReadsTest {
 
     private static final int LARGE_KEYS = 17;

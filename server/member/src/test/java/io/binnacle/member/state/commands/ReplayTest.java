@@ -26,10 +26,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaying real etcd's logs from the first entry produces the same databases that etcd wrote. */
+@Tag("slow")
 class ReplayTest {
 
     /** Keys that are written outside of log entries or determined by the file. */

@@ -3,6 +3,7 @@ package io.binnacle.member.state.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.member.state.commands.Identity;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
 /** Signed tokens yield their claims, and are accepted only from the expected signer and while valid. */
+@Covers(seconds = 15, paths = "state/credentials/")
 class JwtTokensTest {
 
     private static final Identity ALICE = new Identity("alice", 7);

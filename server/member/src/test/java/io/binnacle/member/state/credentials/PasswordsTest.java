@@ -12,9 +12,11 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Passwords are hashed as in etcd, on other threads and a few at a time. */
+@Tag("slow")
 class PasswordsTest {
 
     /** A bcrypt hash as written by Go, taken from the recorded API scenarios. */

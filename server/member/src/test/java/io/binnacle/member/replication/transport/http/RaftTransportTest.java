@@ -5,6 +5,7 @@ import static io.binnacle.member.replication.transport.http.TestMember.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.base.TcpRelay;
@@ -31,11 +32,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members that communicate over real loopback sockets. */
 @SuppressWarnings("StringConcatToTextBlock") // line endings matter here and differ from a text block's
+@Tag("slow")
+@Covers(seconds = 10, paths = "transport/http/")
 class RaftTransportTest {
 
     private final Path folder;

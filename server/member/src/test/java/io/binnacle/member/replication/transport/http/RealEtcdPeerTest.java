@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.MemberIds;
 import io.binnacle.base.Ports;
@@ -39,6 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * logic for each test.
  */
 @LongTest
+@Covers(
+        seconds = 20,
+        paths = {"transport/http/", "api/raftpb/"})
 class RealEtcdPeerTest {
 
     private static final String TOKEN = "half-real";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Covers;
 import io.binnacle.base.LongTest;
 import io.binnacle.io.Offload;
 import io.binnacle.io.VirtualThreadOffload;
@@ -34,11 +35,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Databases sent from one member to another. */
 @SuppressWarnings("StringConcatToTextBlock") // line endings matter here and differ from a text block's
+@Tag("slow")
+@Covers(seconds = 5, paths = "http/Snapshot")
 class SnapshotTransferTest {
 
     private final CountDownLatch disk = new CountDownLatch(1);
