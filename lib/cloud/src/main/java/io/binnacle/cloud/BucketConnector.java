@@ -6,20 +6,18 @@ import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.http.Transport;
+import io.binnacle.tls.Authorities;
 import io.binnacle.tls.PemFile;
 import io.binnacle.tls.Trust;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a bucket's client in step with its credentials, which are read again for every operation. Thread-safe. */
@@ -69,20 +67,13 @@ final class BucketConnector implements Closeable {
                 context.init(null, null, null);
             } else {
                 List<X509Certificate> authorities = new ArrayList<>(PemFile.certificates(Bytes.utf8(pem)));
-
-                authorities.addAll(systemAuthorities()); // the login service may have a public certificate
+                authorities.addAll(Authorities.system().current()); // the login service may have a public certificate
                 context.init(null, Trust.only(authorities), null);
             }
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot use the store's CA certificates: " + e.getMessage(), e);
         }
-    }
-
-    private static List<X509Certificate> systemAuthorities() throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init((KeyStore) null);
-        return List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers());
     }
 
     @Override

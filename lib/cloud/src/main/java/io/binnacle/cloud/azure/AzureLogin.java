@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /**
- * Adds a token from {@code azure-identity} to each request. The library's default chain would read the variables of the
- * process, which may be another store's, and ask the machine. Thread-safe.
+ * Adds a token from {@code azure-identity} to each request. The library's default chain cannot be used. Without the
+ * flag it would ask the machine, and with it, it gives the machine one probe of a second and no retry. Thread-safe.
  */
 final class AzureLogin implements HttpPipelinePolicy {
     private final Supplier<TokenCredential> identity;

@@ -2,13 +2,18 @@ package io.binnacle.cloud.gcs;
 
 import com.google.api.client.http.ByteArrayContent;
 import com.google.api.client.http.GenericUrl;
+import com.google.api.client.http.HttpBackOffIOExceptionHandler;
+import com.google.api.client.http.HttpBackOffUnsuccessfulResponseHandler;
 import com.google.api.client.http.HttpRequest;
 import com.google.api.client.http.HttpRequestInitializer;
 import com.google.api.client.http.HttpResponse;
 import com.google.api.client.http.HttpResponseException;
+import com.google.api.client.http.HttpUnsuccessfulResponseHandler;
 import com.google.api.client.http.json.JsonHttpContent;
 import com.google.api.client.json.gson.GsonFactory;
+import com.google.api.client.util.BackOff;
 import com.google.api.client.util.DateTime;
+import com.google.api.client.util.ExponentialBackOff;
 import com.google.api.services.storage.Storage;
 import com.google.api.services.storage.model.StorageObject;
 import io.binnacle.base.Bytes;
@@ -19,16 +24,19 @@ import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
-import io.binnacle.cloud.http.Transport;
 import io.binnacle.cloud.http.Urls;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** A bucket of Google Cloud Storage. Thread-safe. */
@@ -37,9 +45,7 @@ public final class GcsBucket implements Bucket {
     private static final int SINGLE_REQUEST_BYTES_MAX = 2 << 20;
 
     private final String bucket;
-    private final Transport transport;
     private final Retries retries;
-    private final @Nullable HttpRequestInitializer login;
     private final Storage client;
     private final InstantSource clock;
 
@@ -51,11 +57,12 @@ public final class GcsBucket implements Bucket {
                 .replaceFirst("/storage/v1$", "");
         this.bucket = access.settings().container();
         this.clock = access.clock();
-        this.transport = access.transport();
-        this.retries = new Retries(access.firstPause(), GcsBucket::translate);
-        this.login = root.startsWith("http:") ? null : GoogleLogin.of(access);
+        this.retries = Retries.leftToClient(GcsBucket::translate);
+        HttpRequestInitializer login = root.startsWith("http:") ? unused -> {} : GoogleLogin.of(access);
         this.client = new Storage.Builder(
-                        new GoogleTransport(transport), GsonFactory.getDefaultInstance(), this::authorize)
+                        new GoogleTransport(access.transport()),
+                        GsonFactory.getDefaultInstance(),
+                        request -> prepare(request, login, access.firstPause()))
                 .setRootUrl(root)
                 .setApplicationName("binnacle")
                 .build();
@@ -63,8 +70,7 @@ public final class GcsBucket implements Bucket {
 
     private static @Nullable IOException translate(Exception thrown) {
         if (thrown instanceof HttpResponseException refused) {
-            return new HttpError(refused.getStatusCode(), null, refused.getContent())
-                    .retryAfter(refused.getHeaders().getRetryAfter());
+            return new HttpError(refused.getStatusCode(), null, refused.getContent());
         }
         // This is how the client's parser rejects a document.
         return thrown instanceof IllegalArgumentException ? foreignResponse() : null;
@@ -74,20 +80,39 @@ public final class GcsBucket implements Bucket {
         return new IOException("the response is not from Google Cloud Storage; check the endpoint");
     }
 
-    private void authorize(HttpRequest request) throws IOException {
-        request.setLoggingEnabled(false).setNumberOfRetries(1); // with a new token
-        if (login != null) login.initialize(request);
+    /** Turns on the client's retries. They share one handler with the login, which replaces a rejected token. */
+    private static void prepare(HttpRequest request, HttpRequestInitializer login, Duration firstPause)
+            throws IOException {
+        login.initialize(request);
+        var renewal = request.getUnsuccessfulResponseHandler();
+        BackOff pauses = new ExponentialBackOff.Builder()
+                .setInitialIntervalMillis((int) firstPause.toMillis())
+                .setMultiplier(2)
+                .setMaxElapsedTimeMillis(Integer.MAX_VALUE)
+                .build();
+        var refusals = new HttpBackOffUnsuccessfulResponseHandler(pauses)
+                .setBackOffRequired(response -> HttpError.isTransient(response.getStatusCode()));
+        HttpUnsuccessfulResponseHandler handler = (sent, response, mayRepeat) -> {
+            long askedMillis =
+                    HttpError.pause(response.getHeaders().getRetryAfter()).toMillis();
+            refusals.setSleeper(millis -> Thread.sleep(Math.max(millis, askedMillis)));
+            return refusals.handleResponse(sent, response, mayRepeat)
+                    || (mayRepeat && renewal != null && renewal.handleResponse(sent, response, true));
+        };
+        request.setLoggingEnabled(false)
+                .setNumberOfRetries(Retries.ATTEMPTS - 1)
+                .setIOExceptionHandler(new HttpBackOffIOExceptionHandler(pauses))
+                .setInterceptor(sent -> sent.setUnsuccessfulResponseHandler(handler)); // a renewal puts its own back
     }
 
     @Override
     public boolean put(String key, Bytes content) throws IOException {
         if (content.length() > SINGLE_REQUEST_BYTES_MAX) return begin(key).complete(content);
         StorageObject object = new StorageObject().setName(key).setMd5Hash(Body.md5Text(content));
-        var media =
-                new ByteArrayContent("application/octet-stream", content.array(), content.offset(), content.length());
         return retries.unless(refusal -> refusal.is(412), () -> {
-                    Storage.Objects.Insert insert =
-                            client.objects().insert(bucket, object, media).setIfGenerationMatch(0L);
+                    Storage.Objects.Insert insert = client.objects()
+                            .insert(bucket, object, media(content))
+                            .setIfGenerationMatch(0L);
                     insert.getMediaHttpUploader().setDirectUploadEnabled(true);
                     return insert.setDisableGZipContent(true).execute();
                 })
@@ -100,15 +125,75 @@ public final class GcsBucket implements Bucket {
                 + "/o?uploadType=resumable&ifGenerationMatch=0");
         var object = new JsonHttpContent(client.getJsonFactory(), new StorageObject().setName(key));
         Optional<String> session = retries.unless(refusal -> refusal.is(412), () -> {
-            HttpResponse response =
-                    client.getRequestFactory().buildPostRequest(url, object).execute();
-            response.ignore();
-            String location = response.getHeaders().getLocation();
+            String location = client.getRequestFactory()
+                    .buildPostRequest(url, object)
+                    .execute()
+                    .getHeaders()
+                    .getLocation();
             if (location == null || !location.contains("/upload/")) throw foreignResponse();
             // Behind a private endpoint the store may name a host that the operator did not choose.
             return client.getRootUrl() + location.substring(location.indexOf("/upload/") + 1);
         });
-        return new ResumableUpload(transport, retries, session.orElse(null), () -> exists(key));
+        return new Session(key, session.orElse(null));
+    }
+
+    private static ByteArrayContent media(Bytes bytes) {
+        return new ByteArrayContent("application/octet-stream", bytes.array(), bytes.offset(), bytes.length());
+    }
+
+    /** The client's own uploader pulls from a stream, and takes any end of it for the end of the object. */
+    private final class Session implements Upload {
+        private final String key;
+        private final @Nullable String url;
+        private final CRC32C checksum = new CRC32C();
+        private long sentBytes;
+
+        /** There is no URL if the key was taken at the start. */
+        Session(String key, @Nullable String url) {
+            this.key = key;
+            this.url = url;
+        }
+
+        @Override
+        public void add(Bytes part) throws IOException {
+            if (url != null) send(url, part, false);
+        }
+
+        @Override
+        public boolean complete(Bytes last) throws IOException {
+            if (url == null) return false;
+            try {
+                send(url, last, true);
+                return true;
+            } catch (HttpError e) {
+                // A session may end with an attempt that succeeded, but whose response was lost.
+                if (e.is(412) || (e.is(404) && exists(key))) return false;
+                throw e;
+            }
+        }
+
+        /** A part can be repeated whole, because the store skips the bytes that it already has. */
+        private void send(String target, Bytes part, boolean last) throws IOException {
+            checksum.update(part.array(), part.offset(), part.length());
+            long end = sentBytes + part.length();
+            String crc = Base64.getEncoder()
+                    .encodeToString(ByteBuffer.allocate(Integer.BYTES)
+                            .putInt((int) checksum.getValue())
+                            .array());
+            retries.run(() -> {
+                HttpRequest request = client.getRequestFactory().buildPutRequest(new GenericUrl(target), media(part));
+                request.getHeaders()
+                        .setContentRange("bytes " + sentBytes + "-" + (end - 1) + "/" + (last ? end : "*"))
+                        .set("X-Goog-Hash", last ? "crc32c=" + crc : null);
+                return request.execute();
+            });
+            sentBytes = end;
+        }
+
+        @Override
+        public void abort() {
+            // An unfinished session is invisible, and the store drops it after a week.
+        }
     }
 
     private boolean exists(String key) throws IOException {
@@ -161,7 +246,7 @@ public final class GcsBucket implements Bucket {
         try {
             retries.unless(
                     refusal -> refusal.is(404),
-                    () -> client.objects().delete(bucket, key).executeUnparsed().parseAsString());
+                    () -> client.objects().delete(bucket, key).executeUnparsed());
             return true;
         } catch (HttpError e) {
             if (e.is(403) && isRetained(key)) return false;

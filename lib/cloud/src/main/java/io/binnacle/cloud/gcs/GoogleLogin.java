@@ -18,7 +18,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** Adds a token from Google's library to each request. The library renews it, also when the store rejects it. */
+/**
+ * Adds a token from Google's library to each request. The library renews it, also when the store rejects it, but
+ * repeats only the login of a service account. Its default chain cannot be used: it reads the variables of the process,
+ * which may be another store's, and ends by asking the machine.
+ */
 final class GoogleLogin {
     private GoogleLogin() {}
 
@@ -28,9 +32,11 @@ final class GoogleLogin {
             return request -> request.getHeaders().setAuthorization(header);
         }
         var adapter = new HttpCredentialsAdapter(account(access));
-        return request -> {
+        var retries = new Retries(access.firstPause());
+        return request -> retries.run(() -> {
             try {
                 adapter.initialize(request);
+                return request;
             } catch (IOException e) {
                 IOException failure = HttpError.ofLogin(String.valueOf(e.getMessage()));
                 boolean passing = Retries.causes(e).stream()
@@ -38,7 +44,7 @@ final class GoogleLogin {
                                 || (cause instanceof Retryable retryable && retryable.isRetryable()));
                 throw passing ? new BrokenTransfer(String.valueOf(failure.getMessage())) : failure;
             }
-        };
+        });
     }
 
     private static GoogleCredentials account(BucketAccess access) throws IOException {

@@ -1,22 +1,27 @@
 package io.binnacle.cloud.gcs;
 
+import com.google.api.client.http.ByteArrayContent;
 import com.google.api.client.http.HttpTransport;
 import com.google.api.client.http.LowLevelHttpRequest;
 import com.google.api.client.http.LowLevelHttpResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.cloud.http.Body;
+import io.binnacle.cloud.http.BrokenTransfer;
 import io.binnacle.cloud.http.Response;
 import io.binnacle.cloud.http.Transport;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the requests of Google's client through our transport. Their bodies are copied. Thread-safe. */
+/** Sends the requests of Google's client through our transport. Thread-safe. */
 final class GoogleTransport extends HttpTransport {
+    private static final int INCOMPLETE = 308;
+
     private final Transport transport;
 
     GoogleTransport(Transport transport) {
@@ -33,17 +38,45 @@ final class GoogleTransport extends HttpTransport {
             }
 
             @Override
-            @SuppressWarnings("deprecation") // the client offers the body only as a type that it has deprecated
             public LowLevelHttpResponse execute() throws IOException {
-                var body = new ByteArrayOutputStream();
-                if (getStreamingContent() != null) getStreamingContent().writeTo(body);
                 if (getContentType() != null) headers.put("Content-Type", getContentType());
                 if (getContentEncoding() != null) headers.put("Content-Encoding", getContentEncoding());
-                Response response = transport.send(method, url, headers, Body.of(Bytes.of(body.toByteArray())));
-                // A redirect is thrown here, or the client would follow it.
-                return new Received(response.status() < 400 ? response.accepted() : response);
+                try {
+                    return new Received(send(method, url, headers, body(this)));
+                } catch (BrokenTransfer e) {
+                    throw e;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e); // the client repeats after any IOException
+                }
             }
         };
+    }
+
+    @SuppressWarnings("deprecation") // the client offers the body only as a type that it has deprecated
+    private static Body body(LowLevelHttpRequest request) throws IOException {
+        var content = request.getStreamingContent();
+        if (content instanceof ByteArrayContent part) return new Body(part.getLength(), part::getInputStream);
+        var copy = new ByteArrayOutputStream();
+        if (content != null) content.writeTo(copy);
+        return Body.of(Bytes.of(copy.toByteArray()));
+    }
+
+    /** All but an object's content is read at once, so that the client repeats a request whose response breaks off. */
+    private Response send(String method, String url, Map<String, String> headers, Body body) throws IOException {
+        Response response = transport.send(method, url, headers, body);
+        int status = response.status();
+        if (status < 300 && url.contains("alt=media")) return response;
+        String range = headers.getOrDefault("Content-Range", "");
+        boolean part = status == INCOMPLETE && !range.isEmpty();
+        // A redirect is thrown here, or the client would follow it.
+        Bytes document = (status >= 400 || part ? response : response.accepted()).document();
+        if (part && !range.endsWith(response.header("Range").replaceFirst(".*-|", "-") + "/*")) {
+            throw new BrokenTransfer("the store kept only some of a part");
+        }
+        return new Response(
+                part ? 200 : status,
+                response.headers(),
+                Body.of(document).source().get());
     }
 
     private static final class Received extends LowLevelHttpResponse {

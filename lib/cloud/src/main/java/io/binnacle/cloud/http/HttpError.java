@@ -28,9 +28,13 @@ public final class HttpError extends IOException {
         return new AccessDeniedException(null, null, "the login failed: " + oneLine(reason));
     }
 
-    /** Takes the response's {@code Retry-After} header, if that holds seconds. */
-    public HttpError retryAfter(@Nullable String seconds) {
-        if (seconds != null && seconds.matches("\\d{1,9}")) retryAfter = Duration.ofSeconds(Long.parseLong(seconds));
+    /** The pause that a {@code Retry-After} header asks for, if it holds seconds. */
+    public static Duration pause(@Nullable String seconds) {
+        return Duration.ofSeconds(seconds != null && seconds.matches("\\d{1,9}") ? Long.parseLong(seconds) : 0);
+    }
+
+    HttpError retryAfter(String seconds) {
+        retryAfter = pause(seconds);
         return this;
     }
 
@@ -59,6 +63,10 @@ public final class HttpError extends IOException {
 
     /** Whether the same request may succeed a moment later. */
     public boolean isTransient() {
+        return isTransient(status);
+    }
+
+    public static boolean isTransient(int status) {
         return TRANSIENT_STATUSES.contains(status);
     }
 }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats what no library repeats: requests to Swift, those of Google's client, and downloads that break. The clients
- * of Amazon and Azure repeat their own requests, within the same limits. Thread-safe.
+ * Repeats what no library repeats: requests to Swift, downloads that break, and most of Google's logins. The providers'
+ * clients repeat their own requests, within the same limits. Thread-safe.
  */
 public final class Retries {
     public static final int ATTEMPTS = 5;
@@ -40,12 +40,7 @@ public final class Retries {
 
     /** For requests that are sent without a provider's client. */
     public Retries(Duration firstPause) {
-        this(firstPause, unused -> null);
-    }
-
-    /** For the requests of a client that does not repeat them. */
-    public Retries(Duration firstPause, Translation translation) {
-        this(firstPause, translation, ATTEMPTS);
+        this(firstPause, unused -> null, ATTEMPTS);
     }
 
     private Retries(Duration firstPause, Translation translation, int attempts) {

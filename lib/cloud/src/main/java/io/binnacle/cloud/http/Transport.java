@@ -77,9 +77,8 @@ public final class Transport implements Closeable {
         }
         proxies.authorization(target).ifPresent(value -> request.header("Proxy-Authorization", value));
         var received =
-                await(client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofPublisher()), movedNanos, target);
-        var stream = new ResponseStream(timeout);
-        received.body().subscribe(stream);
+                await(client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream()), movedNanos, target);
+        var stream = new ResponseStream(received.body(), timeout);
         var response = new Response(received.statusCode(), withBoundedPause(received.headers()), stream);
         String flaw = method.equals("GET") ? downloadFlaw(received.request(), response) : null;
         if (flaw == null) return response;
@@ -87,7 +86,7 @@ public final class Transport implements Closeable {
         throw new IOException(proxies.route(target) + " " + flaw);
     }
 
-    /** The clients of Amazon and Azure would wait for as long as any header of this kind asks. */
+    /** The providers' clients would wait for as long as any header of this kind asks. */
     private static HttpHeaders withBoundedPause(HttpHeaders received) {
         Map<String, List<String>> headers = new HashMap<>(received.map());
         headers.keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).contains("retry-after"));
