@@ -221,6 +221,22 @@ final class LoginTest {
     }
 
     @Test
+    void singleSignOnDoesNotAskTheMachineForItsRegion() throws IOException {
+        setup.write("config", """
+            [default]
+            sso_start_url = https://never-signed-in.invalid
+            sso_region = eu-test-1
+            sso_account_id = 1
+            sso_role_name = backup
+            """);
+        setup.variables.put("AWS_CONFIG_FILE", "config");
+        // The SDK has built its client by the time it misses the session's token.
+        assertThatThrownBy(() -> authorization(open(Provider.S3)))
+                .hasMessageContainingAll("the login failed", "SSO session");
+        assertThat(metadata.requests).isEmpty();
+    }
+
+    @Test
     void aProgramThatHangsFailsTheLoginAndIsNotStartedAgain() throws IOException {
         Path hold = setup.write("hold", "");
         Path starts = setup.write("starts", "");

@@ -22,10 +22,10 @@ import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvide
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
-import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
@@ -54,6 +54,8 @@ final class AwsClients {
     private final Environment environment;
 
     AwsClients(BucketAccess access) {
+        // The mode "auto" asks the machine. Only this property overrules it for the clients of single sign-on too.
+        System.setProperty(SdkSystemSetting.AWS_DEFAULTS_MODE.property(), "standard");
         this.access = access;
         this.credentials = access.credentials();
         this.environment = access.settings().environment();
@@ -100,14 +102,14 @@ final class AwsClients {
                 .build();
         return builder.region(Region.of(credentials.word("region")))
                 .httpClient(new AwsTransport(access.transport()))
-                .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(
                         client -> client.defaultProfileFile(NO_PROFILES).retryStrategy(retries));
     }
 
     /**
-     * The SDK's providers, in the order of its default chain. That chain itself reads the variables of the process,
-     * which may be another store's, and asks the machine for a region.
+     * The SDK's providers, in the order of its default chain. That chain cannot be used: it takes only the variables
+     * of the process, which may be another store's, and ends by asking the machine. Its providers of roles also build
+     * their own STS clients, which ask the machine for a region and know neither this store's CAs nor its endpoint.
      *
      * @param at what the names of the login's values begin with; see {@link AwsSettings#SOURCE}
      */
