@@ -87,6 +87,9 @@ class Cloud:
         here = ["AWS_ENDPOINT_URL", "AWS_EC2_METADATA_SERVICE_ENDPOINT", "AZURE_POD_IDENTITY_AUTHORITY_HOST"]
         usual = dict.fromkeys([*here, "OS_AUTH_URL", "HTTP_PROXY", "HTTPS_PROXY"], self.url)
         usual |= {"GCE_METADATA_HOST": self.host, "NO_PROXY": "127.0.0.1", "AWS_REGION": "r", "HOME": str(SCRATCH)}
+        # A call takes seconds, most of them to load the store's client. These options halve that.
+        brief = "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+        usual["BINNACLE_JAVA_OPTS"] = f"{brief} {os.environ.get('BINNACLE_JAVA_OPTS', '')}"
         return tool("etcdbrctl", *words, env=usual | variables, seconds=240)
 
 

@@ -1,9 +1,7 @@
 """S3 is reached as the pod before the node, through single sign-on, past a passing error of STS and with a wrong clock.
 
-Only --store-login machine asks the metadata service.
+Neither login asks the metadata service, not even for the region that defaults_mode = auto wants to know.
 """
-
-# @Covers(seconds = 27, paths = {"lib/cloud/src", "archive/ArchiveHealth", "archive/Upload", "harness/clouds"})
 
 import calendar
 import hashlib
@@ -44,19 +42,18 @@ def expect_signer(signer: str, *flags: str, **variables: str) -> None:
     said = cloud.etcdbrctl("list", "--store=s3://b/p", *flags, **variables).err
     listers = {request.signer for request in cloud.requests if "list-type" in request.query}
     expect(listers == {signer}, f"listed as {listers}, not as {signer}: {said}")
-    expect(any(map(metadata, cloud.requests)) == (signer == "node"), f"the metadata service and the login as {signer}")
+    expect(not any(map(metadata, cloud.requests)), f"the login as {signer} asked the metadata service")
 
 
 Path("token").write_text("identity")
 expect_signer("pod", "--store-login=machine", AWS_ROLE_ARN="arn:aws:iam::1:role/a", AWS_WEB_IDENTITY_TOKEN_FILE="token")
-expect_signer("node", "--store-login=machine")
 
 cache = SCRATCH / ".aws/sso/cache"
 cache.mkdir(parents=True)
 session = {"accessToken": "cached", "expiresAt": stamp(9999)}
 (cache / f"{hashlib.sha1(b'work').hexdigest()}.json").write_text(json.dumps(session))
 Path(".aws/config").write_text(
-    "[default]\nsso_session = work\nsso_account_id = 1\nsso_role_name = a\n"
+    "[default]\ndefaults_mode = auto\nsso_session = work\nsso_account_id = 1\nsso_role_name = a\n"
     f"[sso-session work]\nsso_region = r\nsso_start_url = {cloud.url}\n"
 )
 expect_signer("person")

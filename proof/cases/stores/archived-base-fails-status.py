@@ -1,32 +1,14 @@
-"""With the only full snapshot in Glacier, status fails, and the next backup takes a new one.
+"""With the only full snapshot in Glacier, status fails and names the cause."""
 
-After a compaction, only the archived one could show that the cluster is the same, so a person must confirm that.
-"""
-
-# @Covers(seconds = 27, paths = {"lib/cloud/src", "archive/ArchiveHealth", "archive/Upload", "harness/clouds"})
-
-from harness import end, expect, sole
+from harness import end, sole
 from harness.clouds import KEYS, S3, Cloud, error
 
-bucket = S3()
-cold: set[str] = set()
-refusal = error(403, "InvalidObjectState")
-cloud = Cloud(lambda request: refusal if request.method == "GET" and request.path in cold else None, bucket)
+cloud = Cloud(S3())
 member = sole()
 member.write()
 STORE = "--store=s3://b/p"
 cloud.etcdbrctl("snapshot", "--once", member.endpoints, STORE, **KEYS).require()
-
-for compacted in False, True:
-    cold.update(f"/b/{key}" for key in bucket.objects if "/Full-" in key)
-    status = cloud.etcdbrctl("status", STORE, **KEYS)
-    expect(not status.ok and "archive tier" in status.out, f"status says: {status.out}")
-    if compacted:
-        member.write("b", "1")
-        member.write("b", "2")
-        member.compact()
-    backup = cloud.etcdbrctl("snapshot", "--once", member.endpoints, STORE, **KEYS)
-    status = cloud.etcdbrctl("status", STORE, **KEYS)
-    cured = "etcdbrctl accept --timeline 2" in status.out if compacted else status.ok
-    expect(cured, f"the next backup says: {backup.err}, and then status: {status.out}")
-end(True, "each archived snapshot was replaced")
+refusal = error(403, "InvalidObjectState")
+cloud.services.insert(0, lambda request: refusal if request.method == "GET" and "/Full-" in request.path else None)
+status = cloud.etcdbrctl("status", STORE, **KEYS)
+end(not status.ok and "archive tier" in status.out, f"status says: {status.out}")

@@ -3,8 +3,6 @@
 Only --store-login machine asks the metadata service. Azure's first answers with 410, as it does during an update.
 """
 
-# @Covers(seconds = 27, paths = {"lib/cloud/src", "archive/ArchiveHealth", "archive/Upload", "harness/clouds"})
-
 import json
 import os
 import time

@@ -1,7 +1,5 @@
 """Under a bucket lock of Cloudflare's R2, a backup succeeds, and status says that pruning has freed nothing."""
 
-# @Covers(seconds = 27, paths = {"lib/cloud/src", "archive/ArchiveHealth", "archive/Upload", "harness/clouds"})
-
 from harness import end, require, sole
 from harness.clouds import KEYS, S3, Cloud, error
 

@@ -1,7 +1,5 @@
 """A backup of several parts can be restored from a Swift that lists it with the size of its manifest."""
 
-# @Covers(seconds = 27, paths = {"lib/cloud/src", "archive/ArchiveHealth", "archive/Upload", "harness/clouds"})
-
 import os
 
 from harness import end, require, sole
