@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompactionWork {
 
-    /** Index leaves examined per slice: a few thousand keys, well under a millisecond. */
-    private static final int TRIM_LEAVES = 128;
-
     /**
      * The result of the agent's scan of one batch of records.
      *
@@ -114,7 +111,9 @@ final class CompactionWork {
         if (job == null) return 0;
         int work = 0;
         if (trimFrom != null) {
-            trimFrom = index.trim(trimFrom, job.revision(), TRIM_LEAVES);
+            int leaves =
+                    Math.ceilDiv(config.limits().turnKeys(), config.limits().leafKeys());
+            trimFrom = index.trim(trimFrom, job.revision(), leaves);
             work++;
         }
         Found batch = found.get();

@@ -23,22 +23,28 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
 
     /** A batch of records in order. Written by the scanning thread, then read by the consumer. */
     static final class Batch {
-        private static final int RECORDS = 1024;
         private static final int KEY_BYTES_MAX = 256 << 10;
-        final Bytes[] keys = new Bytes[RECORDS];
-        final KeyRevision[] revisions = new KeyRevision[RECORDS];
-        final long[] leases = new long[RECORDS]; // 0 for none
+        final Bytes[] keys;
+        final KeyRevision[] revisions;
+        final long[] leases; // 0 for none
         int count;
         private long keyBytes;
+
+        private Batch(int records) {
+            keys = new Bytes[records];
+            revisions = new KeyRevision[records];
+            leases = new long[records];
+        }
     }
 
     private final Backend backend;
     private final ProtoReader reader = new ProtoReader(Bytes.EMPTY);
-    private Batch batch = new Batch();
+    private Batch batch;
     private Bytes last = Bytes.EMPTY; // the key of the newest record
 
-    RestoreScan(Backend backend) {
+    RestoreScan(Backend backend, StoreLimits limits) {
         this.backend = backend;
+        this.batch = new Batch(Math.ceilDiv(limits.turnKeys(), 4));
     }
 
     /** Call once, from a single thread. */
@@ -91,9 +97,9 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         } else {
             revision.put(main, sub, create, version, record.length(), lease != 0);
         }
-        if (batch.count < Batch.RECORDS && batch.keyBytes < Batch.KEY_BYTES_MAX) return true;
+        if (batch.count < batch.keys.length && batch.keyBytes < Batch.KEY_BYTES_MAX) return true;
         Batch full = batch;
-        batch = new Batch();
+        batch = new Batch(full.keys.length);
         return sink.take(full);
     }
 }

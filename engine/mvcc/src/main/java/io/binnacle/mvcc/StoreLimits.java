@@ -7,10 +7,11 @@ import io.binnacle.mvcc.index.KeyIndex;
 /**
  * Limits that only large stores and requests reach; the simulator lowers them. None of them affects responses.
  *
- * @param leafKeys keys per index leaf
+ * @param leafKeys keys per index leaf; an inner node has twice as many children
  * @param turnChanges changes an entry makes before yielding to other work, a few milliseconds' worth; also the number
  *     of keys a range deletion collects before deleting them, and from which a deletion copies no key
- * @param turnKeys keys an entry reads before yielding
+ * @param turnKeys keys that an entry, a read or a compaction's trim visits before yielding; a start
+ *     loads a quarter of them in one batch
  * @param wholeBytes read responses up to this size are built immediately; larger ones are built as the client consumes
  *     them
  * @param copiedBytes keys and values that the sorts of one request copy; they read further ones again

@@ -59,7 +59,7 @@ public final class StoredKeys {
         BackendView view = backend.view();
         try {
             boolean small = backend.sizeBytes() < ALONE_BYTES_MAX;
-            (small ? ReadAhead.BY_TURNS : ahead).run(new RestoreScan(backend), batch -> {
+            (small ? ReadAhead.BY_TURNS : ahead).run(new RestoreScan(backend, limits), batch -> {
                 add(batch);
                 listener.reached(recordBytes, index.peek().heapBytes() + (long) leased.size() * LEASED_BYTES);
             });

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads from a view that the caller holds. Use from one thread at a time. */
 final class ViewReads implements ReadState {
 
-    /** Keys visited between yields: a millisecond of work, or a few if values are read. */
-    private static final int TURN_KEYS = 4096;
-
     private final BooleanSupplier goOn;
     private MvccView view;
     private BackendView.@Nullable RevisionReader values;
@@ -57,7 +54,7 @@ final class ViewReads implements ReadState {
 
     @Override
     public boolean visited() {
-        if (++visited < TURN_KEYS) return true;
+        if (++visited < view.limits().turnKeys()) return true;
         visited = 0;
         return goOn.getAsBoolean();
     }

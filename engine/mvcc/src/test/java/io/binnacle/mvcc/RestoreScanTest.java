@@ -45,8 +45,8 @@ class RestoreScanTest {
         List<String> direct = new ArrayList<>();
         List<String> ahead = new ArrayList<>();
 
-        ReadAhead.BY_TURNS.run(new RestoreScan(backend), batch -> direct.addAll(texts(batch)));
-        AHEAD.run(new RestoreScan(backend), batch -> ahead.addAll(texts(batch)));
+        ReadAhead.BY_TURNS.run(new RestoreScan(backend, StoreLimits.DEFAULT), batch -> direct.addAll(texts(batch)));
+        AHEAD.run(new RestoreScan(backend, StoreLimits.DEFAULT), batch -> ahead.addAll(texts(batch)));
 
         assertThat(direct).hasSize(KEYS);
         assertThat(ahead).isEqualTo(direct);
@@ -56,7 +56,7 @@ class RestoreScanTest {
     void whatReadingFindsWrongIsThrownWhereBatchesAreTaken() {
         backend.put(Bucket.KEY, Bytes.utf8("zzz"), Bytes.EMPTY);
 
-        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(backend), batch -> {}))
+        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(backend, StoreLimits.DEFAULT), batch -> {}))
                 .hasMessageContaining("invalid revision");
     }
 
@@ -64,7 +64,7 @@ class RestoreScanTest {
     void aFailureOfTheTakerEndsTheReader() {
         backend.put(Bucket.KEY, RevisionKey.put(KEYS + 10, 0), Bytes.EMPTY);
 
-        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(backend), batch -> {
+        assertThatThrownBy(() -> AHEAD.run(new RestoreScan(backend, StoreLimits.DEFAULT), batch -> {
                     throw new IllegalStateException("enough");
                 }))
                 .hasMessage("enough");

@@ -114,14 +114,19 @@ final class Inner extends Node {
         return both;
     }
 
+    /** Smaller leaves get smaller parents, so that a few keys can make a deep tree. */
+    static int childrenMax(int leafKeys) {
+        return Math.min(CHILDREN_MAX, 2 * leafKeys);
+    }
+
     @Override
     boolean small(int leafKeys) {
-        return count <= CHILDREN_MAX / 4;
+        return count <= childrenMax(leafKeys) / 4;
     }
 
     @Override
     boolean overfull(int leafKeys) {
-        return count > CHILDREN_MAX;
+        return count > childrenMax(leafKeys);
     }
 
     @Override

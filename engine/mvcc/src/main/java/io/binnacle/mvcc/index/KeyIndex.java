@@ -172,7 +172,7 @@ public final class KeyIndex {
             both = l.joined(batch, r);
         } else if (left instanceof Inner l
                 && right instanceof Inner r
-                && l.count + r.count <= Inner.CHILDREN_MAX * 3 / 4) {
+                && l.count + r.count <= Inner.childrenMax(leafKeys) * 3 / 4) {
             both = l.joined(batch, parent.separators[at - 1], r);
         }
         if (both == null) return;

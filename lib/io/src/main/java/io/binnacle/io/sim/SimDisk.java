@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,13 @@ public final class SimDisk implements Disk {
         fork.journal = journal.copy(copies);
         fork.capacityBytes = capacityBytes;
         fork.filesCreated = filesCreated;
+        return fork;
+    }
+
+    /** A disk with only a copy of one file, at this name in its root. Meets no fault, and counts no operation. */
+    public synchronized SimDisk forkOf(Path file, String name) throws IOException {
+        SimDisk fork = new SimDisk(new SplittableRandom(1));
+        fork.root.entries.put(name, new SimNode(content(file, "copy").copy()));
         return fork;
     }
 
