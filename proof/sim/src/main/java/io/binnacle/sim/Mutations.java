@@ -23,7 +23,7 @@ public final class Mutations {
 
     /** The first seed of the search that ignores the headers; null to do without it. */
     private static final @Nullable Long FRESH = Long.getLong("mutations.fresh");
-    /** The CPU time that the search of the core gets for one mutation, and so do the fresh seeds. */
+    /** The CPU time of that search for one mutation. The core gets a third of it, if it runs the changed code. */
     private static final long FRESH_SECONDS_MAX = Long.getLong("mutations.seconds", 30);
     /** The CPU time after which the search for the checker of a header begins no further seed. */
     private static final long HEADER_SECONDS_MAX = 1_200;
@@ -43,6 +43,7 @@ public final class Mutations {
     /** Whether a seed holds without any mutation. If not, its violation would be credited to every one. */
     private final Map<Long, Boolean> holds = new HashMap<>();
 
+    private @Nullable Boolean coreHolds;
     private int skipped;
     /** The CPU time of this process when the present search began. */
     private double beganSeconds;
@@ -58,7 +59,10 @@ public final class Mutations {
         List<String> patches = List.of(args).subList(1, args.length);
         List<String> missed = new ArrayList<>();
         List<String> hidden = new ArrayList<>();
-        for (long seed = 1; FRESH != null && seed <= WARM_UP_SEEDS; seed++) simulate(seed, false);
+        for (long seed = 1; FRESH != null && seed <= WARM_UP_SEEDS; seed++) {
+            if (simulate(seed, false).violation() instanceof Violation found) throw found;
+        }
+        if (FRESH != null) System.out.println("the seeds up to " + WARM_UP_SEEDS + " hold without a mutation");
         for (String patch : patches) {
             Mutation mutation = Mutation.read(Path.of(patch));
             Path classes = mutation.compile(run.scratch);
@@ -77,29 +81,35 @@ public final class Mutations {
 
     private boolean searchFinds(Mutation mutation, Path classes, long first) throws IOException {
         if (mutation.isRace() || !mutation.isSimulated()) return false;
-        if (mutation.sources().stream().anyMatch(Search::drives)) {
-            MutationAgent.swap(classes, true);
-            beganSeconds = cpuSeconds();
-            Violation found = Search.first(FRESH_SECONDS_MAX);
-            String outcome = found == null ? "not found by the core search" : "found by the core search";
-            say(mutation, outcome + took() + (found == null ? "" : ": " + found.getMessage()));
-            MutationAgent.swap(classes, false);
-            if (found != null) return true;
-        }
-        return seedsFind(mutation, classes, first, true);
+        if (!mutation.sources().stream().anyMatch(Search::drives))
+            return seedsFind(mutation, classes, first, true, FRESH_SECONDS_MAX);
+        MutationAgent.swap(classes, true);
+        beganSeconds = cpuSeconds();
+        Violation found = Search.first(FRESH_SECONDS_MAX / 3, first);
+        long leftSeconds = FRESH_SECONDS_MAX - Math.round(cpuSeconds() - beganSeconds);
+        String outcome = found == null ? "not found by the core search" : "found by the core search";
+        say(mutation, outcome + took() + (found == null ? "" : ": " + found.getMessage()));
+        MutationAgent.swap(classes, false);
+        if (found == null) return seedsFind(mutation, classes, first, true, leftSeconds);
+        if (coreHolds == null) coreHolds = Search.first(FRESH_SECONDS_MAX / 3, first) == null;
+        if (!coreHolds) say(mutation, "THE CORE SEARCH FAILS WITHOUT IT TOO");
+        return coreHolds;
     }
 
     private boolean headerFinds(Mutation mutation, Path classes) throws IOException, InterruptedException {
         String command = mutation.command();
         if (command != null) return commandFinds(mutation, command, classes);
         TestMethod test = mutation.test();
-        return test != null ? testFinds(mutation, test, classes) : seedsFind(mutation, classes, mutation.seed(), false);
+        return test != null
+                ? testFinds(mutation, test, classes)
+                : seedsFind(mutation, classes, mutation.seed(), false, HEADER_SECONDS_MAX);
     }
 
-    private boolean seedsFind(Mutation mutation, Path classes, long first, boolean fresh) throws IOException {
+    private boolean seedsFind(Mutation mutation, Path classes, long first, boolean fresh, long secondsMax)
+            throws IOException {
         MutationAgent.swap(classes, true);
         beganSeconds = cpuSeconds();
-        Report found = search(mutation, first, fresh);
+        Report found = search(mutation, first, fresh, secondsMax);
         String took = took();
         MutationAgent.swap(classes, false);
         if (found == null) return false;
@@ -120,7 +130,7 @@ public final class Mutations {
      * Tries the first seed, and then the next ones, or those from 1 on after a header's. A header also says which
      * checker's violation counts. Full seeds are skipped while they have had more than a third of the time.
      */
-    private @Nullable Report search(Mutation mutation, long first, boolean fresh) {
+    private @Nullable Report search(Mutation mutation, long first, boolean fresh, long secondsMax) {
         Map<String, Long> others = new TreeMap<>();
         int tried = 0;
         long fullCreditNanos = -TimeUnit.SECONDS.toNanos(2); // what the first will cost
@@ -135,7 +145,7 @@ public final class Mutations {
             if (violation == null) continue;
             if (fresh || violation.checker().equals(mutation.foundBy())) return report;
             others.putIfAbsent(violation.checker(), report.seed());
-        } while (cpuSeconds() - beganSeconds < (fresh ? FRESH_SECONDS_MAX : HEADER_SECONDS_MAX));
+        } while (cpuSeconds() - beganSeconds < secondsMax);
         say(
                 mutation,
                 (fresh ? "not found by " + tried + " fresh" : "NOT FOUND by " + tried) + " seeds" + took()

@@ -13,7 +13,7 @@ final class Seeds {
     private static final int FULL_EVERY = 5;
     private static final int PODS_EVERY = 50;
     private static final int LEAN_SECONDS = 40;
-    private static final List<Integer> FULL_SECONDS = List.of(25, 40, 60, 60, 110);
+    private static final List<Integer> FULL_SECONDS = List.of(25, 40, 40, 60, 80);
     private static final List<Integer> LEAN_MEMBERS = List.of(1, 2, 2, 3, 3, 3, 3, 3, 5);
     private static final List<Integer> FULL_MEMBERS = List.of(1, 5, 3, 3, 5, 3, 3, 5, 3, 3);
 

@@ -39,7 +39,7 @@ public final class Sim {
           --faults: only seeds that draw one of these kinds of fault, such as restore,force or scaling
           --end-to-end: checks only responses, watches, leases and hashes, not internal state or liveness
           --trace prints the events, --traces only their hash, --logs the members' logs
-          --seconds: virtual seconds per seed (25 to 110); --members: 1 to 5, or 0 for a StatefulSet;
+          --seconds: virtual seconds per seed (25 to 80); --members: 1 to 5, or 0 for a StatefulSet;
             by default the seed picks both
         or: bin/sim --core --depth N, which tries every schedule of up to N actions on the Raft core alone
         """;

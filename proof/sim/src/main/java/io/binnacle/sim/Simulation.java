@@ -23,6 +23,7 @@ import io.binnacle.sim.client.Insistent;
 import io.binnacle.sim.client.Records;
 import io.binnacle.sim.client.Workload;
 import io.binnacle.sim.fault.Cluster;
+import io.binnacle.sim.fault.FaultKind;
 import io.binnacle.sim.fault.Faults;
 import io.binnacle.sim.fault.Setups;
 import io.binnacle.sim.world.Host;
@@ -35,8 +36,10 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -82,6 +85,9 @@ final class Simulation implements Cluster.Owner {
     private final Situations situations;
     private final AutopilotSettings autopilot;
     private final @Nullable AuditCheck audit;
+    /** The processes that have not served yet. */
+    private final Set<Life> starting = new HashSet<>();
+
     private Timeline timeline;
     private Workload workload;
     /** The answered operations of the timelines that have ended. */
@@ -174,7 +180,7 @@ final class Simulation implements Cluster.Owner {
         }
         Records records = workload.records();
         world.note(records.claims.size() + " locks and leads, "
-                + records.rights.size() + " changes of rights, full "
+                + records.accesses.size() + " calls that rights decide on, full "
                 + records.spaces.times().size() + " times");
     }
 
@@ -334,6 +340,7 @@ final class Simulation implements Cluster.Owner {
     public void started(Life life) {
         world.note("started host " + life.host().number());
         situations.started(life);
+        starting.add(life);
         if (cluster.belongs(life)) timeline.look(life);
         if (!judges(life)) return;
         faults.started(life.host());
@@ -390,6 +397,9 @@ final class Simulation implements Cluster.Owner {
         if (!cluster.belongs(life)) return;
         timeline.look(life);
         if (!endToEnd) timeline.steps().turned(life);
+        if (!endToEnd && !world.isCorrupted() && !faults.counts().containsKey(FaultKind.ROT))
+            timeline.files().look(life);
+        if (life.member().health().isReady() && starting.remove(life)) workload.visit(life.host());
         if (life.member().autopilot().count(Action.DISARM) > 0)
             workload.records().spaces.doubt();
         // A new voter may cost the quorum until it runs, and a leader with a limit on proposals may drop a revocation.
@@ -403,6 +413,9 @@ final class Simulation implements Cluster.Owner {
                 life,
                 !life.member().setup().timing().preVote());
         steadyNanos = Math.max(steadyNanos, world.now());
+        Host deposed = cluster.leader();
+        if (deposed != null) workload.visit(deposed);
+        workload.visit(life.host());
         cluster.elected(life.host());
         world.note("leader host " + life.host().number() + " term "
                 + life.member().raft().leadership().term());

@@ -1,5 +1,6 @@
 package io.binnacle.sim.check;
 
+import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.Code;
@@ -8,6 +9,7 @@ import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that reads of old revisions are rejected if and only if those revisions are compacted. */
 final class Compactions {
@@ -26,18 +28,19 @@ final class Compactions {
                 if (!askedFor(compactions, operation)) {
                     throw new Violation(NAME, "no client requested a compaction up to that revision: " + operation);
                 }
-            } else if (operation.outcome() == Operation.Outcome.DONE
-                    && operation.request() instanceof RangeRequest range) {
-                if (range.getRevision() == 0 || range.getSerializable()) continue;
-                long compacted = compactedBefore(compactions, operation.calledNanos());
-                if (range.getRevision() < compacted) {
-                    throw new Violation(NAME, "revision " + compacted + " was compacted before " + operation);
+            } else if (operation.outcome() == Operation.Outcome.DONE && !KvModel.isSerializable(operation.request())) {
+                for (Message part : KvModel.parts(operation.request(), operation.response())) {
+                    if (!(part instanceof RangeRequest range) || range.getRevision() <= 0) continue;
+                    long compacted = compactedBefore(compactions, operation.calledNanos());
+                    if (range.getRevision() < compacted) {
+                        throw new Violation(NAME, "revision " + compacted + " was compacted before " + operation);
+                    }
                 }
             }
         }
     }
 
-    private static boolean isCompacted(@org.jspecify.annotations.Nullable Status status) {
+    private static boolean isCompacted(@Nullable Status status) {
         return status != null
                 && status.code() == Code.OUT_OF_RANGE
                 && status.message().contains("compacted");
@@ -60,7 +63,9 @@ final class Compactions {
     private static boolean askedFor(List<Operation> compactions, Operation refused) {
         boolean again = refused.request() instanceof CompactionRequest;
         for (Operation compaction : compactions) {
-            if (compaction == refused || compaction.calledNanos() >= refused.returnedNanos()) continue;
+            if (compaction == refused
+                    || (compaction.outcome() == Operation.Outcome.REFUSED && !isCompacted(compaction.status()))
+                    || compaction.calledNanos() >= refused.returnedNanos()) continue;
             long compacted = ((CompactionRequest) compaction.request()).getRevision();
             for (long revision : Refusals.compactable(refused)) {
                 if (revision < compacted || (again && revision == compacted)) return true;

@@ -3,16 +3,14 @@ package io.binnacle.sim.check;
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.base.Check;
 import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.client.Records;
@@ -102,7 +100,7 @@ public final class KvCheck {
                     "revision " + revision + " is not in a history that ends at " + history.revision() + ": "
                             + operation);
         }
-        Message answer = bare(operation);
+        Message answer = bare(Check.present(operation.response()));
         boolean mayWrite = writes(operation.request());
         if (mayWrite && revision >= 2) {
             KvModel.Effect effect = KvModel.judge(operation.request(), history, revision - 1);
@@ -141,29 +139,13 @@ public final class KvCheck {
     }
 
     /** A response without its headers. */
-    private static Message bare(Operation operation) {
-        return switch (operation.response()) {
-            case PutResponse put -> put.toBuilder().clearHeader().build();
-            case RangeResponse range -> range.toBuilder().clearHeader().build();
-            case DeleteRangeResponse delete -> delete.toBuilder().clearHeader().build();
-            case TxnResponse txn -> bare(txn);
-            case null, default -> throw new IllegalStateException("not a KV response: " + operation);
-        };
-    }
-
-    private static TxnResponse bare(TxnResponse txn) {
-        TxnResponse.Builder bare = txn.toBuilder().clearHeader();
-        for (ResponseOp.Builder one : bare.getResponsesBuilderList()) {
-            switch (one.getResponseCase()) {
-                case RESPONSE_RANGE -> one.getResponseRangeBuilder().clearHeader();
-                case RESPONSE_PUT -> one.getResponsePutBuilder().clearHeader();
-                case RESPONSE_DELETE_RANGE ->
-                    one.getResponseDeleteRangeBuilder().clearHeader();
-                case RESPONSE_TXN -> one.setResponseTxn(bare(one.getResponseTxn()));
-                case RESPONSE_NOT_SET -> {}
-            }
-        }
-        return bare.build();
+    private static Message bare(Message response) {
+        Message.Builder bare =
+                response.toBuilder().clearField(response.getDescriptorForType().findFieldByName("header"));
+        if (!(bare instanceof TxnResponse.Builder txn)) return bare.build();
+        for (ResponseOp.Builder one : txn.getResponsesBuilderList())
+            one.getAllFields().forEach((field, inner) -> one.setField(field, bare((Message) inner)));
+        return txn.build();
     }
 
     /**
@@ -192,7 +174,7 @@ public final class KvCheck {
             if (wrote && seenNanos[revision] < operation.calledNanos()) {
                 throw new Violation(NAME, "its revision was seen before it was called: " + operation);
             }
-            if (operation.request() instanceof RangeRequest range && range.getSerializable()) continue;
+            if (KvModel.isSerializable(operation.request())) continue;
             if (revision < atLeast) {
                 throw new Violation(
                         NAME,

@@ -62,7 +62,7 @@ public final class KvHistory {
         KeyValue before = at(key, revision);
         KeyValue after = event.getKv();
         if (after.getModRevision() != revision) wrong(revision, event, before);
-        KeyValue atStart = at(key, revision - 1);
+        KeyValue atStart = after.getCreateRevision() == revision ? null : at(key, revision - 1);
         if (event.hasPrevKv() ? !event.getPrevKv().equals(atStart) : atStart != null) wrong(revision, event, before);
         if (event.getType() == Event.EventType.PUT) {
             long create = before == null ? revision : before.getCreateRevision();
@@ -113,13 +113,13 @@ public final class KvHistory {
         }
     }
 
-    /** All pairs at a revision, by key, in a copy that the caller owns. */
-    public NavigableMap<String, KeyValue> state(long revision) {
-        TreeMap<String, KeyValue> state = new TreeMap<>();
-        for (String key : keys.keySet()) {
-            KeyValue pair = at(key, revision);
-            if (pair != null) state.put(key, pair);
+    /** The pairs of a range at a revision, in the order of their keys. */
+    List<KeyValue> pairs(ByteString key, ByteString rangeEnd, long revision) {
+        List<KeyValue> pairs = new ArrayList<>();
+        for (var versions : KvModel.within(keys, key, rangeEnd).values()) {
+            var version = versions.floorEntry(revision);
+            if (version != null && version.getValue() != null) pairs.add(version.getValue());
         }
-        return state;
+        return pairs;
     }
 }

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The simplest possible model of etcd's key operations, used as the oracle for responses. */
@@ -36,6 +37,7 @@ final class KvModel {
     /** The previous pair of each changed key, in change order. */
     private final List<Before> before = new ArrayList<>();
 
+    private final List<TxnRequest> succeeding = new ArrayList<>();
     private boolean refused;
 
     private record Before(String key, @Nullable KeyValue pair) {}
@@ -60,17 +62,46 @@ final class KvModel {
 
     /** The request itself, or the reads, puts and deletions in all branches of a transaction. */
     static List<Message> parts(Message request) {
+        return parts(request, null);
+    }
+
+    /** The same, but only in the branches that this response has taken, if there is one. */
+    static List<Message> parts(Message request, @Nullable Message response) {
         if (!(request instanceof TxnRequest txn)) return List.of(request);
         List<Message> parts = new ArrayList<>();
-        for (List<RequestOp> branch : List.of(txn.getSuccessList(), txn.getFailureList())) {
-            for (RequestOp op : branch) {
-                if (op.hasRequestRange()) parts.add(op.getRequestRange());
-                if (op.hasRequestPut()) parts.add(op.getRequestPut());
-                if (op.hasRequestDeleteRange()) parts.add(op.getRequestDeleteRange());
-                if (op.hasRequestTxn()) parts.addAll(parts(op.getRequestTxn()));
-            }
+        TxnResponse taken = response instanceof TxnResponse done ? done : null;
+        List<RequestOp> ops = new ArrayList<>(taken == null || taken.getSucceeded() ? txn.getSuccessList() : List.of());
+        if (taken == null || !taken.getSucceeded()) ops.addAll(txn.getFailureList());
+        for (int at = 0; at < ops.size(); at++) {
+            RequestOp op = ops.get(at);
+            if (op.hasRequestRange()) parts.add(op.getRequestRange());
+            if (op.hasRequestPut()) parts.add(op.getRequestPut());
+            if (op.hasRequestDeleteRange()) parts.add(op.getRequestDeleteRange());
+            if (op.hasRequestTxn())
+                parts.addAll(parts(
+                        op.getRequestTxn(),
+                        taken == null ? null : taken.getResponses(at).getResponseTxn()));
         }
         return List.copyOf(parts);
+    }
+
+    /** A transaction and all those within it; nothing for another request. */
+    static Stream<TxnRequest> txns(Message request) {
+        if (!(request instanceof TxnRequest txn)) return Stream.empty();
+        return Stream.concat(
+                Stream.of(txn), ops(txn).filter(RequestOp::hasRequestTxn).flatMap(op -> txns(op.getRequestTxn())));
+    }
+
+    static Stream<RequestOp> ops(TxnRequest txn) {
+        return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream());
+    }
+
+    /** Whether a member may answer from its own state, which may be old. */
+    static boolean isSerializable(Message request) {
+        if (!(request instanceof TxnRequest txn))
+            return request instanceof RangeRequest range && range.getSerializable();
+        return ops(txn).findAny().isPresent()
+                && ops(txn).allMatch(op -> op.getRequestRange().getSerializable());
     }
 
     private void set(String key, @Nullable KeyValue pair) {
@@ -82,7 +113,13 @@ final class KvModel {
             case PutRequest put -> put(put);
             case DeleteRangeRequest delete -> delete(delete);
             case RangeRequest range -> range(range);
-            case TxnRequest txn -> txn(txn);
+            case TxnRequest txn -> {
+                // all comparisons come first, also those of nested transactions
+                txns(txn)
+                        .filter(each -> each.getCompareList().stream().allMatch(this::holds))
+                        .forEach(succeeding::add);
+                yield txn(txn);
+            }
             default -> throw new IllegalStateException("not a KV request: " + request.getClass());
         };
     }
@@ -90,7 +127,7 @@ final class KvModel {
     private PutResponse put(PutRequest put) {
         String key = KvHistory.name(put.getKey());
         KeyValue there = state.get(key);
-        if (there == null && (put.getIgnoreValue() || put.getIgnoreLease())) {
+        if (history.at(key, revision - 1) == null && (put.getIgnoreValue() || put.getIgnoreLease())) {
             refused = true;
             return PutResponse.getDefaultInstance();
         }
@@ -125,20 +162,32 @@ final class KvModel {
     }
 
     private RangeResponse range(RangeRequest range) {
-        NavigableMap<String, KeyValue> from = range.getRevision() > 0 ? history.state(range.getRevision()) : state;
-        List<KeyValue> found =
-                List.copyOf(within(from, range.getKey(), range.getRangeEnd()).values());
+        refused |= range.getRevision() >= revision;
+        Collection<KeyValue> found = range.getRevision() > 0
+                ? history.pairs(range.getKey(), range.getRangeEnd(), range.getRevision())
+                : within(state, range.getKey(), range.getRangeEnd()).values();
         RangeResponse.Builder response = RangeResponse.newBuilder().setCount(found.size());
         if (range.getCountOnly()) return response.build();
         List<KeyValue> wanted = new ArrayList<>(found);
         wanted.removeIf(pair -> !within(pair, range));
-        if (range.getSortOrder() != RangeRequest.SortOrder.NONE) wanted.sort(order(range));
         long limit = range.getLimit() > 0 ? range.getLimit() : Long.MAX_VALUE;
+        // Without an order or a filter, etcd sorts only one pair more than it returns.
+        if (range.getSortOrderValue() == 0 && !isFiltered(range) && wanted.size() > limit)
+            wanted.subList((int) limit + 1, wanted.size()).clear();
+        wanted.sort(order(range));
         for (KeyValue pair : wanted) {
             if (response.getKvsCount() == limit) break;
             response.addKvs(range.getKeysOnly() ? bare(pair, range) : pair);
         }
         return response.setMore(wanted.size() > limit).build();
+    }
+
+    static boolean isFiltered(RangeRequest range) {
+        return (range.getMinModRevision()
+                        | range.getMaxModRevision()
+                        | range.getMinCreateRevision()
+                        | range.getMaxCreateRevision())
+                != 0;
     }
 
     private static boolean within(KeyValue pair, RangeRequest range) {
@@ -168,8 +217,7 @@ final class KvModel {
     }
 
     private TxnResponse txn(TxnRequest txn) {
-        boolean succeeded = true;
-        for (Compare compare : txn.getCompareList()) succeeded &= holds(compare);
+        boolean succeeded = succeeding.contains(txn);
         TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(succeeded);
         for (RequestOp op : succeeded ? txn.getSuccessList() : txn.getFailureList()) {
             ResponseOp.Builder one = ResponseOp.newBuilder();
@@ -178,7 +226,7 @@ final class KvModel {
                 case REQUEST_PUT -> one.setResponsePut(put(op.getRequestPut()));
                 case REQUEST_DELETE_RANGE -> one.setResponseDeleteRange(delete(op.getRequestDeleteRange()));
                 case REQUEST_TXN -> one.setResponseTxn(txn(op.getRequestTxn()));
-                case REQUEST_NOT_SET -> throw new IllegalStateException("empty operation");
+                case REQUEST_NOT_SET -> refused = true;
             }
             response.addResponses(one);
         }
@@ -220,8 +268,7 @@ final class KvModel {
      * The part of a state within a range. As in requests, an empty end means a single key, and an end of one zero byte
      * means all keys from the start key on.
      */
-    static NavigableMap<String, KeyValue> within(
-            NavigableMap<String, KeyValue> state, ByteString key, ByteString rangeEnd) {
+    static <V> NavigableMap<String, V> within(NavigableMap<String, V> state, ByteString key, ByteString rangeEnd) {
         String from = KvHistory.name(key);
         if (rangeEnd.isEmpty()) return state.subMap(from, true, from, true);
         if (rangeEnd.size() == 1 && rangeEnd.byteAt(0) == 0) return state.tailMap(from, true);

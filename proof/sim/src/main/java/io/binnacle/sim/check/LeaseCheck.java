@@ -51,7 +51,7 @@ public final class LeaseCheck {
                     throw new Violation(NAME, "a lease reappeared after it was gone: " + gone + ", " + there);
                 }
             }
-            case EndAsked _, Gone _, Begun _, Revoked _ -> {}
+            case EndAsked _, Gone _, LeaseFact.Reused _, Begun _, Revoked _ -> {}
         }
     }
 

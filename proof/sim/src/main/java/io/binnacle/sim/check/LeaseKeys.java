@@ -9,6 +9,7 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.sim.client.LeaseFact;
 import io.binnacle.sim.client.Operation;
 import io.binnacle.sim.world.Violation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,11 +28,22 @@ final class LeaseKeys {
     /** When each lease was first known to be gone. */
     private final Map<Long, LeaseFact.Gone> gone = new HashMap<>();
 
-    private LeaseKeys(List<LeaseFact> log) {
+    private final List<LeaseFact.Reused> reused = new ArrayList<>();
+
+    LeaseKeys(List<LeaseFact> log) {
         for (LeaseFact fact : log) {
+            if (fact instanceof LeaseFact.Reused again) reused.add(again);
             if (!(fact instanceof LeaseFact.Gone one)) continue;
             gone.merge(one.lease(), one, (first, other) -> other.nanos() < first.nanos() ? other : first);
         }
+    }
+
+    /** The name of the lease that had an id when a revision was made. */
+    long named(long id, long revision) {
+        for (LeaseFact.Reused again : reused.reversed()) {
+            if (again.id() == id && again.revision() < revision) return again.lease();
+        }
+        return id;
     }
 
     /** Checks puts, reads and, if everyone had time to catch up, the final state. */
@@ -43,13 +55,13 @@ final class LeaseKeys {
             boolean whole) {
         LeaseKeys keys = new LeaseKeys(log);
         Map<Long, Long> endedAt = new HashMap<>();
-        findings.leaseEnds().forEach(end -> endedAt.put(end.lease(), end.revision()));
+        findings.leaseEnds().forEach(end -> endedAt.put(keys.named(end.lease(), end.revision()), end.revision()));
         checkRevocations(log, endedAt);
         for (long revision = 2; revision <= history.revision(); revision++) {
             Operation author = findings.authors().get(revision);
             for (Event event : history.changes(revision)) {
                 if (event.getType() != Event.EventType.PUT) continue;
-                Long end = endedAt.get(event.getKv().getLease());
+                Long end = endedAt.get(keys.named(event.getKv().getLease(), revision));
                 if (end != null && end < revision) wrong(event.getKv(), "which ended at revision " + end, author);
                 if (author != null) keys.judge(event.getKv(), author.calledNanos(), author);
             }
@@ -61,7 +73,7 @@ final class LeaseKeys {
             for (KeyValue pair : found.getKvsList()) keys.judge(pair, operation.calledNanos(), operation);
         }
         if (whole) {
-            for (KeyValue pair : history.state(history.revision()).values()) keys.judge(pair, Long.MAX_VALUE, null);
+            for (KeyValue pair : history.look(history.revision()).values()) keys.judge(pair, Long.MAX_VALUE, null);
         }
     }
 
@@ -94,7 +106,7 @@ final class LeaseKeys {
     }
 
     private void judge(KeyValue pair, long nanos, @Nullable Operation operation) {
-        LeaseFact.Gone end = gone.get(pair.getLease());
+        LeaseFact.Gone end = gone.get(named(pair.getLease(), pair.getModRevision()));
         if (end != null && end.nanos() < nanos) wrong(pair, "which was gone: " + end, operation);
     }
 

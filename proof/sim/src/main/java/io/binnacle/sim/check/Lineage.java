@@ -79,7 +79,7 @@ final class Lineage {
         events.replaceAll(event -> {
             if (!mayLackPrevious || event.hasPrevKv()) return event;
             KeyValue previous = history.at(KvHistory.name(event.getKv().getKey()), history.revision());
-            return previous == null
+            return previous == null || event.getKv().getCreateRevision() == revision(event)
                     ? event
                     : event.toBuilder().setPrevKv(previous).build();
         });

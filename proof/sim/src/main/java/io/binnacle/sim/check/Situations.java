@@ -134,7 +134,9 @@ public final class Situations {
         LocalMember member = life.member();
         Seen seen = seen(life);
         Membership.State members = member.membership();
-        if (members.members().size() != seen.members.members().size() || members.voters() != seen.members.voters()) {
+        if (!members.equals(seen.members)
+                && (members.members().size() != seen.members.members().size()
+                        || members.voters() != seen.members.voters())) {
             boolean byEntry = seen.installed == life.snapshotsInstalled();
             note(Situation.CHANGE_UNDER_SNAPSHOT, life, byEntry && installs(life));
             note(Situation.BACK_TO_SOLE_VOTER, life, members.voters() == 1 && seen.members.voters() > 1);

@@ -1,6 +1,7 @@
 package io.binnacle.sim.check;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
+import io.binnacle.member.replication.applyloop.Published;
 import io.binnacle.member.replication.cluster.CompactionPolicy;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.sim.client.LeaseFact;
@@ -30,6 +31,8 @@ public final class Timeline {
     private final RetentionCheck retention;
     private final Invariants invariants = new Invariants();
     private final StepChecks steps;
+    private final FileCheck files = new FileCheck();
+    private final RightsCheck rights = new RightsCheck();
     /** The newest revision that a member has shown. */
     private long revision = 1;
 
@@ -58,6 +61,11 @@ public final class Timeline {
         return steps;
     }
 
+    /** The check of each committed file. */
+    public FileCheck files() {
+        return files;
+    }
+
     /** The members' auto-compaction. */
     public CompactionPolicy compaction() {
         return retention.policy();
@@ -72,6 +80,8 @@ public final class Timeline {
     public void look(Life life) {
         revision = Math.max(revision, life.member().published().kv().revision());
         retention.look(life);
+        Published now = life.member().published();
+        rights.look(life.host().number(), now.auth(), now.kv().revision(), world.now());
     }
 
     /** Sees the changes that a member has applied. */
@@ -109,13 +119,18 @@ public final class Timeline {
         KvHistory history = lineage.history(workload.auditors().getFirst(), mayMiss, whole ? 1 : revision);
         long[] watched = watchedNanos(records, history);
         for (WatchLog log : records.watches) WatchCheck.check(history, log, whole);
-        KvCheck.Findings findings = KvCheck.check(history, lineage.inherited(history), records.operations, watched);
+        long inherited = lineage.inherited(history);
+        KvCheck.Findings findings = KvCheck.check(history, inherited, records.operations, watched);
+        var forbidden = rights.check(history, findings.leaseEnds(), records.accesses);
+        List<Operation> possible = new ArrayList<>(records.operations);
+        if (possible.removeIf(each -> forbidden.contains(each.request())))
+            KvCheck.check(history, inherited, possible, watched);
         List<LeaseFact> leases = allOfLeases(records, findings, watched);
         LeaseCheck.check(leases, Faults.driftMax());
         moreOfLeases.accept(leases);
         LeaseKeys.check(history, records.operations, findings, leases, whole);
         LeaseKeys.checkTold(history, records.leaseKeys);
-        RightsCheck.check(history, records.operations, records.rights);
+
         SpaceCheck.check(records.operations, records.spaces);
         ClaimCheck.check(history, records.claims, leases, Faults.driftMax());
         return history;
@@ -138,10 +153,14 @@ public final class Timeline {
     private static List<LeaseFact> allOfLeases(Records records, KvCheck.Findings findings, long[] watched) {
         List<LeaseFact> all = new ArrayList<>(records.leases);
         all.addAll(findings.refused());
+        LeaseKeys keys = new LeaseKeys(records.leases);
         for (KvCheck.LeaseEnd end : findings.leaseEnds()) {
             long nanos = watched[(int) end.revision()];
             if (nanos == Long.MAX_VALUE) continue;
-            all.add(new LeaseFact.Gone(end.lease(), nanos, "its keys were deleted at revision " + end.revision()));
+            all.add(new LeaseFact.Gone(
+                    keys.named(end.lease(), end.revision()),
+                    nanos,
+                    "its keys were deleted at revision " + end.revision()));
         }
         return all;
     }

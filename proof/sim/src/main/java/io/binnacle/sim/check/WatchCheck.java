@@ -32,8 +32,9 @@ final class WatchCheck {
         this.revision = log.fromRevision();
     }
 
-    /** Checks a watcher's log. It must be {@code whole} if the watcher had time to receive everything. */
-    static void check(KvHistory history, WatchLog log, boolean whole) {
+    /** Checks a watcher's log. It must be whole if the watcher had time to receive everything. */
+    static void check(KvHistory history, WatchLog log, boolean hadTime) {
+        boolean whole = hadTime && !log.mayEnd;
         if (whole && log.fromRevision() == 0) throw new Violation(NAME, log.name() + " was never created");
         WatchCheck check = new WatchCheck(history, log);
         check.seek();

@@ -3,6 +3,7 @@ package io.binnacle.sim.client;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.sim.world.Host;
 import java.util.function.Consumer;
@@ -14,6 +15,9 @@ final class AdminClient extends Client {
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
     /** Placeholder host number for a hash that did not come from a host. */
     private static final int SAVED = 0;
+
+    /** The most revisions that a compaction keeps. In some seeds that is all of them. */
+    private final int keptMax = workload.lean ? 4 << 2 * random.nextInt(5) : 30;
 
     AdminClient(Workload workload) {
         super(workload, "admin-client", TIMEOUT_NANOS);
@@ -31,19 +35,18 @@ final class AdminClient extends Client {
             case 3 -> defragment(host);
             case 4 -> snapshot(host);
             default ->
-                hash(host, random.nextBoolean() ? 0 : Math.max(1, workload.knownRevision() - random.nextInt(20)));
+                hash(host, Math.max(0, requests.draw(HashKVRequest.newBuilder()).getRevision()));
         }
     }
 
     private void compact(Host host) {
-        long revision = workload.knownRevision() - random.nextInt(30);
+        long revision = workload.knownRevision() - random.nextInt(keptMax);
+        if (random.nextInt(12) == 0) revision += 1_000_000;
         if (revision < 2) {
             next();
             return;
         }
-        CompactionRequest request = CompactionRequest.newBuilder()
-                .setRevision(revision)
-                .setPhysical(random.nextInt(4) == 0)
+        CompactionRequest request = requests.draw(CompactionRequest.newBuilder().setRevision(revision))
                 .build();
         Operation operation = new Operation(number, request, world.now());
         records.operations.add(operation);
@@ -74,11 +77,13 @@ final class AdminClient extends Client {
 
     /** Saves a snapshot, then asks a member for its hash at the same revision. */
     private void snapshot(Host host) {
+        Operation access = access(host, SnapshotRequest.getDefaultInstance()).operation();
         Consumer<Backup> saved = backup -> {
+            access.done(backup.hash(), world.now());
             if (!world.isCorrupted()) workload.hashes().add(SAVED, backup.hash());
             records.completed(ClientKind.UPKEEP);
             hash(anybody(), backup.revision());
         };
-        Backup.save(world, host, addresses.link(number, host), saved, this::next);
+        Backup.save(world, host, link(host), saved, this::next);
     }
 }

@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Method;
-import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.ClientLink;
@@ -51,7 +50,7 @@ public record Caller(World world) {
             long timeoutNanos,
             ToLongFunction<Bytes> each,
             Consumer<Status> then) {
-        boolean mayLackPermission = link.user == User.GUEST;
+        boolean mayLackPermission = link.user == User.GUEST || link.headers.get("token") != null;
         var replies = new Replies() {
             private boolean over;
 
@@ -64,12 +63,11 @@ public record Caller(World world) {
             public void ended(Status status) {
                 if (over) return;
                 over = true;
-                if (status.code() != Code.PERMISSION_DENIED || !mayLackPermission)
-                    Endings.judge(world, host, path, status);
+                if (!mayLackPermission || !Endings.denies(status)) Endings.judge(world, host, path, status);
                 then.accept(status);
             }
         };
-        ClientCall call = host.call(link, path, Metadata.EMPTY, timeoutNanos, replies);
+        ClientCall call = host.call(link, path, link.headers, timeoutNanos, replies);
         if (call != null) {
             call.send(Bytes.of(request.toByteArray()));
             call.halfClose();

@@ -39,7 +39,7 @@ final class ClaimClient extends LeaseHolder {
 
     @Override
     void next() {
-        after(SECOND, () -> grant(4, this::claim));
+        after(SECOND, () -> grant(4, false, this::claim));
     }
 
     private void claim(long lease, long ttlSeconds) {

@@ -5,6 +5,7 @@ import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.World;
 import java.util.SplittableRandom;
@@ -25,10 +26,15 @@ abstract class Client {
     final World world;
     final Addresses addresses;
     final Records records;
+    final Requests requests;
     final int number;
     final SplittableRandom random;
     /** Selects the {@link #current} host. A client raises it to move on to another. */
     int at;
+
+    /** Null for root. */
+    @Nullable
+    Guest guest;
 
     private final long timeoutNanos;
 
@@ -38,6 +44,7 @@ abstract class Client {
         this.world = workload.world;
         this.addresses = workload.addresses;
         this.records = workload.records();
+        this.requests = workload.requests;
         this.number = workload.nextNumber();
         this.random = world.stream(name + "-" + number);
         this.at = number;
@@ -60,10 +67,29 @@ abstract class Client {
         return addresses.hosts().get(random.nextInt(addresses.hosts().size()));
     }
 
+    final ClientLink link(Host host) {
+        ClientLink link = addresses.link(number, host);
+        if (guest != null) guest.present(link);
+        return link;
+    }
+
+    /** Begins the record of a call, which is kept if it is a guest's. */
+    final Access access(Host host, Message request) {
+        Operation operation = new Operation(number, request, world.now());
+        if (guest == null) return new Access(host.number(), "root", null, operation);
+        String user = guest.hasCertificate() || guest.login != null ? guest.name : "";
+        records.accesses.add(new Access(host.number(), user, guest.login, operation));
+        return records.accesses.getLast();
+    }
+
     /** Calls a method with a timeout of its own. */
     final <Q extends Message, T extends Message> void call(
             Host host, Method<Q, T> method, Q request, long nanos, Consumer<Answer<T>> then) {
-        new Caller(world).unary(host, addresses.link(number, host), method, request, nanos, then);
+        Operation access = access(host, request).operation();
+        new Caller(world).unary(host, link(host), method, request, nanos, answer -> {
+            access.ended(answer, world.now());
+            then.accept(answer);
+        });
     }
 
     final <Q extends Message, T extends Message> void call(

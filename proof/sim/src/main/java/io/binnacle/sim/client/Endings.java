@@ -1,5 +1,6 @@
 package io.binnacle.sim.client;
 
+import io.binnacle.base.Code;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
@@ -7,9 +8,8 @@ import io.binnacle.sim.world.World;
 import java.util.Set;
 
 /**
- * The statuses a call may end with under any fault. Simulated clients send no unusual requests, so most errors indicate
- * a bug in the member. Whether a key operation was rightly rejected depends on concurrent events and is checked at the
- * end.
+ * The statuses a call may end with under any fault. Whether the state has rightly refused a request
+ * depends on concurrent events, and is checked at the end.
  */
 final class Endings {
 
@@ -39,7 +39,6 @@ final class Endings {
     /** Methods for which these clients' requests are always valid, except when revoking a lease that is gone. */
     private static final Set<String> NEVER_REFUSED = Set.of(
             REVOKE,
-            "/etcdserverpb.Lease/LeaseGrant",
             "/etcdserverpb.Lease/LeaseKeepAlive",
             "/etcdserverpb.Lease/LeaseTimeToLive",
             "/etcdserverpb.Maintenance/Defragment",
@@ -47,6 +46,13 @@ final class Endings {
             "/etcdserverpb.Watch/Watch");
 
     private Endings() {}
+
+    /** Whether a status refuses the caller, and not the request. */
+    static boolean denies(Status status) {
+        return status.code() == Code.PERMISSION_DENIED
+                || status.code() == Code.UNAUTHENTICATED
+                || status.message().equals("etcdserver: user name not found");
+    }
 
     /** Checks the final status that a host returned for a call. */
     static void judge(World world, Host host, String path, Status status) {
@@ -63,10 +69,12 @@ final class Endings {
                 MOMENTARY.contains(status.message())
                         || status.message().startsWith(WITHOUT_DISK)
                         || (path.equals(SNAPSHOT) && status.message().equals(CROWDED_OUT))
+                        || (path.endsWith("/Authenticate") && status.message().endsWith("no password user"))
                         || path.startsWith("/v3"); // locks and elections use this code for every error
             case INTERNAL -> status.message().equals(OVERTAKEN) || host.rotten;
             case DATA_LOSS -> world.isCorrupted() || host.rotten;
-            case UNIMPLEMENTED, ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED -> false;
+            case UNIMPLEMENTED -> path.endsWith("/RangeStream");
+            case ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED -> false;
         };
         if (!sound) throw new Violation("answers", "host " + host.number() + " ended " + path + " with " + status);
     }

@@ -10,11 +10,13 @@ import java.util.TreeSet;
  */
 final class Keys {
 
-    private static final int HOT = 6;
     private static final int LONG_BYTES_MAX = 3000;
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private final ByteString[] keys;
+
+    /** So many keys get half of all requests. The fewer they are, the longer their histories grow. */
+    private final int hot;
 
     /** Generates a random number of keys. */
     Keys(SplittableRandom random) {
@@ -22,6 +24,7 @@ final class Keys {
         TreeSet<ByteString> sorted = new TreeSet<>(ByteString.unsignedLexicographicalComparator());
         while (sorted.size() < count) sorted.add(made(random, sorted.size()));
         keys = sorted.toArray(ByteString[]::new);
+        hot = 1 << random.nextInt(4);
     }
 
     /** Mostly short words; some extend another key, contain arbitrary bytes, or are long. */
@@ -38,20 +41,13 @@ final class Keys {
                 : ByteString.copyFromUtf8("k0").concat(any).concat(word);
     }
 
-    /** A half-open range of keys. */
-    record Range(ByteString from, ByteString to) {}
-
     int count() {
         return keys.length;
     }
 
     /** The index of a random key, biased toward a few hot keys. */
     int place(SplittableRandom random) {
-        return random.nextInt(random.nextBoolean() ? keys.length : HOT);
-    }
-
-    ByteString key(SplittableRandom random) {
-        return keys[place(random)];
+        return random.nextInt(random.nextBoolean() ? keys.length : hot);
     }
 
     /** The key at an index, wrapping around at the end. */
@@ -59,11 +55,9 @@ final class Keys {
         return keys[place % keys.length];
     }
 
-    /** A random range: a few adjacent keys, or everything from some key on. */
-    Range range(SplittableRandom random) {
-        int from = random.nextInt(keys.length - 1);
-        if (random.nextInt(4) == 0) return new Range(keys[from], ZERO);
-        int length = random.nextInt(8) == 0 ? keys.length : 8;
-        return new Range(keys[from], keys[from + 1 + random.nextInt(Math.min(length, keys.length - 1 - from))]);
+    /** The end of a range that begins near this place: mostly close to it, and now and then before it or open. */
+    ByteString end(int place, int openEvery, SplittableRandom random) {
+        if (random.nextInt(openEvery) == 0) return ZERO;
+        return at(place + random.nextInt(random.nextInt(8) == 0 ? keys.length : 8));
     }
 }

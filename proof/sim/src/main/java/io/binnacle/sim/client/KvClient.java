@@ -1,11 +1,13 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.Message;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Status;
+import io.binnacle.sim.world.Host;
 
 /** Reads and writes keys, one operation at a time. Stays with a host as long as it responds. */
 final class KvClient extends Client {
@@ -17,16 +19,14 @@ final class KvClient extends Client {
     /** Marks a read-only client, which a leader that has unknowingly lost its followers could keep serving. */
     private final boolean onlyReads;
 
-    private final Mixture mixture;
-    private final Requests requests;
-    private long lastModRevision;
+    /** The shares of puts, reads, deletions and transactions, which each seed draws. */
+    private final int[] shares = world.stream("shares").ints(4, 1, 16).toArray();
 
-    KvClient(Workload workload, Pace pace, boolean onlyReads, Keys keys, Mixture mixture) {
+    KvClient(Workload workload, Pace pace, boolean onlyReads) {
         super(workload, "kv-client", TIMEOUT_NANOS_MAX);
         this.pace = pace;
         this.onlyReads = onlyReads;
-        this.mixture = mixture;
-        this.requests = new Requests(records, keys, mixture, number, random.split());
+
         this.at = random.nextInt(16);
     }
 
@@ -38,39 +38,48 @@ final class KvClient extends Client {
     private void ask() {
         if (records.stopping()) return;
         if (random.nextInt(40) == 0) at++;
-        int dice = onlyReads ? mixture.puts() + random.nextInt(mixture.reads()) : random.nextInt(Mixture.WHOLE);
-        int reads = dice - mixture.puts();
-        int deletes = reads - mixture.reads();
-        if (reads < 0) {
-            send(Rpc.put(), requests.put());
-        } else if (deletes < 0 && reads % 4 > 0) {
-            send(Rpc.range(), requests.range(false));
-        } else if (deletes < 0) {
-            send(Rpc.rangeStream(), requests.range(true));
-        } else if (deletes < mixture.deletes()) {
-            send(Rpc.delete(), requests.delete());
+        int dice = onlyReads ? shares[0] : random.nextInt(shares[0] + shares[1] + shares[2] / 2 + shares[3]);
+        if (dice < shares[0]) {
+            put(current(), this::next);
+        } else if (dice < shares[0] + shares[1]) {
+            read(current(), this::next);
+        } else if (dice < shares[0] + shares[1] + shares[3]) {
+            send(current(), Rpc.txn(), requests.txn(), this::next);
         } else {
-            send(Rpc.txn(), requests.txn(lastModRevision));
+            var delete = requests.draw(DeleteRangeRequest.newBuilder());
+            send(current(), Rpc.delete(), delete.build(), this::next);
+        }
+    }
+
+    void put(Host host, Runnable then) {
+        send(host, Rpc.put(), requests.draw(PutRequest.newBuilder()).build(), then);
+    }
+
+    void read(Host host, Runnable then) {
+        RangeRequest range = requests.draw(RangeRequest.newBuilder()).build();
+        // A stream with a sort target and no order sorts each chunk by itself, and their size is the member's choice.
+        boolean streams = random.nextInt(4) == 0 && (range.getSortTargetValue() == 0 || range.getSortOrderValue() > 0);
+        if (streams) {
+            send(host, Rpc.rangeStream(), range, then);
+        } else {
+            send(host, Rpc.range(), range, then);
         }
     }
 
     /** Sends a request and records the contents of the response. */
-    private <Q extends Message, T extends Message> void send(Method<Q, T> method, Q request) {
+    private <Q extends Message, T extends Message> void send(Host host, Method<Q, T> method, Q request, Runnable then) {
         Operation operation = new Operation(number, request, world.now());
-        if (method.equals(Rpc.rangeStream()) && request instanceof RangeRequest range && range.getRevision() == 0) {
+        if (method.equals(Rpc.rangeStream()) && request instanceof RangeRequest range && range.getRevision() <= 0) {
             operation.streamedFrom(range.getSerializable() ? 1 : records.seenRevision());
         }
         records.operations.add(operation);
         long timeout = random.nextLong(TIMEOUT_NANOS_MIN, TIMEOUT_NANOS_MAX);
-        call(current(), method, request, timeout, answer -> {
+        call(host, method, request, timeout, answer -> {
             if (operation.ended(answer, world.now())) records.completed(operation);
             boolean learner = answer instanceof Answer.Failed<T>(Status why)
                     && why.message().endsWith("for learner");
             if (learner || operation.outcome() == Operation.Outcome.UNKNOWN) at++;
-            if (operation.response() instanceof RangeResponse range && range.getKvsCount() > 0) {
-                lastModRevision = range.getKvsList().getLast().getModRevision();
-            }
-            next();
+            then.run();
         });
     }
 }

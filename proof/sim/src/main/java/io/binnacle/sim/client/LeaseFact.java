@@ -3,7 +3,7 @@ package io.binnacle.sim.client;
 /** A client's observation of a lease. */
 public sealed interface LeaseFact {
 
-    /** The lease id. */
+    /** The lease's name. That is its id, unless an earlier lease has had this id; see {@link Reused}. */
     long lease();
 
     /** The timestamp, in true time. */
@@ -16,6 +16,9 @@ public sealed interface LeaseFact {
      * A grant or keep-alive finished, successfully or not. The TTL may have been reset at any point up to this time.
      */
     record Begun(long lease, long nanos) implements LeaseFact {}
+
+    /** This lease takes the id of one that had ended by this revision. */
+    record Reused(long lease, long nanos, long id, long revision) implements LeaseFact {}
 
     /** Revocation was requested, so the lease may be gone from this time on. */
     record EndAsked(long lease, long nanos) implements LeaseFact {}

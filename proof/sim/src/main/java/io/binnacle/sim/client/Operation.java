@@ -25,7 +25,10 @@ public final class Operation {
             Code.NOT_FOUND,
             Code.OUT_OF_RANGE,
             Code.FAILED_PRECONDITION,
-            Code.RESOURCE_EXHAUSTED);
+            Code.RESOURCE_EXHAUSTED,
+            Code.PERMISSION_DENIED,
+            Code.UNAUTHENTICATED,
+            Code.UNIMPLEMENTED);
 
     private final int client;
     private final Message request;
@@ -72,7 +75,7 @@ public final class Operation {
         return status != null && status.message().contains("database space exceeded");
     }
 
-    /** The calling client. Each client has one operation in flight at a time. */
+    /** The calling client. */
     public int client() {
         return client;
     }

@@ -1,11 +1,8 @@
 package io.binnacle.sim.client;
 
-import io.binnacle.api.etcdserverpb.CompactionResponse;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
+import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,6 +12,8 @@ import java.util.SplittableRandom;
 /** The records of all clients. */
 public final class Records {
 
+    private static final long NO_SUCH_LEASE = 7;
+
     /** Operations on keys, in the order in which they were sent. */
     public final List<Operation> operations = new ArrayList<>();
 
@@ -22,7 +21,8 @@ public final class Records {
     public final List<WatchLog> watches = new ArrayList<>();
 
     /** The observations of leases, in the order they were made. */
-    public final List<LeaseFact> leases = new ArrayList<>();
+    public final List<LeaseFact> leases =
+            new ArrayList<>(List.of(new LeaseFact.Gone(NO_SUCH_LEASE, 0, "nobody grants it")));
 
     /** Member responses that list the keys of leases. */
     public final List<LeaseTimeToLiveResponse> leaseKeys = new ArrayList<>();
@@ -30,11 +30,14 @@ public final class Records {
     /** The lock holders and election leaders. */
     public final List<Claim> claims = new ArrayList<>();
 
-    /** The periods in which a user had write permission. */
-    public final List<RightsPeriod> rights = new ArrayList<>();
+    /** The calls of guests, and all calls of the Auth service. */
+    public final List<Access> accesses = new ArrayList<>();
 
     /** The periods in which the database was full. */
     public final SpaceLog spaces = new SpaceLog();
+
+    /** The ids of all leases that were granted, and first one that never is. */
+    final List<Long> granted = new ArrayList<>(List.of(NO_SUCH_LEASE));
 
     private final List<Long> liveLeases = new ArrayList<>();
     private long seenRevision = 1;
@@ -83,14 +86,11 @@ public final class Records {
 
     /** The revision in the response header. */
     public static long revision(Operation operation) {
-        return switch (operation.response()) {
-            case PutResponse put -> put.getHeader().getRevision();
-            case RangeResponse range -> range.getHeader().getRevision();
-            case DeleteRangeResponse delete -> delete.getHeader().getRevision();
-            case TxnResponse txn -> txn.getHeader().getRevision();
-            case CompactionResponse compaction -> compaction.getHeader().getRevision();
-            case null, default -> 0;
-        };
+        Message response = operation.response();
+        if (response == null) return 0;
+        return ((ResponseHeader)
+                        response.getField(response.getDescriptorForType().findFieldByName("header")))
+                .getRevision();
     }
 
     /** The newest revision in any response about keys. */
@@ -101,6 +101,7 @@ public final class Records {
     void leaseLives(long id, boolean lives) {
         if (lives) {
             liveLeases.add(id);
+            granted.add(id);
         } else {
             liveLeases.remove(Long.valueOf(id));
         }
@@ -111,8 +112,9 @@ public final class Records {
         return !liveLeases.isEmpty();
     }
 
-    /** A lease that may still exist, or 0. */
+    /** Mostly a lease that may still exist, or 0. Otherwise any other. */
     long someLease(SplittableRandom random) {
-        return liveLeases.isEmpty() ? 0 : liveLeases.get(random.nextInt(liveLeases.size()));
+        if (random.nextInt(6) == 0) return Requests.pick(granted, random);
+        return liveLeases.isEmpty() ? 0 : Requests.pick(liveLeases, random);
     }
 }

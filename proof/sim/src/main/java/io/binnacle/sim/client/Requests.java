@@ -1,171 +1,175 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.sim.world.World;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
 
-/** Generates one client's requests. All are valid in etcd, and every value identifies its writer. */
-final class Requests {
+/**
+ * Draws every field of a request from its descriptor. Each seed sets some fields often and others never. A field's type
+ * and name choose its value, which is close to what the cluster holds, so that the state refuses some requests.
+ */
+public final class Requests {
 
-    /** Slightly below the limit on operations per transaction. */
-    private static final int MANY_MAX = 120;
+    public static final List<String> PASSWORDS = List.of("p0", "p1", "");
 
+    static final List<String> USERS = List.of("guest", "ann", "bob");
+    static final List<String> ROLES = List.of("r0", "r1", "r2");
+
+    /** Hardly any request lacks these. */
+    private static final Set<String> NEEDED = Set.of("key", "value", "name", "user", "role", "password", "perm");
+
+    private static final List<Integer> PERCENTS = List.of(0, 3, 3, 15, 15, 50);
+    private static final int NESTING_MAX = 2;
+    private static final int VALUE_BYTES_MAX = 12_000;
+
+    /** Slightly above the limit on operations per transaction. */
+    private static final int MANY_MAX = 132;
+
+    private final World world;
     private final Records records;
     private final Keys keys;
-    private final Mixture mixture;
-    private final int client;
     private final SplittableRandom random;
+    private final Map<FieldDescriptor, Integer> percents = new HashMap<>();
+    private final int manyEvery;
     private int values;
 
-    Requests(Records records, Keys keys, Mixture mixture, int client, SplittableRandom random) {
+    /** The keys of one request are mostly neighbours of the key at this place. */
+    private int place;
+
+    private boolean onlyReads;
+
+    Requests(World world, Records records) {
+        this.world = world;
         this.records = records;
-        this.keys = keys;
-        this.mixture = mixture;
-        this.client = client;
-        this.random = random;
+        this.keys = new Keys(world.stream("keys"));
+        this.random = world.stream("requests");
+        this.manyEvery = 16 << random.nextInt(6);
     }
 
-    PutRequest put() {
-        PutRequest.Builder put = put(keys.key(random));
-        if (random.nextInt(12) == 0) put.clearValue().setIgnoreValue(true);
-        if (random.nextInt(12) == 0) put.clearLease().setIgnoreLease(true);
-        return put.build();
+    /** Draws the fields that the builder lacks. */
+    <B extends Message.Builder> B draw(B request) {
+        place = keys.place(random);
+        onlyReads = random.nextInt(5) == 0;
+        fill(request, 0);
+        return request;
     }
 
-    private PutRequest.Builder put(ByteString key) {
-        PutRequest.Builder put = PutRequest.newBuilder().setKey(key);
-        int padding = random.nextInt(60) == 0 ? random.nextInt(12_000) : random.nextInt(120);
-        put.setValue(ByteString.copyFromUtf8("c" + client + "-" + values++ + "-" + "x".repeat(padding)));
-        if (random.nextInt(6) == 0) put.setPrevKv(true);
-        long lease = random.nextInt(5) == 0 ? records.someLease(random) : 0;
-        if (lease != 0) put.setLease(lease);
-        return put;
-    }
-
-    /** Streamed ranges use neither sorting nor filters. */
-    RangeRequest range(boolean stream) {
-        RangeRequest.Builder range = RangeRequest.newBuilder();
-        if (random.nextInt(3) == 0) {
-            Keys.Range wide = keys.range(random);
-            range.setKey(wide.from()).setRangeEnd(wide.to());
-            if (random.nextInt(3) == 0) range.setLimit(1 + random.nextInt(6));
-            if (random.nextInt(6) == 0) range.setCountOnly(true);
-            if (random.nextInt(6) == 0) range.setKeysOnly(true);
-            if (!stream && random.nextInt(4) == 0) sort(range);
-            if (!stream && random.nextInt(6) == 0) bound(range);
-        } else {
-            range.setKey(keys.key(random));
+    /** Draws a transaction. A few put many adjacent keys, which random operations would not do without a duplicate. */
+    TxnRequest txn() {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        if (!oneIn(manyEvery)) return draw(txn).build();
+        long lease = random.nextInt(3) == 0 ? records.someLease(random) : 0;
+        place = keys.place(random);
+        for (int left = Math.min(keys.count(), 1 + random.nextInt(MANY_MAX)); left > 0; left--) {
+            var put = txn.addSuccessBuilder().getRequestPutBuilder();
+            put.setKey(keys.at(place++)).setValue(value(1)).setLease(lease);
         }
-        if (random.nextInt(4) == 0) range.setSerializable(true);
-        if (random.nextInt(6) == 0) range.setRevision(Math.max(1, records.seenRevision() - random.nextInt(60)));
-        return range.build();
+        return txn.build();
     }
 
-    private void sort(RangeRequest.Builder range) {
-        range.setSortTargetValue(random.nextInt(5)).setSortOrderValue(1 + random.nextInt(2));
-    }
-
-    private void bound(RangeRequest.Builder range) {
-        long revision = revision();
-        switch (random.nextInt(4)) {
-            case 0 -> range.setMinModRevision(revision);
-            case 1 -> range.setMaxModRevision(revision);
-            case 2 -> range.setMinCreateRevision(revision);
-            default -> range.setMaxCreateRevision(revision);
+    private Message fill(Message.Builder message, int depth) {
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            if (field.isRepeated()) {
+                for (int left = random.nextInt(field.getJavaType() == FieldDescriptor.JavaType.ENUM ? 2 : 4);
+                        left > 0;
+                        left--) message.addRepeatedField(field, value(message, field, depth));
+            } else if (field.getContainingOneof() == null && !message.hasField(field) && sets(field)) {
+                message.setField(field, value(message, field, depth));
+            }
         }
+        for (OneofDescriptor oneof : message.getDescriptorForType().getOneofs()) {
+            if (oneIn(400)) continue;
+            boolean op = message instanceof RequestOp.Builder;
+            // the first kind of operation is a read, and the last a transaction
+            int kinds = op && onlyReads ? 1 : oneof.getFieldCount() - (op && depth > 2 * NESTING_MAX ? 1 : 0);
+            int kind = op && !onlyReads && random.nextBoolean() ? 1 : random.nextInt(kinds);
+            message.setField(oneof.getField(kind), value(message, oneof.getField(kind), depth));
+            if (message instanceof Compare.Builder compare && !oneIn(10)) compare.setTargetValue(kind);
+        }
+        if (message instanceof PutRequest.Builder put && !oneIn(20)) {
+            if (put.getIgnoreValue()) put.clearValue();
+            if (put.getIgnoreLease()) put.clearLease();
+        }
+        return message.build();
+    }
+
+    private boolean sets(FieldDescriptor field) {
+        return random.nextInt(1000) < 10 * percents.computeIfAbsent(field, this::percent) - 2;
+    }
+
+    private int percent(FieldDescriptor field) {
+        if (NEEDED.contains(field.getName())) return 100;
+        int percent = pick(PERCENTS, world.stream(field.getFullName()));
+        return switch (field.getName()) {
+            case "ignore_value", "ignore_lease" -> percent / 3; // these refuse a whole transaction
+            case "range_end" -> field.getFullName().contains("Delete") ? percent / 2 : percent + 30;
+            case "permType", "result", "start_revision", "lease" -> percent + 20;
+            default -> percent;
+        };
+    }
+
+    private Object value(Message.Builder message, FieldDescriptor field, int depth) {
+        return switch (field.getJavaType()) {
+            case BOOLEAN -> true;
+            case ENUM -> pick(field.getEnumType().getValues(), random);
+            case MESSAGE -> fill(message.newBuilderForField(field), depth + 1);
+            case BYTE_STRING, STRING, LONG -> named(message, field.getName());
+            case INT, FLOAT, DOUBLE -> throw new IllegalStateException("nothing to draw for " + field.getFullName());
+        };
+    }
+
+    private Object named(Message.Builder message, String field) {
+        String type = message.getDescriptorForType().getName();
+        boolean ofRights = type.contains("Permission");
+        return switch (field.endsWith("_revision") ? "revision" : field) {
+            case "key" -> {
+                if (oneIn(12)) place = keys.place(random);
+                if (ofRights) place = random.nextInt(random.nextBoolean() ? 2 : 8); // so that permissions meet
+                yield keys.at(type.equals("PutRequest") ? place++ : Math.max(0, place - random.nextInt(2)));
+            }
+            case "range_end" -> keys.end(place, ofRights ? 2 : 4, random);
+            case "value" -> value(oneIn(60) ? VALUE_BYTES_MAX : 120);
+            case "revision" -> oneIn(40) ? -1 : revision();
+            case "lease" -> records.someLease(random);
+            case "limit", "version", "watch_id" -> random.nextLong(type.startsWith("Watch") ? 0 : -1, 7);
+
+            case "password" -> oneIn(3) ? pick(PASSWORDS, random) : PASSWORDS.getFirst();
+            case "hashedPassword" -> "aGFzaA==";
+            case "name", "user", "role" -> {
+                boolean role = field.equals("role") || type.startsWith("AuthRole");
+                yield oneIn(10) ? "root" : pick(role ? ROLES : USERS, random);
+            }
+            default -> throw new IllegalStateException("nothing to draw for " + type + "." + field);
+        };
     }
 
     private long revision() {
-        return Math.max(1, records.seenRevision() - random.nextInt(200));
+        long distance = random.nextLong(1L << random.nextInt(9));
+        return Math.max(1, records.seenRevision() + (oneIn(8) ? 1 + distance / 8 : -distance));
     }
 
-    DeleteRangeRequest delete() {
-        DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder();
-        if (random.nextInt(5) == 0) {
-            Keys.Range wide = keys.range(random);
-            delete.setKey(wide.from()).setRangeEnd(wide.to());
-        } else {
-            delete.setKey(keys.key(random));
-        }
-        if (random.nextInt(4) == 0) delete.setPrevKv(true);
-        return delete.build();
+    /** No two values are equal, so each identifies its request. */
+    private ByteString value(int paddingMax) {
+        return ByteString.copyFromUtf8(
+                "c" + random.nextInt(30) + "-" + values++ + "-" + "x".repeat(random.nextInt(paddingMax)));
     }
 
-    /** {@code modRevision} is a revision that this client has read. */
-    TxnRequest txn(long modRevision) {
-        if (random.nextInt(mixture.manyEvery()) == 0) return many();
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
-        int place = keys.place(random);
-        for (int compares = random.nextInt(3); compares >= 0; compares--) {
-            if (random.nextInt(4) > 0) txn.addCompare(compare(keys.at(place), modRevision));
-        }
-        int kind = random.nextInt(12);
-        if (kind == 0) return txn.build(); // comparisons only
-        addOps(kind < 3, place, txn::addSuccessBuilder);
-        if (random.nextInt(3) > 0) addOps(kind < 3, place, txn::addFailureBuilder);
-        return txn.build();
+    private boolean oneIn(int times) {
+        return random.nextInt(times) == 0;
     }
 
-    /** Puts many adjacent keys at once. */
-    private TxnRequest many() {
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
-        int first = random.nextInt(keys.count());
-        int count = Math.min(keys.count(), 1 + random.nextInt(MANY_MAX));
-        for (int at = 0; at < count; at++) {
-            PutRequest.Builder put = PutRequest.newBuilder()
-                    .setKey(keys.at(first + at))
-                    .setValue(ByteString.copyFromUtf8("m" + client + "-" + values++));
-            txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
-        }
-        return txn.build();
-    }
-
-    private Compare compare(ByteString key, long modRevision) {
-        Compare.Builder compare = Compare.newBuilder().setKey(key);
-        if (random.nextInt(6) == 0) {
-            Keys.Range wide = keys.range(random);
-            compare.setKey(wide.from()).setRangeEnd(wide.to());
-        }
-        switch (random.nextInt(8)) {
-            case 0, 1 -> compare.setTarget(Compare.CompareTarget.MOD).setModRevision(modRevision);
-            case 2, 3 ->
-                compare.setTarget(Compare.CompareTarget.CREATE)
-                        .setCreateRevision(random.nextBoolean() ? 0 : revision());
-            case 4 -> compare.setTarget(Compare.CompareTarget.VERSION).setVersion(random.nextInt(4));
-            case 5 -> compare.setTarget(Compare.CompareTarget.LEASE).setLease(records.someLease(random));
-            default ->
-                compare.setTarget(Compare.CompareTarget.VALUE)
-                        .setValue(ByteString.copyFromUtf8("c" + random.nextInt(1, 30)));
-        }
-        return compare.setResultValue(random.nextInt(4)).build();
-    }
-
-    /** A nested transaction on a separate key, so that earlier operations cannot affect its comparison. */
-    private TxnRequest inner(ByteString key) {
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
-        txn.addCompareBuilder()
-                .setKey(key)
-                .setTarget(Compare.CompareTarget.CREATE)
-                .setCreateRevision(0);
-        txn.addSuccessBuilder().setRequestPut(put(key));
-        txn.addFailureBuilder().getRequestDeleteRangeBuilder().setKey(key);
-        return txn.build();
-    }
-
-    /** Adds operations without touching any key twice, which etcd would reject. */
-    private void addOps(boolean readsOnly, int place, Supplier<RequestOp.Builder> added) {
-        if (readsOnly || random.nextBoolean())
-            added.get().getRequestRangeBuilder().setKey(keys.at(place));
-        if (readsOnly) return;
-        int puts = 1 + random.nextInt(3);
-        for (int put = 0; put < puts; put++) added.get().setRequestPut(put(keys.at(place + put)));
-        if (random.nextInt(4) == 0) added.get().getRequestDeleteRangeBuilder().setKey(keys.at(place + puts));
-        if (random.nextInt(6) == 0) added.get().setRequestTxn(inner(keys.at(place + puts + 1)));
+    static <T> T pick(List<T> choices, SplittableRandom random) {
+        return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -1,114 +1,99 @@
 package io.binnacle.sim.client;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
-import io.binnacle.api.authpb.Permission;
-import io.binnacle.api.authpb.UserAddOptions;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.client.etcd.Method;
-import io.binnacle.client.etcd.Rpc;
+import io.binnacle.sim.world.Host;
+import java.util.ArrayList;
+import java.util.List;
 
-/** An administrator that enables auth, then repeatedly grants and revokes one user's permission. */
+/**
+ * Calls all methods of the Auth service. Root first sets up users and roles, and goes on repairing what the other
+ * requests take apart. It also logs the guests in.
+ */
 final class RightsClient extends Client {
 
-    private static final long TIMEOUT_NANOS = 4 * SECOND;
-    /** How long after the client gives up a paused host may still execute its request. */
-    private static final long LATE_NANOS_MAX = 15 * SECOND;
+    private static final List<MethodDescriptor> METHODS = AuthEnableRequest.getDescriptor()
+            .getFile()
+            .findServiceByName("Auth")
+            .getMethods();
 
-    private static final String ROLE = "writer";
-    private static final ByteString FROM = ByteString.copyFromUtf8(RightsPeriod.KEYS);
-    private static final ByteString TO = ByteString.copyFromUtf8("allowed0"); // '/' + 1
+    private final List<Guest> guests;
+    private final List<Message> setup = new ArrayList<>();
+    private int steps;
 
-    private long doubtUntilNanos;
-
-    RightsClient(Workload workload) {
-        super(workload, "rights-client", TIMEOUT_NANOS);
+    RightsClient(Workload workload, List<Guest> guests) {
+        super(workload, "rights-client", 4 * SECOND);
+        this.guests = guests;
+        setup.add(AuthUserAddRequest.newBuilder().setName("root").build());
+        setup.add(AuthUserGrantRoleRequest.newBuilder()
+                .setUser("root")
+                .setRole("root")
+                .build());
+        for (String role : Requests.ROLES)
+            setup.add(AuthRoleAddRequest.newBuilder().setName(role).build());
+        for (Guest each : guests) {
+            setup.add(requests.draw(AuthUserAddRequest.newBuilder().setName(each.name))
+                    .build());
+            setup.add(requests.draw(AuthUserGrantRoleRequest.newBuilder().setUser(each.name))
+                    .build());
+            setup.add(requests.draw(AuthRoleGrantPermissionRequest.newBuilder()).build());
+        }
+        setup.add(AuthEnableRequest.getDefaultInstance());
     }
 
-    /** Sets up the users, in the order an operator has to follow. */
-    void begin() {
-        add("root", () -> role("root", "root", () -> add("guest", this::addGuestRole)));
+    void next() {
+        after(guest != null ? 2 * SECOND : steps < setup.size() ? SECOND / 20 : SECOND / 2, () -> send(draw()));
     }
 
-    private void addGuestRole() {
-        var request = AuthRoleAddRequest.newBuilder().setName(ROLE).build();
-        must(Rpc.roleAdd(), request, () -> role("guest", ROLE, this::enable));
-    }
-
-    private void enable() {
-        must(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance(), this::grant);
-    }
-
-    private void add(String user, Runnable then) {
-        UserAddOptions options = UserAddOptions.newBuilder().setNoPassword(true).build();
-        var request = AuthUserAddRequest.newBuilder().setName(user).setOptions(options);
-        must(Rpc.userAdd(), request.build(), then);
-    }
-
-    private void role(String user, String role, Runnable then) {
-        AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.newBuilder()
-                .setUser(user)
-                .setRole(role)
+    private Message draw() {
+        int dice = guest != null ? 0 : random.nextInt(8);
+        if (guest == null && (steps < setup.size() || dice > 5)) return setup.get(steps++ % setup.size());
+        if (dice == 5) return requests.draw(AuthenticateRequest.newBuilder()).build();
+        if (dice == 4)
+            return requests.draw(AuthRoleGrantPermissionRequest.newBuilder()).build();
+        if (dice == 3 && random.nextBoolean()) return setup.getLast();
+        return requests.draw(empty(Requests.pick(METHODS, random).getInputType().getName()).toBuilder())
                 .build();
-        must(Rpc.userGrant(), request, then);
     }
 
-    /** Continues once the change has taken effect, even through an attempt whose response was lost. */
-    private <Q extends Message, T extends Message> void must(Method<Q, T> method, Q request, Runnable then) {
-        call(anybody(), method, request, answer -> {
-            if (!(answer instanceof Answer.Failed<T>(var why))
-                    || why.message().contains("already")
-                    || why.message().contains("not granted to the role")) {
-                then.run();
-                return;
+    private void send(Message request) {
+        MethodDescriptor method = METHODS.stream()
+                .filter(each -> each.getInputType().equals(request.getDescriptorForType()))
+                .findFirst()
+                .orElseThrow();
+        Host host = anybody();
+        Access access = access(host, request);
+        if (guest == null) records.accesses.add(access);
+        Method<Message, ? extends Message> rpc = new Method<>(
+                "/etcdserverpb.Auth/" + method.getName(),
+                empty(method.getOutputType().getName()).getParserForType(),
+                false);
+        new Caller(world).unary(host, link(host), rpc, request, 4 * SECOND, answer -> {
+            boolean done = access.operation().ended(answer, world.now());
+            if (access.operation().outcome() == Operation.Outcome.UNKNOWN && steps > 0 && steps < setup.size()) steps--;
+            for (Guest each : guests) {
+                boolean its = request instanceof AuthenticateRequest login
+                        && login.getName().equals(each.name);
+                if (done && its && !each.hasCertificate()) each.login = access.operation();
             }
-            doubtUntilNanos = world.now() + LATE_NANOS_MAX;
-            world.after(SECOND / 5, () -> must(method, request, then));
+            next();
         });
     }
 
-    private void grant() {
-        var request = AuthRoleGrantPermissionRequest.newBuilder().setName(ROLE);
-        request.getPermBuilder()
-                .setPermType(Permission.Type.READWRITE)
-                .setKey(FROM)
-                .setRangeEnd(TO);
-        change(Rpc.roleGrant(), request.build(), true);
-    }
-
-    private void revoke() {
-        var request = AuthRoleRevokePermissionRequest.newBuilder().setRole(ROLE);
-        request.setKey(FROM).setRangeEnd(TO);
-        change(Rpc.roleRevoke(), request.build(), false);
-    }
-
-    private <Q extends Message, T extends Message> void change(Method<Q, T> method, Q request, boolean gives) {
-        if (!records.stopping()) must(method, request, () -> lasts(gives));
-    }
-
-    /** Leaves the permission unchanged for a while. A read finds the revision at which that period starts. */
-    private void lasts(boolean had) {
-        long from = world.now();
-        RangeRequest read =
-                RangeRequest.newBuilder().setKey(FROM).setCountOnly(true).build();
-        ask(anybody(), Rpc.range(), read, found -> {
-            if (found == null) {
-                if (!records.stopping()) world.after(SECOND / 10, () -> lasts(had));
-                return;
-            }
-            long revision = found.getHeader().getRevision();
-            world.after(SECOND / 5 + random.nextLong(3 * SECOND), () -> {
-                var period = new RightsPeriod(had, from, world.now(), revision, records.seenRevision());
-                if (from > doubtUntilNanos) records.rights.add(period);
-                Runnable next = had ? this::revoke : this::grant;
-                next.run();
-            });
-        });
+    private static Message empty(String type) {
+        try {
+            Class<?> generated = Class.forName(AuthEnableRequest.class.getPackageName() + "." + type);
+            return Internal.getDefaultInstance(generated.asSubclass(Message.class));
+        } catch (ClassNotFoundException missing) {
+            throw new IllegalStateException("no class was generated for " + type, missing);
+        }
     }
 }

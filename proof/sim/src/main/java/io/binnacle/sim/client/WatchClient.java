@@ -1,22 +1,29 @@
 package io.binnacle.sim.client;
 
+import io.binnacle.api.etcdserverpb.WatchCancelRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.Code;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.ClientCall;
+import io.binnacle.sim.world.ClientLink;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Replies;
 import io.binnacle.sim.world.Violation;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,44 +39,60 @@ final class WatchClient extends Client {
      */
     private static final long PROGRESS_NANOS_MAX = 6_000_000_000L;
 
-    private final List<WatchLog> logs;
+    private static final int WATCHERS_MAX = 4;
+
+    private final List<WatchLog> logs = new ArrayList<>();
+
     /** The maximum time this client takes to process a message; 0 for a client that is always fast. */
     private final long slowNanosMax;
-    /** Whether its watchers start at the beginning of the history rather than at the current revision. */
-    private final boolean fromBeginning;
+    /** Whether it replaces its watchers now and then. */
+    private final boolean changes;
 
-    WatchClient(Workload workload, List<WatchLog> logs, long slowNanosMax, boolean fromBeginning) {
+    private @Nullable Stream present;
+
+    /** Creates a client with this one watcher, or with changing ones if it is null. */
+    WatchClient(Workload workload, @Nullable WatchLog only, long slowNanosMax) {
         super(workload, "watch-client", Long.MAX_VALUE);
-        this.logs = List.copyOf(logs);
         this.slowNanosMax = slowNanosMax;
-        this.fromBeginning = fromBeginning;
+        this.changes = only == null;
+        if (only != null) logs.add(only);
     }
 
     void open() {
-        Host host = current();
         at++;
-        Metadata headers = random.nextInt(3) == 0 ? Metadata.of("hasleader", "true") : Metadata.EMPTY;
+        open(current());
+    }
+
+    /** Moves its watchers to a host. */
+    void open(Host host) {
+        if (present != null) present.close();
+        ClientLink link = link(host);
+        Metadata headers = guest == null && random.nextInt(3) == 0 ? Metadata.of("hasleader", "true") : link.headers;
         Stream stream = new Stream(host);
-        stream.call = host.call(addresses.link(number, host), Rpc.watch().path(), headers, Long.MAX_VALUE, stream);
+        present = stream;
+        stream.call = host.call(link, Rpc.watch().path(), headers, Long.MAX_VALUE, stream);
         if (stream.call == null) return; // the stream is notified of the failure
         logs.forEach(stream::create);
-        if (!records.stopping()) world.after(1 + random.nextLong(LIFE_NANOS_MAX), stream::leave);
+        if (changes) stream.change();
+        after(LIFE_NANOS_MAX, stream::openAnew);
         world.after(1 + random.nextLong(2_000_000_000L), stream::askProgress);
     }
 
-    /** The revision from which a watcher goes on; 0 for the current one. */
-    private long wanted(WatchLog log) {
-        return log.nextRevision() == 0 && fromBeginning ? 1 : log.nextRevision();
-    }
+    private record Asked(WatchLog log, WatchCreateRequest request, long nanos) {}
 
     private final class Stream implements Replies {
         private final Host host;
         private @Nullable ClientCall call;
-        /** Keyed by client-chosen watch id. Ids are never reused, because a compacted watcher's id stays taken. */
-        private final Map<Long, WatchLog> asked = new HashMap<>();
+        private final Access opened;
 
-        private final Set<WatchLog> created = new LinkedHashSet<>();
-        private long lastId;
+        /** The requests for watchers that have no response yet, which come in this order. */
+        private final ArrayDeque<Asked> asked = new ArrayDeque<>();
+
+        /** The watchers by id. One that a compaction has ended keeps its id, until it is cancelled. */
+        private final Map<Long, Asked> taken = new TreeMap<>();
+
+        private final Map<Long, WatchLog> created = new TreeMap<>();
+        private final Set<Long> cancelled = new HashSet<>();
         private boolean over;
         /** Since when progress requests have gone unanswered in the fault-free phase; 0 if none is pending. */
         private long askedNanos;
@@ -83,17 +106,39 @@ final class WatchClient extends Client {
 
         Stream(Host host) {
             this.host = host;
+            this.opened = access(host, WatchRequest.getDefaultInstance());
         }
 
         void create(WatchLog log) {
-            int place = logs.indexOf(log);
-            asked.put(++lastId, log);
-            WatchCreateRequest.Builder create = log.request().toBuilder()
-                    .setWatchId(lastId)
-                    .setStartRevision(wanted(log))
-                    .setProgressNotify(place % 2 == 0)
-                    .setFragment(place % 3 == 2);
-            send(WatchRequest.newBuilder().setCreateRequest(create).build());
+            create(log, log.resumed());
+        }
+
+        private void create(WatchLog log, WatchCreateRequest request) {
+            if (over || !logs.contains(log)) return;
+            asked.add(new Asked(log, request, world.now()));
+            askedNanos = 0;
+            send(WatchRequest.newBuilder().setCreateRequest(request).build());
+        }
+
+        /** Adds a watcher, and cancels another if there are enough. */
+        void change() {
+            if (over || records.stopping()) return;
+            if (logs.size() >= WATCHERS_MAX) logs.remove(random.nextInt(logs.size())).mayEnd = true;
+            taken.forEach((id, one) -> {
+                if (logs.contains(one.log()) || !cancelled.add(id)) return;
+                send(WatchRequest.newBuilder()
+                        .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(id))
+                        .build());
+            });
+            var request = requests.draw(WatchCreateRequest.newBuilder()).build();
+            if (!request.getKey().isEmpty()) { // or it would read the keys of faults, too
+                WatchLog log = new WatchLog("watch-" + number + "." + records.watches.size(), request);
+                log.mayEnd = guest != null;
+                logs.add(log);
+                records.watches.add(log);
+                create(log);
+            }
+            after(logs.size() < WATCHERS_MAX ? SECOND / 10 : 3 * SECOND, this::change);
         }
 
         private void send(WatchRequest request) {
@@ -109,7 +154,11 @@ final class WatchClient extends Client {
                                 + (world.now() - askedNanos) / 1_000_000 + " ms after its request");
             }
             boolean readsOn = slowNanosMax == 0 || records.stopping();
-            boolean hasBegun = !created.isEmpty() && heardRevision >= startRevision;
+            boolean hasBegun = guest == null
+                    && asked.isEmpty()
+                    && cancelled.isEmpty()
+                    && !created.isEmpty()
+                    && heardRevision >= startRevision;
             if (askedNanos == 0 && records.calm() && readsOn && hasBegun) askedNanos = world.now();
             send(WatchRequest.newBuilder()
                     .setProgressRequest(WatchProgressRequest.getDefaultInstance())
@@ -119,11 +168,9 @@ final class WatchClient extends Client {
             world.after(pause + random.nextLong(3 * pause), this::askProgress);
         }
 
-        /** Cancels the stream from the client side. */
-        void leave() {
-            if (over || records.stopping()) return;
-            if (call != null) call.cancel();
-            openAnew();
+        void close() {
+            if (!over && call != null) call.cancel();
+            over = true;
         }
 
         @Override
@@ -137,28 +184,23 @@ final class WatchClient extends Client {
             long revision = response.getHeader().getRevision();
             long id = response.getWatchId();
             heardRevision = Math.max(heardRevision, revision);
-            WatchLog log = asked.get(id);
-            if (id == -1 && !response.getCanceled()) {
+            WatchLog log = created.get(id);
+            if (response.getCreated()) {
+                answered(asked.remove(), response);
+            } else if (id == -1 && !response.getCanceled()) {
                 askedNanos = 0;
-                for (WatchLog one : created) one.add(new WatchLog.Progress(revision));
-                return;
-            }
-            if (log == null) {
-                throw new Violation("watch", "response for a watcher that was never requested: " + response);
-            }
-            if (response.getCreated() && !response.getCanceled()) {
-                long wanted = wanted(log);
-                created.add(log);
-                long start = wanted == 0 ? revision + 1 : wanted;
-                startRevision = Math.max(startRevision, start);
-                log.add(new WatchLog.Created(start));
-            } else if (!created.contains(log)) {
-                throw new Violation("watch", "response for watcher " + id + ", which was not created: " + response);
+                for (WatchLog one : created.values()) one.add(new WatchLog.Progress(revision));
+            } else if (response.getCanceled() && response.getCompactRevision() == 0 && taken.containsKey(id)) {
+                created.remove(id);
+                Asked ended = taken.remove(id);
+                if (!cancelled.remove(id) || !response.getCancelReason().isEmpty()) denied(ended, response);
+            } else if (log == null) {
+                throw new Violation("watch", "response for watcher " + id + ", which does not exist: " + response);
             } else if (response.getCanceled()) {
-                created.remove(log);
-                if (response.getCompactRevision() == 0) {
-                    throw new Violation("watch", "a watcher was cancelled for no reason: " + response);
+                if (response.getCompactRevision() <= log.nextRevision()) {
+                    throw new Violation("watch", "a watcher at " + log.nextRevision() + " was cancelled: " + response);
                 }
+                created.remove(id);
                 log.add(new WatchLog.Compacted(response.getCompactRevision()));
                 create(log);
             } else if (response.getEventsCount() == 0) {
@@ -166,7 +208,58 @@ final class WatchClient extends Client {
             } else {
                 records.completed(ClientKind.WATCHES);
                 log.add(new WatchLog.Events(revision, response.getEventsList(), response.getFragment(), world.now()));
+                if (guest != null) record(Check.present(taken.get(id))).done(response, world.now());
             }
+        }
+
+        private void answered(Asked one, WatchResponse response) {
+            WatchCreateRequest request = one.request();
+            String end = request.getRangeEnd().toString(StandardCharsets.ISO_8859_1);
+            boolean empty = !end.isEmpty()
+                    && !end.equals("\0")
+                    && end.compareTo(request.getKey().toString(StandardCharsets.ISO_8859_1)) <= 0;
+            boolean invalid = empty || request.getStartRevision() < 0;
+            boolean twice = request.getWatchId() != 0 && taken.containsKey(request.getWatchId());
+            if (response.getCanceled() && invalid) {
+                logs.remove(one.log());
+                one.log().mayEnd = true;
+            } else if (response.getCanceled() && twice) {
+                create(one.log(), request.toBuilder().clearWatchId().build());
+            } else if (response.getCanceled()) {
+                denied(one, response);
+            } else {
+                long id = response.getWatchId();
+                if (invalid
+                        || taken.put(id, one) != null
+                        || (request.getWatchId() != 0 && request.getWatchId() != id)) {
+                    throw new Violation("watch", "watcher " + id + " was created for " + request);
+                }
+                created.put(id, one.log());
+                long start = request.getStartRevision() == 0
+                        ? response.getHeader().getRevision() + 1
+                        : request.getStartRevision();
+                startRevision = Math.max(startRevision, start);
+                one.log().add(new WatchLog.Created(start));
+                if (guest != null) record(one).done(response, world.now());
+            }
+        }
+
+        /** Only a guest's watcher may end without its client's wish. It tries again later. */
+        private void denied(Asked one, WatchResponse response) {
+            String reason = response.getCancelReason();
+            if (guest == null || !reason.startsWith("rpc error")) {
+                throw new Violation("watch", "a watcher was cancelled for no reason: " + response);
+            }
+            Code code = reason.endsWith("permission denied") ? Code.PERMISSION_DENIED : Code.UNAUTHENTICATED;
+            record(one).failed(new Status(code, reason), world.now());
+            if (code == Code.UNAUTHENTICATED) after(SECOND, this::openAnew);
+            after(2 * SECOND, () -> create(one.log()));
+        }
+
+        private Operation record(Asked one) {
+            Operation operation = new Operation(number, one.request(), one.nanos());
+            records.accesses.add(new Access(host.number(), opened.user(), opened.login(), operation));
+            return operation;
         }
 
         @Override
@@ -176,12 +269,16 @@ final class WatchClient extends Client {
             if (status.ok()) {
                 throw new Violation("watch", "host " + host.number() + " has ended a stream for no reason");
             }
+            call = null;
             openAnew();
         }
 
-        private void openAnew() {
-            over = true;
-            world.after(1 + random.nextLong(RETRY_NANOS_MAX), WatchClient.this::open);
+        void openAnew() {
+            if (over) return;
+            close();
+            world.after(1 + random.nextLong(RETRY_NANOS_MAX), () -> {
+                if (present == this) open();
+            });
         }
     }
 }

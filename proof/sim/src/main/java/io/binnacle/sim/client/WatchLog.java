@@ -32,7 +32,10 @@ public final class WatchLog {
     private long nextRevision;
     private long fromRevision;
 
-    /** Creates the log for a watcher. Each stream adds its own id, start and options to the request. */
+    /** Whether it may end before the history does, since its client has cancelled it or may lack the permission. */
+    public boolean mayEnd;
+
+    /** Creates the log for a watcher. Each stream moves the start of the request to where the watcher stands. */
     public WatchLog(String name, WatchCreateRequest request) {
         this.name = name;
         this.request = request;
@@ -53,6 +56,13 @@ public final class WatchLog {
             case Progress(long revision) -> nextRevision = Math.max(nextRevision, revision + 1);
             case Compacted(long revision) -> nextRevision = Math.max(nextRevision, revision);
         }
+    }
+
+    /** The request with which it begins or resumes. */
+    WatchCreateRequest resumed() {
+        return nextRevision == 0
+                ? request
+                : request.toBuilder().setStartRevision(nextRevision).build();
     }
 
     /** The name used in messages. */

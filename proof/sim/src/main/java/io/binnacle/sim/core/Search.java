@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,17 @@ public final class Search {
             Shape.production(1, 2, true),
             Shape.production(2, 1, true),
             Shape.production(3, 0, false),
-            Shape.production(3, 1, true));
+            Shape.production(3, 1, true),
+            Shape.tiny(3));
+
+    /** Leaves member 1 with entries that the next leader has replaced. No search is deep enough to get there. */
+    private static final String DIVERGED =
+            "3+0-tiny deafen:2 deafen:3 put:1 put:1 put:1 cut-power:1 recover:2 recover:3 deafen:1 time-out:2 put:2";
 
     private static final String USAGE = """
         usage: bin/sim --core [--depth N] [GROUP [ACTION…]]
           tries every schedule of up to N actions (default: 0), in all groups or after the given beginning
-          GROUP: founders and spare machines: 1+2, 2+1, 3+0-no-pre-vote or 3+1
+          GROUP: founders and spare machines: 1+2, 2+1, 3+0-no-pre-vote, 3+1 or 3+0-tiny
           ACTION: KIND:MEMBER, as a failure prints it
         """;
 
@@ -70,15 +76,15 @@ public final class Search {
     }
 
     /**
-     * Searches all groups ever deeper for so many CPU seconds. Then it gives each group as long by itself, since a
-     * small one gets further. Returns the first violation; null if there is none.
+     * Spends so many CPU seconds: half on random walks from a seed on, and half on ever deeper searches of all groups.
+     * Returns the first violation; null if there is none.
      */
-    public static @Nullable Violation first(long seconds) {
-        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-        List<Schedule> all = beginnings(List.of());
+    public static @Nullable Violation first(long seconds, long seed) {
         try {
-            new Search(nowhere).explore(all, DEPTH_MAX, seconds);
-            for (Schedule one : all) new Search(nowhere).explore(List.of(one), DEPTH_MAX, seconds);
+            long endNanos = cpuNanos() + TimeUnit.SECONDS.toNanos(seconds) / 2;
+            for (long next = seed; cpuNanos() < endNanos; next++) new Walk(next).run();
+            new Search(new PrintStream(OutputStream.nullOutputStream()))
+                    .explore(beginnings(List.of()), DEPTH_MAX, seconds / 2);
             return null;
         } catch (Violation broken) {
             return broken;
@@ -88,7 +94,9 @@ public final class Search {
     static List<Schedule> beginnings(List<String> words) {
         List<Schedule> all =
                 SHAPES.stream().map(shape -> new Schedule(shape, List.of())).toList();
-        if (words.isEmpty()) return all;
+        if (words.isEmpty())
+            return Stream.concat(all.stream(), beginnings(List.of(DIVERGED.split(" "))).stream())
+                    .toList();
         Schedule given = all.stream()
                 .filter(each -> each.shape().name().equals(words.getFirst()))
                 .findFirst()

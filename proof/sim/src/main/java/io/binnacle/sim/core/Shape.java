@@ -25,8 +25,15 @@ record Shape(
         return new Shape(founders, spares, RaftOptions.production(preVote), RaftLimits.etcd(), 5, 1, 1000, 0);
     }
 
+    /** The same, but messages, batches and memory hold one entry each. */
+    static Shape tiny(int founders) {
+        RaftLimits one = new RaftLimits(1, 1, RaftLimits.UNLIMITED, 1, 1);
+        return new Shape(founders, 0, RaftOptions.production(true), one, 5, 1, 1, 0);
+    }
+
     /** Its name in a schedule. */
     String name() {
-        return founders + "+" + spares + (options.preVote() ? "" : "-no-pre-vote");
+        return founders + "+" + spares + (options.preVote() ? "" : "-no-pre-vote")
+                + (entriesInMemory == 1 ? "-tiny" : "");
     }
 }

@@ -207,6 +207,7 @@ public final class Cluster {
     public void start(Host host) {
         world.note("start host " + host.number());
         if (lean) host.bounds = Bounds.tight(random);
+        host.shrinks = lean;
         host.start(setups.of(host));
     }
 

@@ -117,11 +117,16 @@ public final class Faults {
         world.after(SECOND / 5 + random.nextLong(weather.gapNanosMax()), () -> next(untilNanos));
     }
 
-    /** Sees a message leave. If it is a cue, a fault may strike either end while it travels or is acted on. */
+    /** Sees a message leave. If it is a cue, clients call both ends at once, and a fault may strike one. */
     public void sent(Life sender, Message message) {
-        if (over || world.now() < cueNanos) return;
+        if (over) return;
         Cue cue = Cue.of(message);
-        if (cue == null || !weather.cues().contains(cue) || random.nextInt(3) == 0) return;
+        if (cue == null) return;
+        for (Host host : cluster.hosts()) {
+            if (host == sender.host() || (host.life() != null && host.member().id() == message.to()))
+                cluster.workload().visit(host);
+        }
+        if (world.now() < cueNanos || !weather.cues().contains(cue) || random.nextInt(3) == 0) return;
         cueNanos = world.now() + SECOND;
         long member = random.nextInt(3) == 0 ? sender.member().id() : message.to();
         for (Host host : cluster.hosts()) {
@@ -241,6 +246,7 @@ public final class Faults {
     public void count(FaultKind kind, Host host) {
         counts.merge(kind, 1, Integer::sum);
         world.note("fault " + kind + " host " + host.number());
+        world.after(0, () -> cluster.workload().visit(host));
     }
 
     private void restartLater(Host host) {

@@ -26,6 +26,8 @@ public final class Setups {
     private final long snapshotCount;
     private final long catchupEntries;
     private final long logBytesMax;
+    private final int compactionBatch;
+    private final long compactionPauseNanos;
     private final long tickNanos;
     private final int electionTicks;
     private final boolean preVote;
@@ -64,10 +66,13 @@ public final class Setups {
     /** Draws the settings that all members share. */
     public Setups(SplittableRandom random, boolean lean) {
         long fewEntries = lean ? random.nextLong(2, 4L << random.nextInt(4)) : random.nextLong(30, 230);
-        this.snapshotCount = random.nextInt(lean ? 6 : 3) == 0 ? 10_000 : fewEntries;
-        this.catchupEntries = lean ? random.nextLong(1, 6) : random.nextLong(5, 45);
+        this.snapshotCount = random.nextInt(lean ? 4 : 3) == 0 ? 10_000 : fewEntries;
+        // With many, a member whose log has diverged is repaired by entries, and not by a snapshot.
+        this.catchupEntries = lean ? random.nextLong(1, random.nextInt(3) == 0 ? 200 : 6) : random.nextLong(5, 45);
+        this.compactionBatch = lean ? 1 << random.nextInt(7) : 50;
+        this.compactionPauseNanos = lean ? 1_000_000L << random.nextInt(6) : 1_000_000;
         this.preVote = !lean || random.nextInt(5) > 0;
-        this.logBytesMax = random.nextBoolean() ? 256L << 20 : 4L << 10;
+        this.logBytesMax = random.nextBoolean() ? 256L << 20 : 4L << (lean ? 4 + random.nextInt(7) : 10);
         int tickMillis = lean ? 200 : 50 * (1 + random.nextInt(4)); // heartbeats are most of what a lean seed costs
         this.tickNanos = TimeUnit.MILLISECONDS.toNanos(tickMillis);
         this.electionTicks =
@@ -155,6 +160,6 @@ public final class Setups {
                 new MemberSetup.Timing(
                         tickNanos, true, electionTicks, preVote, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
                 new MemberSetup.Log(Host.LOG, snapshotCount, 2, catchupEntries, 2, logBytesMax),
-                new MemberSetup.Storage(Host.DATA, quotaBytes, 50, 1_000_000));
+                new MemberSetup.Storage(Host.DATA, quotaBytes, compactionBatch, compactionPauseNanos));
     }
 }

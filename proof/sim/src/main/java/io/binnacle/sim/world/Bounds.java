@@ -27,7 +27,7 @@ public record Bounds(
     /** Picks random limits for each process run. No response may depend on them. */
     static Bounds draw(SplittableRandom random) {
         if (random.nextInt(5) == 0) return WIDE;
-        int leafKeys = 4 + random.nextInt(29);
+        int leafKeys = 4 + Math.powExact(random.nextInt(29), 2) / 28; // mostly few
         int turnChanges = 2 << random.nextInt(9);
         int turnKeys = 8 << random.nextInt(10);
         int wholeBytes = 1 << (10 + random.nextInt(7));

@@ -1,5 +1,6 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.rpc.Metadata;
 import java.util.SplittableRandom;
 
 /** The network link between one client and one host. */
@@ -10,6 +11,9 @@ public final class ClientLink {
 
     /** The user whose certificate the client presents. */
     public User user;
+
+    /** What its calls carry. */
+    public Metadata headers = Metadata.EMPTY;
 
     /** Whether the link drops all traffic. */
     public boolean isCut;

@@ -76,6 +76,9 @@ public final class Host {
     /** The limits of later processes; null if each draws its own. */
     public @Nullable Bounds bounds;
 
+    /** Whether later processes also shrink the buffers of the database, the log and the watchers. */
+    public boolean shrinks;
+
     private boolean joined;
 
     /** Creates a machine with no process. {@code number} starts at 1 and is never reused. */

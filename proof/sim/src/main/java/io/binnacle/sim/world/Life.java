@@ -32,6 +32,7 @@ import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
+import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -56,17 +57,13 @@ public final class Life implements PeerPort {
     private static final long CHECK_NANOS = 5_000_000_000L;
 
     private static final long SLOW_CALL_NANOS = 300_000_000L;
-    /** The minimum. Members identify users by their {@link User} certificate, so no salt reaches a trace. */
+    /** The minimum. */
     private static final int PASSWORD_COST = 4;
 
     private static final long SHED_NANOS = 1_000_000;
     private static final long OFFLOAD_NANOS_MAX = 3_000_000;
     private static final int SEGMENT_BYTES_MIN = 16 << 10;
     private static final int LOG_BUFFER_BYTES = 64 << 10;
-    /** Limits so low that watchers fall behind, take many rounds to catch up, and receive fragmented responses. */
-    private static final WatchLimits TIGHT = new WatchLimits(
-            8, 32 << 10, 4, 16 << 10, 4, 8 << 10, 3, 40, 16 << 10, 7, 2 << 10, 3, Integer.MAX_VALUE, 512);
-
     private final World world;
     private final Host host;
     private final LifeWatcher watcher;
@@ -111,7 +108,8 @@ public final class Life implements PeerPort {
         this.bounds = host.bounds == null ? Bounds.draw(random) : host.bounds;
         BackendConfig backend = BackendConfig.defaults(
                         waker(MemberThread.COMMITTER), waker(MemberThread.CORE), this::failed)
-                .withBytes(bounds.uncommittedBytes(), 64 << 10, 128 << 10)
+                .withBytes(bounds.uncommittedBytes(), sized(64 << 10), sized(128 << 10))
+                .withDefragmentPages(sized(256))
                 .withInitialMapBytes(0);
         MemberWorld around = new MemberWorld(
                 host.disk(),
@@ -120,7 +118,7 @@ public final class Life implements PeerPort {
                 watcher.raftLogger(this),
                 this::waker,
                 backend,
-                host.logConfig == null ? logConfig(random) : host.logConfig,
+                host.logConfig == null ? logConfig() : host.logConfig,
                 this::offload,
                 ReadAhead.BY_TURNS,
                 (id, cluster, inbox) -> net.transport(
@@ -138,7 +136,7 @@ public final class Life implements PeerPort {
                 host.scale,
                 listening,
                 random.split(),
-                new SecureRandom(),
+                salts(world.now() + host.number() + 1),
                 new Listener(),
                 watcher.auditLog(host));
         this.wired = new WiredMember(settings(setup, tokens), lent, granted);
@@ -149,8 +147,30 @@ public final class Life implements PeerPort {
         for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
     }
 
+    /** This size, which one process in three halves any number of times if its host shrinks sizes. */
+    private int sized(int usual) {
+        boolean shrinks = host.shrinks && random.nextInt(3) == 0;
+        return shrinks ? usual >> random.nextInt(Integer.SIZE - Integer.numberOfLeadingZeros(usual)) : usual;
+    }
+
     private MemberSettings settings(MemberSetup setup, TokenScheme tokens) {
-        WatchLimits watchLimits = random.nextInt(3) == 0 ? WatchLimits.defaults(REQUEST_BYTES_MAX) : TIGHT;
+        WatchLimits watchLimits = random.nextInt(3) == 0
+                ? WatchLimits.defaults(REQUEST_BYTES_MAX)
+                : new WatchLimits(
+                        1 + sized(7),
+                        sized(32 << 10),
+                        sized(4),
+                        sized(16 << 10),
+                        sized(4),
+                        sized(8 << 10),
+                        sized(3),
+                        sized(40),
+                        sized(16 << 10),
+                        sized(7),
+                        sized(2 << 10),
+                        sized(3),
+                        Integer.MAX_VALUE,
+                        sized(512));
         long keysNanos = host.checksKeys ? CHECK_NANOS : 0;
         long compactionsNanos = host.checksCompactions ? CHECK_NANOS : 0;
         return new MemberSettings(
@@ -195,11 +215,24 @@ public final class Life implements PeerPort {
         }
     }
 
+    /** Salts reach the log and the database, so the seed has to choose them too. */
+    private static SecureRandom salts(long seed) {
+        try {
+            SecureRandom salts = SecureRandom.getInstance("SHA1PRNG");
+            salts.setSeed(seed);
+            return salts;
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("this JDK has no generator that takes a seed", missing);
+        }
+    }
+
     /** Most logs get segments small enough that new ones are created and old ones deleted. */
-    private static WalConfig logConfig(SplittableRandom random) {
+    private WalConfig logConfig() {
         return random.nextInt(4) == 0
                 ? WalConfig.DEFAULT
-                : new WalConfig(SEGMENT_BYTES_MIN + random.nextInt(SEGMENT_BYTES_MIN * 7), LOG_BUFFER_BYTES);
+                : new WalConfig(
+                        SEGMENT_BYTES_MIN + random.nextInt(sized(SEGMENT_BYTES_MIN * 7)),
+                        Math.max(4096, sized(LOG_BUFFER_BYTES)));
     }
 
     /** The exit reason of a member that was removed from its cluster. */

@@ -28,7 +28,7 @@ final class SimCall implements Call {
     private static final long WINDOW_BYTES = 32 << 10;
     private static final int PIECE_BYTES = 4 << 10;
     /** Codes that a healthy member never returns for ordinary requests. */
-    private static final Set<Code> NEVER = EnumSet.of(Code.INTERNAL, Code.DATA_LOSS, Code.UNIMPLEMENTED);
+    private static final Set<Code> NEVER = EnumSet.of(Code.INTERNAL, Code.DATA_LOSS);
 
     private final World world;
     private final Life life;

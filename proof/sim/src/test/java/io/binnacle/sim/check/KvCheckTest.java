@@ -230,7 +230,7 @@ final class KvCheckTest {
         story.happens(Story.put("a", "", 8).toBuilder().setIgnoreValue(true).build());
         story.happens(Story.put("a", "2").toBuilder().setIgnoreLease(true).build());
 
-        KeyValue pair = story.history.state(4).get("a");
+        KeyValue pair = story.history.look(4).get("a");
         assertThat(pair)
                 .isNotNull()
                 .returns(Story.bytes("2"), KeyValue::getValue)

@@ -67,7 +67,7 @@ class EndingsTest {
 
     @Test
     void whatCanAlwaysBeDoneIsNeverRefused() {
-        assertThatThrownBy(() -> ends("Lease/LeaseGrant", Code.FAILED_PRECONDITION, "etcdserver: lease already exists"))
+        assertThatThrownBy(() -> ends("Lease/LeaseKeepAlive", Code.NOT_FOUND, "etcdserver: requested lease not found"))
                 .isInstanceOf(Violation.class);
     }
 

@@ -12,7 +12,6 @@ final class RandomClusterTest {
 
     private static final long SEED = Seed.value();
     private static final int GROUPS = Seed.count(20, 5_000);
-    private static final int STEPS = 6_000;
 
     @Test
     void randomFaultsNeverBreakSafetyAndProgressReturns() {
@@ -21,15 +20,7 @@ final class RandomClusterTest {
         Map<Stall, Integer> stalls = new EnumMap<>(Stall.class);
         for (long seed = SEED; seed < SEED + GROUPS; seed++) {
             Walk walk = new Walk(seed);
-            try {
-                for (int step = 0; step < STEPS; step++) walk.step();
-                for (Stall stall : walk.heal()) stalls.merge(stall, 1, Integer::sum);
-            } catch (RuntimeException broken) {
-                throw new AssertionError(
-                        broken + "\n" + walk.group + "\nreproduce: bin/test --count 1 --seed " + seed
-                                + " RandomClusterTest",
-                        broken);
-            }
+            for (Stall stall : walk.run()) stalls.merge(stall, 1, Integer::sum);
             applied += walk.group.laws.latest().entry().index();
             reads += walk.group.laws.readsAnswered();
         }
@@ -42,7 +33,7 @@ final class RandomClusterTest {
     void oneSeedGivesOneHistory() {
         Walk one = new Walk(4711);
         Walk other = new Walk(4711);
-        for (int step = 0; step < STEPS; step++) {
+        for (int step = 0; step < Walk.STEPS; step++) {
             one.step();
             other.step();
             assertThat(one.group.laws.latest()).isEqualTo(other.group.laws.latest());

@@ -10,6 +10,7 @@ import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.confchange.ConfChangeV2;
 import io.binnacle.raft.confchange.Transition;
 import io.binnacle.sim.core.Healing.Ending;
+import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,8 +22,7 @@ import java.util.SplittableRandom;
  */
 final class Walk {
 
-    private static final RaftLimits SMALL = new RaftLimits(200, 150, RaftLimits.UNLIMITED, 3, 400);
-    private static final int ENTRIES_IN_MEMORY = 6; // so that entries are fetched constantly
+    static final int STEPS = 6_000;
 
     private enum Changes {
         NONE,
@@ -34,10 +34,12 @@ final class Walk {
 
     private final SplittableRandom random;
     private final Changes changes;
+    private final long seed;
     private long cutOff;
     private boolean slowDisks;
 
     Walk(long seed) {
+        this.seed = seed;
         random = new SplittableRandom(seed);
         changes = pick(List.of(Changes.values()));
         int size = random.nextBoolean() ? 3 : 5;
@@ -50,7 +52,22 @@ final class Walk {
                 ReadOnlyOption.SAFE,
                 false,
                 random.nextBoolean());
-        Shape shape = new Shape(size - spares, spares, options, SMALL, 10, 2, ENTRIES_IN_MEMORY, random.nextInt(8));
+        long messageBytes = 8L << random.nextInt(7);
+        var limits = new RaftLimits(
+                messageBytes,
+                8L << random.nextInt(7),
+                RaftLimits.UNLIMITED,
+                1 << random.nextInt(4),
+                messageBytes << random.nextInt(4));
+        Shape shape = new Shape(
+                size - spares,
+                spares,
+                options,
+                limits,
+                10,
+                2,
+                2 << random.nextInt(4),
+                random.nextInt(4 << random.nextInt(5)));
         group = new Group(shape, random.nextLong());
     }
 
@@ -83,8 +100,17 @@ final class Walk {
         }
     }
 
-    Set<Stall> heal() {
-        return Healing.heal(group, pick(Ending.all(group)));
+    /** Takes all its steps and heals the group. Returns the stalls that were excused. */
+    Set<Stall> run() {
+        try {
+            for (int step = 0; step < STEPS; step++) step();
+            return Healing.heal(group, pick(Ending.all(group)));
+        } catch (RuntimeException broken) { // a law, or a check of the product's own
+            throw new Violation(
+                    "core",
+                    broken + "\n" + group + "\nreproduce: bin/test --count 1 --seed " + seed + " RandomClusterTest",
+                    broken);
+        }
     }
 
     private void rare(Machine machine) {

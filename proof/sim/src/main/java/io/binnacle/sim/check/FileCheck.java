@@ -1,0 +1,140 @@
+package io.binnacle.sim.check;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.Bucket;
+import io.binnacle.backend.MetaKeys;
+import io.binnacle.backend.RevisionKey;
+import io.binnacle.base.Bytes;
+import io.binnacle.bolt.BoltBucket;
+import io.binnacle.bolt.BoltCursor;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltOptions;
+import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.member.replication.applyloop.Published;
+import io.binnacle.member.state.commands.Lease;
+import io.binnacle.mvcc.StoredKeys;
+import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
+import io.binnacle.sim.world.Violation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Reads each state of a database file that a member has committed, as a start after a crash would find it. It must be a
+ * sound file, hold what members had in memory at its consistent index, and agree with every other file on the keys at
+ * each revision that it still has.
+ */
+public final class FileCheck {
+
+    private static final class Seen {
+        long index;
+        long fileStates = -1;
+    }
+
+    private final Map<Life, Seen> lives = new HashMap<>();
+
+    /** What both a member's memory and its file can tell, by the entry that led to it. */
+    private final Map<Long, List<Object>> byIndex = new HashMap<>();
+
+    /** The sum of the hashes of all live pairs, by revision. */
+    private final Map<Long, Long> sums = new HashMap<>();
+
+    /** Inspects a member after a turn. */
+    public void look(Life life) {
+        if (life.member().health().standsIn()) return;
+        Seen seen = lives.computeIfAbsent(life, _ -> new Seen());
+        Published now = life.member().published();
+        Backend backend = life.member().database().backend();
+        // A replay has the state of a later entry. The founders' entries are those of other clusters too.
+        boolean replays = now.appliedIndex() < backend.consistentIndex();
+        if (now.appliedIndex() != seen.index && !replays && now.appliedTerm() > 1) {
+            seen.index = now.appliedIndex();
+            byIndex.computeIfAbsent(seen.index, _ -> inMemory(now));
+        }
+        if (backend.fileStates() == seen.fileStates) return;
+        seen.fileStates = backend.fileStates();
+
+        var options = BoltOptions.defaults().withReadOnly(true);
+        try (BoltFile file = BoltFile.open(life.host().disk().forkOf(Host.DATABASE, "db"), Path.of("/db"), options);
+                BoltSnapshot state = file.snapshot()) {
+            List<String> faults = file.check(state);
+            if (!faults.isEmpty()) throw violation(life, "is damaged: " + faults);
+            judge(life, state);
+        } catch (BoltException | IOException unreadable) {
+            throw violation(life, "cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    private static List<Object> inMemory(Published now) {
+        Set<Long> leases = new HashSet<>();
+        for (Lease lease : now.leases().all()) leases.add(lease.id());
+        List<Object> all = new ArrayList<>(
+                List.of(now.kv().revision(), Math.max(0, now.kv().compactRevision()), leases));
+        all.add(now.auth().revision());
+        for (var records : List.of(
+                now.alarms().raised(),
+                now.membership().members(),
+                now.membership().removed())) all.add(records.size());
+        now.auth().users().values().forEach(user -> all.add(Bytes.of(user.toByteArray())));
+        now.auth().roles().values().forEach(role -> all.add(Bytes.of(role.toByteArray())));
+        return all;
+    }
+
+    private void judge(Life life, BoltSnapshot state) {
+        Map<Bytes, Bytes> meta = read(state, Bucket.META);
+        Bytes scheduled = meta.get(StoredKeys.SCHEDULED);
+        long compacted = scheduled == null ? 0 : Math.max(0, RevisionKey.main(scheduled));
+        long revision = Math.max(1, compacted);
+        long sum = 0;
+        Map<Bytes, Integer> live = new HashMap<>();
+        for (var record : read(state, Bucket.KEY).entrySet()) {
+            for (; revision < RevisionKey.main(record.getKey()); revision++) judge(life, revision, sum);
+            Bytes pair = record.getValue();
+            int hash = RevisionKey.isTombstone(record.getKey()) ? 0 : pair.hashCode();
+            Integer before = live.put(KeyValue.decode(pair).key(), hash);
+            sum += (long) hash - (before == null ? 0 : before);
+        }
+        judge(life, revision, sum);
+
+        long index = MetaKeys.number(meta.get(MetaKeys.CONSISTENT_INDEX));
+        List<Object> known = byIndex.get(index);
+        if (known == null || life.member().database().backend().consistentTerm() <= 1) return;
+        Set<Long> leases = new HashSet<>();
+        for (Bytes id : read(state, Bucket.LEASE).keySet()) leases.add(id.longAt(0));
+        List<Object> stored = new ArrayList<>(List.of(revision, compacted, leases));
+        stored.add(MetaKeys.number(read(state, Bucket.AUTH).get(Bytes.utf8("authRevision"))));
+        for (Bucket bucket : List.of(Bucket.ALARM, Bucket.MEMBERS, Bucket.MEMBERS_REMOVED))
+            stored.add(read(state, bucket).size());
+        stored.addAll(read(state, Bucket.AUTH_USERS).values());
+        stored.addAll(read(state, Bucket.AUTH_ROLES).values());
+        if (!stored.equals(known))
+            throw violation(life, "has " + stored + " at entry " + index + ", which led to " + known);
+    }
+
+    private void judge(Life life, long revision, long sum) {
+        if (sums.computeIfAbsent(revision, _ -> sum) != sum)
+            throw violation(life, "has other keys at revision " + revision + " than an earlier file");
+    }
+
+    private static Map<Bytes, Bytes> read(BoltSnapshot state, Bucket name) {
+        Map<Bytes, Bytes> pairs = new LinkedHashMap<>();
+        BoltBucket bucket = state.bucket(name.bucketName());
+        if (bucket == null) return pairs;
+        BoltCursor cursor = bucket.cursor();
+        for (boolean more = cursor.first(); more; more = cursor.next()) pairs.put(cursor.key(), cursor.value());
+        return pairs;
+    }
+
+    private static Violation violation(Life life, String what) {
+        return new Violation("file", "the file that host " + life.host().number() + " has committed " + what);
+    }
+}
