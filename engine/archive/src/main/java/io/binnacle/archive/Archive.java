@@ -1,14 +1,14 @@
 package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Branch;
+import io.binnacle.archive.catalog.BranchSettings;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Lineage;
-import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
-import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.RestorePlanner;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.format.BaseStream;
 import io.binnacle.archive.format.Codec;
@@ -22,7 +22,8 @@ import io.binnacle.archive.journal.Journal;
 import io.binnacle.archive.journal.Ledger;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.archive.journal.Tip;
-import io.binnacle.base.Bytes;
+import io.binnacle.archive.journal.Users;
+import io.binnacle.archive.journal.Verdict;
 import io.binnacle.objects.ObjectStore;
 import java.io.Closeable;
 import java.io.IOException;
@@ -73,7 +74,7 @@ public final class Archive implements Closeable {
     /** The branch that is written to. */
     private final long branch;
     /** Chooses the branch that is read, or leaves that to the archive. */
-    private final Function<Lineage, @Nullable Branch> choice;
+    private final Function<TimelineTree, @Nullable Branch> choice;
 
     /** Takes over the store. Reads nothing yet. */
     public Archive(ObjectStore store, Settings settings) {
@@ -90,7 +91,7 @@ public final class Archive implements Closeable {
             Journals journals,
             @Nullable Secondary secondary,
             long branch,
-            Function<Lineage, @Nullable Branch> choice) {
+            Function<TimelineTree, @Nullable Branch> choice) {
         this.store = store;
         this.settings = settings;
         this.journals = journals;
@@ -117,16 +118,16 @@ public final class Archive implements Closeable {
 
     /** This archive as the writer of one branch sees it. Do not close it. */
     public Archive at(long number) {
-        return new Archive(store, settings, journals, secondary, number, lineage -> lineage.numbered(number));
+        return new Archive(store, settings, journals, secondary, number, tree -> tree.numbered(number));
     }
 
-    private Archive seenBy(Function<Lineage, @Nullable Branch> own) {
+    private Archive seenBy(Function<TimelineTree, @Nullable Branch> own) {
         return new Archive(store, settings, journals, secondary, branch, own);
     }
 
     /** This archive for a reader who has a cluster, whose own branch then counts. Do not close it. */
     public Archive seenBy(long clusterId) {
-        return seenBy(lineage -> lineage.ofCluster(clusterId));
+        return seenBy(tree -> tree.ofCluster(clusterId));
     }
 
     public long branch() {
@@ -180,8 +181,8 @@ public final class Archive implements Closeable {
 
     /** Reads the new records and lists all objects. */
     public Catalog catalog() throws IOException {
-        Lineage lineage = journals.readAll(branch);
-        return new Catalog(lineage, choice.apply(lineage));
+        TimelineTree tree = journals.readAll(branch);
+        return new Catalog(tree, choice.apply(tree));
     }
 
     /** Whether the newest state can be restored now without the secondary store, and if not, what to do. */
@@ -194,8 +195,8 @@ public final class Archive implements Closeable {
     }
 
     /** Reads the new records and returns the archive's settings. */
-    public Profile profile() throws IOException {
-        return journals.areIgnored() ? Profile.NONE : journal().current(Profile::of);
+    public BranchSettings branchSettings() throws IOException {
+        return journals.areIgnored() ? BranchSettings.NONE : journal().current(BranchSettings::of);
     }
 
     /** Records the size of a cluster that continues the newest timeline, and its id if the timeline has none yet. */
@@ -205,26 +206,28 @@ public final class Archive implements Closeable {
             journal().append(ledger -> ledger.timeline() == tip.timeline() ? ledger.claim(clusterId) : List.of());
         }
         if (tip == null) return;
-        configure(profile -> profile.clusterId() == clusterId
-                ? profile.withMembers(members).with(profile.ownership().answering(clusterId))
-                : profile);
+        configure(own -> own.clusterId() == clusterId
+                ? own.with(Setting.MEMBERS, (long) members).listing(Setting.ASKING, clusterId, false)
+                : own);
     }
 
     /** Changes the settings, provided that a timeline is still the newest. */
-    public void configure(long timeline, UnaryOperator<Profile> change) throws IOException {
+    public void configure(long timeline, UnaryOperator<BranchSettings> change) throws IOException {
         journal()
                 .append(ledger -> ledger.timeline() == timeline
-                        ? change.apply(profile(ledger)).facts()
+                        ? change.apply(branchSettings(ledger)).facts()
                         : List.of());
     }
 
     /** Changes the settings, also before the first backup. */
-    void configure(UnaryOperator<Profile> change) throws IOException {
-        journal().append(ledger -> change.apply(profile(ledger)).facts());
+    void configure(UnaryOperator<BranchSettings> change) throws IOException {
+        journal().append(ledger -> change.apply(branchSettings(ledger)).facts());
     }
 
-    Profile profile(Ledger ledger) {
-        return ledger.timeline() == 0 ? Profile.of(ledger) : Profile.of(ledger).inheriting(now());
+    BranchSettings branchSettings(Ledger ledger) {
+        return ledger.timeline() == 0
+                ? BranchSettings.of(ledger)
+                : BranchSettings.of(ledger).inheriting(now());
     }
 
     /**
@@ -233,11 +236,11 @@ public final class Archive implements Closeable {
      * @throws SettingsConflict if the archive is encrypted, and the run lacks its key
      */
     public void requireKeys() throws IOException {
-        requireKeys(profile(), keys());
+        requireKeys(branchSettings(), keys());
     }
 
-    void requireKeys(Profile profile, Keyring keys) throws SettingsConflict {
-        String id = profile.keyId();
+    void requireKeys(BranchSettings recorded, Keyring keys) throws SettingsConflict {
+        String id = recorded.keyId();
         if (id == null || (id.isEmpty() ? !keys.isEmpty() : keys.has(id))) return;
         throw new SettingsConflict(
                 location() + " is encrypted" + (id.isEmpty() ? "" : " with key " + id) + ", but this run has "
@@ -294,7 +297,12 @@ public final class Archive implements Closeable {
 
     /** Records a test restore. The failure is empty if it passed, and must not quote the cluster's keys or values. */
     public void verified(Plan plan, String failure) throws IOException {
-        at(plan.base().name().branch()).append(new Fact.Verified(plan.base().name(), plan.revision(), now(), failure));
+        judged(plan, failure.isEmpty() ? new Verdict.Passed() : new Verdict.Failed(failure));
+    }
+
+    /** Records any verdict on a plan's objects. */
+    public void judged(Plan plan, Verdict verdict) throws IOException {
+        at(plan.base().name().branch()).append(new Fact.Verified(plan.base().name(), plan.revision(), now(), verdict));
     }
 
     /** Records a restore, so that the new cluster's timeline can name its origin. */
@@ -317,7 +325,7 @@ public final class Archive implements Closeable {
             Catalog catalog = catalog();
             boolean done = true;
             boolean changed = false;
-            for (Branch each : catalog.lineage().branches()) {
+            for (Branch each : catalog.tree().branches()) {
                 if (!wanted.test(each)) continue;
                 List<Item> items = each.unrecorded().stream()
                         .filter(item -> item.timeline() != 0)
@@ -338,7 +346,8 @@ public final class Archive implements Closeable {
             if (timeline.id() > ledger.timeline()) facts.add(timeline.origin());
         }
         // Without this, what was accepted for lost timelines would apply to the adopted ones.
-        if (ledger.configured().serial() > 0) facts.addAll(Profile.of(ledger).facts());
+        if (ledger.configured().serial() > 0)
+            facts.addAll(BranchSettings.of(ledger).facts());
         facts.addAll(items);
         return Collections.unmodifiableList(facts);
     }
@@ -348,22 +357,22 @@ public final class Archive implements Closeable {
         return journal().current(Ledger::tip);
     }
 
-    /** Whether the tip was recorded with this digest. */
-    public boolean matches(Tip tip, Bytes digest) throws IOException {
-        return keys().matches(tip.digest(), digest);
+    /** Whether an object is encrypted with a key that this run does not have. */
+    public boolean lacksKeyOf(Item item) throws IOException {
+        return !item.keyId().isEmpty() && !keys().has(item.keyId());
     }
 
     /** Whether this branch's cluster is to go on in the trunk, or already does. */
     public boolean isMoving(long timeline) throws IOException {
         return branch != 0
                 && journals.of(0)
-                        .current(trunk -> Profile.of(trunk).ownership().ruling().branch() == branch
+                        .current(trunk -> BranchSettings.of(trunk).get(Setting.CHOSEN_BRANCH) == branch
                                 || trunk.hasTakenOver(timeline));
     }
 
-    /** Stores the first base of a new timeline, provided that what the opening rests on still holds. */
-    public @Nullable Item beginTimeline(Opening opening, BaseFile base, Observation observed) throws IOException {
-        return new Beginning(at(0), opening).store(base, observed);
+    /** Stores the first base of a new timeline, provided that what its start was decided on still holds. */
+    public @Nullable Item beginTimeline(TimelineStart start, BaseFile base, Observation observed) throws IOException {
+        return start.store(at(0), base, observed);
     }
 
     /** Stores a base, provided that its timeline is still the newest. */
@@ -443,7 +452,7 @@ public final class Archive implements Closeable {
                 observed.ended(),
                 observed.allLeases(),
                 observed.compactRevision(),
-                ofBase ? observed.authRevision() : -observed.authRevision(),
+                Users.of(observed.authRevision(), ofBase),
                 observed.hash());
         if (observed.digest().isEmpty()) return List.of(seen);
         return List.of(seen, new Fact.Digest(ofBase, revision, keys().blind(observed.digest())));

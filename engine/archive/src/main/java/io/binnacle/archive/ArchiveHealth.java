@@ -1,7 +1,7 @@
 package io.binnacle.archive;
 
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.RestorePlanner;
 import io.binnacle.archive.catalog.Target;
@@ -10,6 +10,7 @@ import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Verdict;
 import io.binnacle.base.FileFault;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -94,13 +95,13 @@ public record ArchiveHealth(@Nullable Plan plan, List<Fault> faults, List<String
             Fact.Verified verdict = catalog.newestVerdict(current);
             if (verdict != null && !verdict.passed()) {
                 String what = "revision " + verdict.revision() + " failed its verification: " + verdict.failure();
-                faults.add(new Fault(Kind.VERDICT, what, verdict.disputed() ? Fact.Verified.DISPUTE_REMEDY : NEW_BASE));
+                faults.add(new Fault(Kind.VERDICT, what, verdict.disputed() ? Verdict.Disputed.REMEDY : NEW_BASE));
             }
         }
         List<String> damage = catalog.acuteProblems();
         if (!damage.isEmpty()) faults.add(new Fault(Kind.DAMAGE, String.join("; ", damage), NEW_BASE));
-        Doubt doubt = catalog.doubt();
-        if (doubt != null) faults.add(new Fault(Kind.STRANGER, doubt.what(), doubt.remedy()));
+        Ambiguity ambiguity = catalog.ambiguity();
+        if (ambiguity != null) faults.add(new Fault(Kind.STRANGER, ambiguity.what(), ambiguity.remedy()));
         return new ArchiveHealth(plan, List.copyOf(faults), catalog.pastProblems(), limits(archive, catalog));
     }
 

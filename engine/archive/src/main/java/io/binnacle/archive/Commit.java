@@ -1,6 +1,6 @@
 package io.binnacle.archive;
 
-import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.BranchSettings;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
@@ -26,7 +26,7 @@ record Commit(Archive archive, Condition condition, List<Fact> opening) {
     interface Condition {
         /** The settings that go with the object; null if it no longer fits the journal. */
         @Nullable
-        Profile settings(Ledger ledger, Profile recorded);
+        BranchSettings settings(Ledger ledger, BranchSettings recorded);
     }
 
     Commit(Archive archive, Predicate<Ledger> fits) {
@@ -39,7 +39,7 @@ record Commit(Archive archive, Condition condition, List<Fact> opening) {
         Journal journal = archive.journal();
         Keyring keys = archive.keys();
         // A writer has read the journal for its last delta, so a delta needs no further request.
-        archive.requireKeys(draft.name().base() ? archive.profile() : journal.known(Profile::of), keys);
+        archive.requireKeys(draft.name().base() ? archive.branchSettings() : journal.known(BranchSettings::of), keys);
         long generation = journal.known(Ledger::generation);
         Item item;
         try {
@@ -52,13 +52,13 @@ record Commit(Archive archive, Condition condition, List<Fact> opening) {
         }
         boolean committed = journal.append(ledger -> {
             if (item.equals(ledger.item(item.name()))) return List.of();
-            Profile profile = condition.settings(ledger, archive.profile(ledger));
-            if (profile == null || ledger.knows(item.name())) return null;
+            BranchSettings settings = condition.settings(ledger, archive.branchSettings(ledger));
+            if (settings == null || ledger.knows(item.name())) return null;
             // While it had no record, the object may have been pruned, deleted and forgotten.
             if (ledger.generation() != generation && !Upload.exists(archive.store(), item)) return null;
-            if (profile.encrypted() && !item.name().encrypted()) return null; // encryption began meanwhile
-            if (item.name().encrypted()) profile = profile.withKey(item.keyId());
-            return Stream.of(opening, profile.facts(), List.<Fact>of(item), observed)
+            if (settings.keyId() != null && !item.name().encrypted()) return null; // encryption began meanwhile
+            if (item.name().encrypted()) settings = settings.withKey(item.keyId());
+            return Stream.of(opening, settings.facts(), List.<Fact>of(item), observed)
                     .flatMap(List::stream)
                     .toList();
         });

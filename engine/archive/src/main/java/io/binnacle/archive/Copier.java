@@ -1,10 +1,11 @@
 package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Branch;
+import io.binnacle.archive.catalog.BranchSettings;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Lineage;
-import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.HashedOutput;
 import io.binnacle.archive.format.Keyring;
@@ -87,7 +88,7 @@ public final class Copier {
      * @param notBefore older bases are left out
      */
     public Result copy(int basesMax, Instant notBefore) throws IOException {
-        return copy(catalog -> catalog.lineage().branches(), basesMax, notBefore);
+        return copy(catalog -> catalog.tree().branches(), basesMax, notBefore);
     }
 
     /** Copies all of the source's own branch, and of those that it has taken over. */
@@ -98,9 +99,9 @@ public final class Copier {
     private Result copy(Function<Catalog, List<Branch>> branches, int basesMax, Instant notBefore) throws IOException {
         Catalog source = from.catalog();
         Result all = new Result(0, 0, 0, List.of(), List.of());
-        Lineage listed = null; // the destination, for as long as this copy has found nothing to add to it
+        TimelineTree listed = null; // the destination, for as long as this copy has found nothing to add to it
         for (Branch each : branches.apply(source)) {
-            if (basesMax >= 0 && source.lineage().hasMoved(each)) continue;
+            if (basesMax >= 0 && source.tree().hasMoved(each)) continue;
             Catalog branch = only(each);
             List<Item> wanted = select(branch, basesMax, notBefore);
             if (wanted.isEmpty()) continue;
@@ -109,7 +110,7 @@ public final class Copier {
             Result result = new Copier(from, home, parallel).copyBranch(branch, wanted, whole);
             listed = result.copied() == 0
                             && Objects.equals(home.tip(), whole.own().tip())
-                    ? whole.lineage()
+                    ? whole.tree()
                     : null;
             all = all.plus(result);
         }
@@ -117,7 +118,7 @@ public final class Copier {
     }
 
     /** Lists the store, unless an earlier listing still has the end of this branch. */
-    private static Catalog catalogOf(Archive home, @Nullable Lineage listed) throws IOException {
+    private static Catalog catalogOf(Archive home, @Nullable TimelineTree listed) throws IOException {
         Tip tip = home.tip();
         if (tip == null) return home.adopt();
         Branch own = listed == null ? null : listed.numbered(home.branch());
@@ -125,7 +126,7 @@ public final class Copier {
     }
 
     private static Catalog only(Branch branch) {
-        return new Catalog(new Lineage(List.of(branch)), branch);
+        return new Catalog(new TimelineTree(List.of(branch)), branch);
     }
 
     private Result copyBranch(Catalog source, List<Item> wanted, Catalog whole) throws IOException {
@@ -227,15 +228,14 @@ public final class Copier {
                     .orElse(null);
             if (id == null) {
                 next = Math.max(next + 1, timeline.id());
-                if (whole.lineage().holderOf(next) != null)
-                    next = whole.lineage().lastNumber() + 1; // another branch's
+                if (whole.tree().holderOf(next) != null) next = whole.tree().lastNumber() + 1; // another branch's
                 id = next;
                 begun.put(
                         timeline.id(),
                         new Fact.Began(
                                 id,
                                 origin.clusterId(),
-                                source.lineage().holderOf(origin.parent()) == null
+                                source.tree().holderOf(origin.parent()) == null
                                         ? origin.parent()
                                         : ids.getOrDefault(origin.parent(), 0L),
                                 origin.parentRevision(),
@@ -252,32 +252,51 @@ public final class Copier {
 
     /** The new timelines, and the settings that go with them. A stranger in the source is one in the copy too. */
     private List<Fact> opening(Catalog source, Map<Long, Fact.Began> begun, Map<Long, Long> ids, Ledger ledger) {
-        Profile theirs = source.profile();
-        Profile profile =
-                ledger.timeline() == 0 ? Profile.of(ledger).keepingLike(theirs, to.now()) : to.profile(ledger);
+        BranchSettings theirs = source.settings();
+        BranchSettings settings = to.branchSettings(ledger);
+        if (ledger.timeline() == 0) {
+            settings =
+                    like(theirs.inheriting(to.now()), settings.keeping(theirs.retention()), Setting.INHERITED_SECONDS);
+        }
         List<Fact> facts = new ArrayList<>();
         long newest = ledger.timeline();
         for (Timeline timeline : source.timelines()) {
             Fact.Began began = begun.get(timeline.id());
             if (began == null) continue;
-            boolean foreign = timeline.id() == theirs.stranger();
+            boolean foreign = timeline.id() == theirs.get(Setting.STRANGER);
             if (timeline.id() == source.timelines().getFirst().id()) {
                 long revision = timeline.items().getFirst().last();
                 began = ledger.descent(began, revision);
                 foreign |= ledger.foreign(began, revision);
             }
             newest = began.timeline();
-            profile = profile.beginning(newest, foreign, began.parent() != 0 || theirs.accepted() >= timeline.id());
+            settings = settings.beginning(
+                    newest, foreign, began.parent() != 0 || theirs.get(Setting.ACCEPTED) >= timeline.id());
             facts.add(began);
         }
         long current = source.timelines().getLast().id();
         if (Check.present(ids.get(current)) == newest) {
-            if (theirs.members() > 0) profile = profile.withMembers(theirs.members());
-            if (theirs.stranger() == 0 && theirs.accepted() == current) profile = profile.accepting(newest);
-            if (current == newest) profile = profile.mirroring(theirs);
+            if (theirs.get(Setting.MEMBERS) > 0) settings = like(theirs, settings, Setting.MEMBERS);
+            if (theirs.get(Setting.STRANGER) == 0 && theirs.get(Setting.ACCEPTED) == current)
+                settings = settings.accepting(newest);
+            if (current == newest) settings = mirror(theirs, settings);
         }
-        facts.addAll(profile.facts());
+        facts.addAll(settings.facts());
         return facts;
+    }
+
+    /** Takes over all that tells whose a store is, which a copy with the same numbers can. */
+    private static BranchSettings mirror(BranchSettings source, BranchSettings copy) {
+        List<Setting<?>> taken = new ArrayList<>(List.of(Setting.APPROVAL, Setting.HEIR, Setting.REFUSED));
+        if (source.get(Setting.CHOSEN) != 0) taken.addAll(TimelineStart.NAMING);
+        if (source.get(Setting.STRANGER) != 0) taken.add(Setting.STRANGER);
+        BranchSettings next = copy;
+        for (Setting<?> each : taken) next = like(source, next, each);
+        return next;
+    }
+
+    private static <T> BranchSettings like(BranchSettings source, BranchSettings copy, Setting<T> setting) {
+        return copy.with(setting, source.get(setting));
     }
 
     private List<Item> copyBatch(List<Item> batch, Map<Long, Long> ids, Map<Item, String> damaged) throws IOException {
@@ -301,11 +320,11 @@ public final class Copier {
                 boolean pruned = ledger.item(copy.name()) == null && ledger.knows(copy.name());
                 if (pruned || (ledger.generation() != generation && !Upload.exists(to.store(), copy))) return null;
             }
-            Profile profile = to.profile(ledger);
+            BranchSettings settings = to.branchSettings(ledger);
             for (Item copy : copies) {
-                if (!copy.keyId().isEmpty()) profile = profile.withKey(copy.keyId());
+                if (!copy.keyId().isEmpty()) settings = settings.withKey(copy.keyId());
             }
-            return Stream.concat(profile.facts().stream(), copies.stream()).toList();
+            return Stream.concat(settings.facts().stream(), copies.stream()).toList();
         });
         if (!recorded) throw to.journal().busy();
         return copies;
@@ -368,7 +387,7 @@ public final class Copier {
             Item copy = there.get(verdict.base().stem());
             // A verdict on the copy itself counts for more, and an adopted object was never compared with the source.
             if (copy == null || copy.sha256() == null || target.verdict(copy) != null) continue;
-            news.add(new Fact.Verified(copy.name(), verdict.revision(), verdict.time(), verdict.failure()));
+            news.add(new Fact.Verified(copy.name(), verdict.revision(), verdict.time(), verdict.verdict()));
         }
         for (Fact.Restored restore : source.restores()) {
             news.add(new Fact.Restored(

@@ -1,7 +1,7 @@
 package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Branch;
-import io.binnacle.archive.catalog.Lineage;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Journal;
 import io.binnacle.objects.ObjectStore;
@@ -46,7 +46,7 @@ final class Journals {
      * <p>A journal is read before its objects are listed, or an object that is stored in between would seem lost. So a
      * branch that this listing is the first to show needs a second one.
      */
-    Lineage readAll(long wanted) throws IOException {
+    TimelineTree readAll(long wanted) throws IOException {
         List<Branch> branches = new ArrayList<>(List.of(read(0, List.of())));
         Map<Long, Journal.State> known = new HashMap<>();
         for (long number : open.keySet()) {
@@ -66,7 +66,7 @@ final class Journals {
             if (before == null) each.getValue().clear();
             branches.add(before == null ? read(number, branches) : compare(number, branches, before, each.getValue()));
         }
-        return new Lineage(branches);
+        return new TimelineTree(List.copyOf(branches));
     }
 
     private Branch read(long number, List<Branch> earlier) throws IOException {

@@ -1,10 +1,11 @@
 package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Branch;
+import io.binnacle.archive.catalog.BranchSettings;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.PruneSelection;
 import io.binnacle.archive.catalog.Retention;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -60,7 +61,11 @@ public final class Pruner {
 
     /** The settings that a pass goes by, what they select, and what there is to say about them. */
     private record Decision(
-            Catalog catalog, Profile profile, Retention retention, PruneSelection selection, List<String> notes) {}
+            Catalog catalog,
+            BranchSettings settings,
+            Retention retention,
+            PruneSelection selection,
+            List<String> notes) {}
 
     /** Deletion resumes at the start of a batch after a failure or a refusal. */
     private static final int BATCH_NAMES = 256;
@@ -119,10 +124,10 @@ public final class Pruner {
      */
     public Result drop(long timeline, boolean preview) throws IOException {
         Catalog catalog = archive.adopt(each -> !preview && each.hasHead(timeline));
-        Branch branch = catalog.lineage().holderOf(timeline);
+        Branch branch = catalog.tree().holderOf(timeline);
         if (branch == null
                 || branch.number() == 0
-                || branch.equals(catalog.lineage().main())
+                || branch.equals(catalog.tree().main())
                 || (branch.head() != null && !branch.hasHead(timeline))) {
             throw new SettingsConflict("only the newest timeline of a copy can be dropped, and timeline " + timeline
                     + " in " + archive.location() + " is none; see etcdbrctl list");
@@ -143,7 +148,7 @@ public final class Pruner {
                 locked,
                 0,
                 Map.of(),
-                Objects.requireNonNullElse(catalog.profile().retention(), Retention.DEFAULT),
+                Objects.requireNonNullElse(catalog.settings().retention(), Retention.DEFAULT),
                 List.of(),
                 List.copyOf(failures.values()));
     }
@@ -162,8 +167,8 @@ public final class Pruner {
 
     private Decision decide(Catalog catalog, Instant now) {
         List<String> notes = new ArrayList<>();
-        Profile profile = catalog.profile().inheriting(now);
-        Retention recorded = profile.retention();
+        BranchSettings settings = catalog.settings().inheriting(now);
+        Retention recorded = settings.retention();
         Retention retention = recorded;
         if (retention == null || !requested) {
             Retention wanted = request.over(recorded == null ? Retention.DEFAULT : recorded);
@@ -177,9 +182,10 @@ public final class Pruner {
                 notes.add(archive.location() + " keeps more than the flags ask for (" + retention
                         + "); to keep less, give them to " + SET_RETENTION);
             }
-            profile = (request.coversInherited() ? profile.withoutInherited() : profile).withRetention(retention);
+            settings = settings.keeping(retention);
+            if (request.coversInherited()) settings = settings.with(Setting.INHERITED_SECONDS, 0L);
         }
-        long inherited = profile.inheritedSeconds();
+        long inherited = settings.get(Setting.INHERITED_SECONDS);
         if (inherited > 0 && catalog.current() != null) {
             notes.add("the backups in " + archive.location() + " up to " + Instant.ofEpochSecond(inherited)
                     + " all stay, since their retention was never recorded; to have them pruned, give the retention"
@@ -195,7 +201,7 @@ public final class Pruner {
         }
         return new Decision(
                 catalog,
-                profile,
+                settings,
                 retention,
                 new PruneSelection(catalog, retention, inherited, now),
                 List.copyOf(notes));
@@ -209,7 +215,8 @@ public final class Pruner {
             if (catalog.current() == null) return decision;
             boolean recorded = true;
             for (Branch branch : catalog.lineBranches()) { // the own one first, since it has the rules
-                List<Fact> facts = new ArrayList<>(branch.equals(catalog.own()) ? decision.profile.facts() : List.of());
+                List<Fact> facts =
+                        new ArrayList<>(branch.equals(catalog.own()) ? decision.settings.facts() : List.of());
                 facts.addAll(pruning(decision.selection.expired(), branch));
                 for (Fact.Pinned pin : branch.facts(Fact.Pinned.class)) {
                     if (!pin.expires().isAfter(now.minus(catalog.clockLead()))) facts.add(pin.released());

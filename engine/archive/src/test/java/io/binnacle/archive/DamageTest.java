@@ -116,9 +116,10 @@ class DamageTest extends ArchiveCase {
             assertThat(Bytes.of(store.bytes(name)).toUtf8()).doesNotContain("secret", "etcdEvent");
         }
         history.keys = History.keys("b", "a");
-        assertThat(archive.matches(Check.present(history.open(store).tip()), digest))
+        assertThat(archive.keys()
+                        .matches(Check.present(history.open(store).tip()).digest(), digest))
                 .isTrue();
-        assertThat(archive.matches(Check.present(archive.tip()), Bytes.utf8("other")))
+        assertThat(archive.keys().matches(Check.present(archive.tip()).digest(), Bytes.utf8("other")))
                 .isFalse();
     }
 }

@@ -3,8 +3,7 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.archive.catalog.Arrival;
-import io.binnacle.archive.catalog.Opening;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.journal.Fact;
@@ -156,10 +155,10 @@ class HealthTest extends ArchiveCase {
                 .isInstanceOf(Unrestorable.class)
                 .hasMessageContainingAll("restore with --timeline 1", "accept --timeline 2");
         assertThat(archive.plan(new Target.Latest(), 1).revision()).isEqualTo(9);
-        assertThatThrownBy(() -> new Consents(archive).accept(1, 0)).isInstanceOf(SettingsConflict.class);
-        new Consents(archive).accept(3, 0xb);
+        assertThatThrownBy(() -> new Approvals(archive).accept(1, 0)).isInstanceOf(SettingsConflict.class);
+        new Approvals(archive).accept(3, 0xb);
         assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
-        new Consents(archive).accept(2, 0);
+        new Approvals(archive).accept(2, 0);
         assertThat(restore().revision()).isEqualTo(19);
         assertThat(History.pruner(archive, NEWEST).prune().deleted()).hasSize(1);
     }
@@ -169,9 +168,10 @@ class HealthTest extends ArchiveCase {
     void anAcceptanceEndsWithTheRecordsOfItsTimeline(boolean aBaseIsLeft) throws IOException {
         Item base = history.begin(archive, 9);
         beginStranger(archive, 1, History.CLUSTER, 1);
-        new Consents(archive).accept(2, 0);
+        new Approvals(archive).accept(2, 0);
         List<StoredObject> expired = store.list("", "");
-        archive.configure(2, profile -> profile.withMembers(3)); // the surviving record repeats all settings
+        archive.configure(
+                2, settings -> settings.with(Setting.MEMBERS, 3L)); // the surviving record repeats all settings
         for (StoredObject object : expired) {
             if (!aBaseIsLeft || !object.name().equals(base.path())) store.delete(object.name());
         }
@@ -192,9 +192,9 @@ class HealthTest extends ArchiveCase {
         for (StoredObject object : expired) store.delete(object.name());
 
         Archive reopened = history.open(store);
-        assertThat(reopened.profile().clusterId()).isZero();
+        assertThat(reopened.branchSettings().clusterId()).isZero();
         reopened.recordMembers(History.CLUSTER, 3);
-        assertThat(history.open(store).profile().clusterId()).isEqualTo(History.CLUSTER);
+        assertThat(history.open(store).branchSettings().clusterId()).isEqualTo(History.CLUSTER);
     }
 
     @Test
@@ -202,7 +202,7 @@ class HealthTest extends ArchiveCase {
         history.begin(archive, 9);
         beginStranger(archive, 1, 2, 20);
         assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
-        Opening restored = History.accepted(archive, 3, new Arrival.Newcomer(1, 9), "");
+        TimelineStart restored = History.accepted(archive, 3, 1, 9);
         archive.beginTimeline(restored, history.file(3, 9, false), Observation.NONE);
         assertThat(faults()).isEmpty();
     }
@@ -216,7 +216,7 @@ class HealthTest extends ArchiveCase {
         history.pass(Duration.ofDays(7).toSeconds());
         history.base(archive, 2);
         assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
-        new Consents(archive).accept(2, 0);
+        new Approvals(archive).accept(2, 0);
         assertThat(faults()).isEmpty();
     }
 
@@ -230,7 +230,7 @@ class HealthTest extends ArchiveCase {
         Copier copier = new Copier(emptied, history.open(second), 1);
         copier.copy(-1, Instant.MIN);
         assertThat(faults(second)).containsExactly(ArchiveHealth.Kind.STRANGER);
-        new Consents(emptied).accept(1, 0);
+        new Approvals(emptied).accept(1, 0);
         copier.copy(-1, Instant.MIN);
         assertThat(faults(second)).isEmpty();
     }
@@ -249,7 +249,7 @@ class HealthTest extends ArchiveCase {
         assertThat(warnings).hasSize(2);
         assertThat(archive.backedBy(history.open(away), warnings::add)
                         .source()
-                        .profile()
+                        .branchSettings()
                         .clusterId())
                 .isEqualTo(History.CLUSTER);
         assertThatThrownBy(history.open(new MemoryStore()).backedBy(history.open(away), warnings::add)::source)

@@ -3,11 +3,10 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.catalog.Arrival;
-import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Retention;
 import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.Codec;
 import io.binnacle.archive.format.DeltaReader;
@@ -66,14 +65,20 @@ public final class History implements InstantSource {
     }
 
     /** The next timeline of a trunk that has no branches, which nothing vouches for. */
-    public static Opening inTrunk(Archive archive, long cluster, String reason) throws IOException {
-        return Opening.of(archive.catalog().lineage(), cluster, new Arrival.Resumed(0), reason);
+    public static TimelineStart inTrunk(Archive archive, long cluster, String reason) throws IOException {
+        return new TimelineStart(archive.catalog().tree(), new TimelineStart.Own(0), cluster, 0, 0, reason);
     }
 
-    /** The next timeline of the trunk, for a cluster that an operator accepts. */
-    public static Opening accepted(Archive archive, long cluster, Arrival arrival, String reason) throws IOException {
-        new Consents(archive).acceptRestored(cluster);
-        return Opening.of(archive.catalog().lineage(), cluster, arrival, reason);
+    /** The first timeline of a cluster that shares a revision with another timeline, wherever it belongs. */
+    public static TimelineStart newcomer(Archive archive, long cluster, long parent, long revision) throws IOException {
+        TimelineTree tree = archive.catalog().tree();
+        return new TimelineStart(tree, TimelineStart.placeFor(tree, cluster), cluster, parent, revision, "new cluster");
+    }
+
+    /** The same in the trunk, for a cluster that an operator accepts. */
+    public static TimelineStart accepted(Archive archive, long cluster, long parent, long revision) throws IOException {
+        new Approvals(archive).acceptRestored(cluster);
+        return newcomer(archive, cluster, parent, revision);
     }
 
     /** Opens an archive as another process would. */
@@ -108,9 +113,7 @@ public final class History implements InstantSource {
     Item tryBegin(Archive archive, long revision) throws IOException {
         long after = timeline(archive);
         return archive.beginTimeline(
-                after == 0
-                        ? inTrunk(archive, CLUSTER, "new cluster")
-                        : accepted(archive, CLUSTER, new Arrival.Newcomer(0, 0), "new cluster"),
+                after == 0 ? inTrunk(archive, CLUSTER, "new cluster") : accepted(archive, CLUSTER, 0, 0),
                 file(after + 1, revision, false),
                 Observation.NONE);
     }

@@ -3,8 +3,6 @@ package io.binnacle.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.archive.catalog.Arrival;
-import io.binnacle.archive.catalog.Opening;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -146,7 +144,7 @@ class PlanTest extends ArchiveCase {
     void aRestoredClusterInheritsThePastOfItsParent() throws IOException {
         history.begin(archive, 1);
         history.delta(archive, 2, 9);
-        Opening restored = History.accepted(archive, History.CLUSTER, new Arrival.Newcomer(1, 5), "");
+        TimelineStart restored = History.accepted(archive, History.CLUSTER, 1, 5);
         archive.beginTimeline(restored, history.file(2, 5, false), Observation.NONE);
         history.delta(archive, 6, 7);
         assertThat(restore().revision()).isEqualTo(7);

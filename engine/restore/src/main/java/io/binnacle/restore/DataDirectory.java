@@ -1,5 +1,9 @@
 package io.binnacle.restore;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.binnacle.api.etcdserverpb.Metadata;
+import io.binnacle.api.wire.ProtoFormatException;
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
@@ -7,6 +11,8 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.io.WriteBehind;
+import io.binnacle.wal.WalException;
+import io.binnacle.wal.WalReading;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +34,7 @@ public final class DataDirectory {
     private final Disk disk;
     private final Path root;
     private final Path member;
+    private final Path wal;
     private final Path work;
     private final Path staged;
     private final MemberFiles files;
@@ -46,6 +53,7 @@ public final class DataDirectory {
         this.disk = disk;
         this.root = root.toAbsolutePath();
         this.member = this.root.resolve(DataLayout.MEMBER);
+        this.wal = Objects.requireNonNullElse(wal, this.root.resolve(DataLayout.WAL));
         this.work = this.root.resolve(DataLayout.RESTORE_WORK);
         this.staged = work.resolve(DataLayout.MEMBER);
         this.files = new MemberFiles(disk, root, wal);
@@ -71,6 +79,18 @@ public final class DataDirectory {
         Path database = root.resolve(DataLayout.DATABASE);
         long revision = disk.exists(database) ? DatabaseFacts.revisionMax(database) : 0;
         return revision > REVISION_MAX ? 0 : revision;
+    }
+
+    /** The id of the stopped member's cluster; 0 if it has no log, or the log's beginning is damaged. */
+    public long clusterId() throws IOException {
+        try {
+            Bytes metadata = WalReading.exists(disk, wal) ? WalReading.metadata(disk, wal) : null;
+            return metadata == null
+                    ? 0
+                    : Metadata.parseFrom(metadata.asByteBuffer()).getClusterID();
+        } catch (WalException | InvalidProtocolBufferException | ProtoFormatException damaged) {
+            return 0;
+        }
     }
 
     /** Creates the work directory and keeps other restores out until the result is closed. */

@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class Branch {
     private final long number;
     private final long generation;
-    private final Profile profile;
+    private final BranchSettings settings;
     private final List<Timeline> timelines;
     final Journal.State journal;
     final Listing listing;
     final List<Item> unrecorded;
+    /** The beginnings of all its timelines, also of those that are pruned. */
+    final List<Fact.Began> origins;
 
     /**
      * Takes the journal as it was before and after the listing, so that work in progress is not taken for damage.
@@ -45,8 +47,8 @@ public final class Branch {
         this.number = number;
         journal = after;
         generation = before.generation();
-        List<Fact.Configured> settings = facts(Fact.Configured.class);
-        profile = ProfileText.read(settings.isEmpty() ? Fact.Configured.NONE : settings.getLast(), after.tip());
+        List<Fact.Configured> all = facts(Fact.Configured.class);
+        settings = BranchSettings.of(all.isEmpty() ? Fact.Configured.NONE : all.getLast(), after.tip());
         listing = new Listing(before, objects, after, probe);
         Map<Long, Fact.Began> origins = new HashMap<>();
         for (Fact.Began began : facts(Fact.Began.class)) origins.put(began.timeline(), began);
@@ -58,15 +60,17 @@ public final class Branch {
                 ? listing.unrecorded
                 : Adoption.place(recorded, origins.keySet(), lastUsed(earlier), damaged, listing.unrecorded);
         timelines = unrecorded.isEmpty() ? recorded : group(origins, unrecorded);
+        this.origins = Stream.concat(
+                        facts(Fact.Began.class).stream(), timelines.stream().map(Timeline::origin))
+                .distinct()
+                .toList();
     }
 
     private long lastUsed(List<Branch> earlier) {
         boolean ownIsFree = journal.tip() == null
                 && earlier.stream().flatMap(each -> each.timelines.stream()).noneMatch(one -> one.id() == number);
         if (number != 0 && ownIsFree) return number - 1;
-        return earlier.stream()
-                .mapToLong(Branch::lastNumber)
-                .reduce(profile.ownership().reserved().timeline(), Math::max);
+        return earlier.stream().mapToLong(Branch::lastNumber).reduce(settings.get(Setting.RESERVED), Math::max);
     }
 
     private List<Timeline> group(Map<Long, Fact.Began> origins, List<Item> adopted) {
@@ -101,8 +105,8 @@ public final class Branch {
         return ledger.generation() == generation;
     }
 
-    public Profile profile() {
-        return profile;
+    public BranchSettings settings() {
+        return settings;
     }
 
     /** The end of the newest recorded timeline. */
@@ -115,15 +119,14 @@ public final class Branch {
         return timelines;
     }
 
-    /** The beginnings of all its timelines, also of those that are pruned. */
-    Stream<Fact.Began> origins() {
-        return Stream.concat(
-                facts(Fact.Began.class).stream(), timelines.stream().map(Timeline::origin));
-    }
-
     /** The newest timeline. */
     public @Nullable Timeline head() {
         return timelines.isEmpty() ? null : timelines.getLast();
+    }
+
+    /** The newest timelines of those branches that have one. */
+    public static Stream<Timeline> heads(Stream<Branch> branches) {
+        return branches.flatMap(each -> Stream.ofNullable(each.head()));
     }
 
     public boolean hasHead(long timeline) {
@@ -135,11 +138,20 @@ public final class Branch {
         return Collections.unmodifiableList(unrecorded);
     }
 
+    /** The cluster of the newest recorded timeline; 0 if unknown. */
+    public long clusterId() {
+        return journal.tip() == null ? 0 : journal.tip().clusterId();
+    }
+
+    /** The newest timeline in its journal; 0 if there is none. */
+    public long lastRecorded() {
+        return journal.tip() == null ? 0 : journal.tip().timeline();
+    }
+
     /** The highest number that it has given to a timeline. */
     long lastNumber() {
-        long recorded = journal.tip() == null ? 0 : journal.tip().timeline();
         return Math.max(
-                Math.max(recorded, profile.ownership().reserved().timeline()),
+                Math.max(lastRecorded(), settings.get(Setting.RESERVED)),
                 timelines.isEmpty() ? 0 : timelines.getLast().id());
     }
 }

@@ -25,21 +25,21 @@ public final class Catalog {
 
     private static final int MISSING_NAMED_MAX = 20;
 
-    private final Lineage lineage;
+    private final TimelineTree tree;
     private final Branch own;
     private final boolean named;
     private final Map<ObjectName, Fact.Verified> verdicts = new HashMap<>();
 
     /** Seen from the branch that the caller means, or without one from the main branch. */
-    public Catalog(Lineage lineage, @Nullable Branch meant) {
-        this.lineage = lineage;
-        own = meant == null ? lineage.main() : meant;
+    public Catalog(TimelineTree tree, @Nullable Branch meant) {
+        this.tree = tree;
+        own = meant == null ? tree.main() : meant;
         named = meant != null;
         for (Fact.Verified verdict : facts(Fact.Verified.class)) verdicts.put(verdict.base(), verdict);
     }
 
-    public Lineage lineage() {
-        return lineage;
+    public TimelineTree tree() {
+        return tree;
     }
 
     /** The branch that it is seen from. */
@@ -51,24 +51,24 @@ public final class Catalog {
     public Catalog seenFrom(long timeline) {
         return line().stream().anyMatch(one -> one.id() == timeline)
                 ? this
-                : new Catalog(lineage, lineage.holderOf(timeline));
+                : new Catalog(tree, tree.holderOf(timeline));
     }
 
     /** The facts of one kind in all journals. Those of each are in order, oldest first. */
     public <T extends Fact> List<T> facts(Class<T> kind) {
-        return lineage.branches().stream()
+        return tree.branches().stream()
                 .flatMap(each -> each.facts(kind).stream())
                 .toList();
     }
 
-    public Profile profile() {
-        return own.profile();
+    public BranchSettings settings() {
+        return own.settings();
     }
 
     /** Why {@link #current} may not be the timeline that the caller wants; null if it is. */
-    public @Nullable Doubt doubt() {
-        Doubt between = named ? null : Doubt.ofBranches(lineage);
-        return between != null ? between : Doubt.ofStranger(own);
+    public @Nullable Ambiguity ambiguity() {
+        Ambiguity between = named ? null : Ambiguity.ofBranches(tree);
+        return between != null ? between : Ambiguity.ofStranger(own);
     }
 
     /** How far the clock that named the last object was ahead of the store's; zero if they roughly agree. */
@@ -83,13 +83,13 @@ public final class Catalog {
 
     /** The timelines that have objects, in the order of their numbers. */
     public List<Timeline> timelines() {
-        return timelinesOf(lineage.branches());
+        return timelinesOf(tree.branches());
     }
 
     /** The own branch, and those that it has taken over. */
     public List<Branch> lineBranches() {
-        return lineage.branches().stream()
-                .filter(each -> each.equals(own) || (own.equals(lineage.trunk()) && lineage.hasMoved(each)))
+        return tree.branches().stream()
+                .filter(each -> each.equals(own) || (own.equals(tree.trunk()) && tree.hasMoved(each)))
                 .toList();
     }
 
@@ -117,6 +117,16 @@ public final class Catalog {
                 .orElse(null);
     }
 
+    /** A timeline's last revision. Of a pruned one, the last that another is known to share, or 0. */
+    public long endOf(long id) {
+        Timeline stored = timeline(id);
+        if (stored != null) return stored.last();
+        return tree.origins().stream()
+                .filter(child -> child.parent() == id)
+                .mapToLong(Fact.Began::parentRevision)
+                .reduce(0, Math::max);
+    }
+
     /** The timeline that led to the current one at a time. Call only if there is a current one. */
     public Timeline timelineAt(Instant time) {
         List<Timeline> line = line();
@@ -137,7 +147,7 @@ public final class Catalog {
 
     /** The number of objects listed, including chunks and those that are pruned but still locked. */
     public int size() {
-        return lineage.branches().stream().mapToInt(each -> each.listing.size).sum();
+        return tree.branches().stream().mapToInt(each -> each.listing.size).sum();
     }
 
     /** The object with this path or file name. */
@@ -149,7 +159,7 @@ public final class Catalog {
     }
 
     public List<Item> unrecorded() {
-        return lineage.branches().stream()
+        return tree.branches().stream()
                 .flatMap(each -> each.unrecorded.stream())
                 .toList();
     }
@@ -168,7 +178,7 @@ public final class Catalog {
 
     /** Whether the store lacks a recorded object, or has one of another size. */
     public boolean missing(Item item) {
-        for (Branch each : lineage.branches()) {
+        for (Branch each : tree.branches()) {
             if (each.listing.flawed.containsKey(item)) return true;
         }
         return false;

@@ -3,6 +3,7 @@ package io.binnacle.archive.catalog;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Users;
 import io.binnacle.base.Check;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ public final class PruneSelection {
         Timeline current = catalog.current();
         if (current == null) return;
         boolean settled =
-                catalog.doubt() == null && catalog.lineage().doubtful().isEmpty();
+                catalog.ambiguity() == null && catalog.tree().unruled().isEmpty();
         Item proven = settled ? catalog.proven(current) : null;
         Instant longAgo = now.minus(retention.oldTimelines());
         List<Timeline> timelines = catalog.line();
@@ -139,8 +140,8 @@ public final class PruneSelection {
         Set<Instant> times = new HashSet<>();
         long authRevision = 0;
         for (Fact.Seen seen : timeline.seen()) {
-            if (seen.authRevision() <= 0 || seen.authRevision() == authRevision) continue;
-            authRevision = seen.authRevision();
+            if (!(seen.users() instanceof Users.Stored(long stored)) || stored == authRevision) continue;
+            authRevision = stored;
             times.add(seen.time());
         }
         return times;

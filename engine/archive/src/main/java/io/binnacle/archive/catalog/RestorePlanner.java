@@ -69,13 +69,13 @@ public final class RestorePlanner {
         }
         Timeline timeline = id == 0 ? current : catalog.timeline(id);
         if (timeline == null) throw refusal("there is no timeline " + id);
-        Doubt doubt = id == 0 ? catalog.doubt() : null;
-        if (doubt != null && !(target instanceof Target.Base)) {
-            if (doubt.certain()) throw new Unrestorable(doubt.toString(), false);
-            warnings.add(doubt.toString());
+        Ambiguity ambiguity = id == 0 ? catalog.ambiguity() : null;
+        if (ambiguity != null && !(target instanceof Target.Base)) {
+            if (ambiguity.certain()) throw new Unrestorable(ambiguity.toString(), false);
+            warnings.add(ambiguity.toString());
         }
-        long accepted = catalog.lineage().ownership().consent().cluster();
-        if (id == 0 && catalog.lineage().awaits(accepted)) {
+        long accepted = catalog.tree().awaited();
+        if (id == 0 && accepted != 0) {
             warnings.add("cluster %x is accepted, but has no backup yet".formatted(accepted));
         }
         return switch (target) {

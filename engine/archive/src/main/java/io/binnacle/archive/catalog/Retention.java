@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -34,6 +35,22 @@ public record Retention(Policy policy, Duration deltas, Duration window, Duratio
     /** What an archive keeps until it is told otherwise. */
     public static final Retention DEFAULT =
             new Retention(Policy.EXPONENTIAL, Duration.ofHours(24), Duration.ZERO, Duration.ofDays(7));
+
+    /** Reads what {@link #encoded} wrote; null for anything else. */
+    static @Nullable Retention parse(List<String> parts) {
+        Policy policy = Policy.parse(parts.getFirst());
+        if (policy == null) return null;
+        try {
+            return new Retention(
+                    policy, Duration.parse(parts.get(1)), Duration.parse(parts.get(2)), Duration.parse(parts.get(3)));
+        } catch (DateTimeParseException unreadable) {
+            return null;
+        }
+    }
+
+    List<String> encoded() {
+        return List.of(policy.encoded(), deltas.toString(), window.toString(), oldTimelines.toString());
+    }
 
     /** A calendar period in UTC. Weeks begin on Monday. */
     public enum Period {

@@ -46,7 +46,7 @@ public record Burst(
         WHOLE_NAMESPACE
     }
 
-    static Burst of(Group group, Request request) {
+    static Burst of(Group group, ChangeBatch request) {
         RevisionTime first = request.origin();
         return new Burst(
                 request.kind(), group, request.prefix(), first, request.at(), request.count(), 1, first.time());
@@ -75,12 +75,12 @@ public record Burst(
     }
 
     /** This burst with a later request. */
-    Burst and(Request next) {
+    Burst and(ChangeBatch next) {
         RevisionTime begin = next.origin().revision() < first.revision() ? next.origin() : first;
         return new Burst(
                 kind,
                 group,
-                Request.common(prefix, next.prefix()),
+                ChangeBatch.common(prefix, next.prefix()),
                 begin,
                 next.at(),
                 count + next.count(),

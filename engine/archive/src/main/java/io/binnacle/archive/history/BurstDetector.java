@@ -43,7 +43,7 @@ final class BurstDetector {
         return run.count() >= BURST_SCORE_MIN;
     }
 
-    void add(Request request) {
+    void add(ChangeBatch request) {
         RevisionTime at = request.at();
         if (rising != null && run != null) {
             double usual = total / Math.max(at.elapsedSeconds(), HORIZON_SECONDS_MIN);

@@ -48,7 +48,7 @@ public final class Bursts {
             new EnumMap<>(ChangeLogEntry.Kind.class);
 
     /** The revision that is being read, and the kinds of which it has changes that count. */
-    private final Map<ChangeLogEntry.Kind, Request> open = new EnumMap<>(ChangeLogEntry.Kind.class);
+    private final Map<ChangeLogEntry.Kind, ChangeBatch> open = new EnumMap<>(ChangeLogEntry.Kind.class);
 
     private final Set<ChangeLogEntry.Kind> notable = EnumSet.noneOf(ChangeLogEntry.Kind.class);
     private long revision;
@@ -73,13 +73,14 @@ public final class Bursts {
         Bytes prefix =
                 Bytes.of(key.slice(0, Math.min(key.length(), NAME_CHARS_MAX)).toByteArray());
         Burst.Group group = group(object);
-        open.merge(edit.kind(), new Request(edit.kind(), origin(edit), edit.at(), group, prefix, 1), Request::and);
+        open.merge(
+                edit.kind(), new ChangeBatch(edit.kind(), origin(edit), edit.at(), group, prefix, 1), ChangeBatch::and);
         if (counts) notable.add(edit.kind());
         if (counts && object != null && object.kind().equals("pods")) followPods(group, edit.kind());
     }
 
     /** Takes a whole request, in its place among the changes. */
-    public void add(Request request) {
+    public void add(ChangeBatch request) {
         endRevision();
         count(request);
     }
@@ -130,7 +131,7 @@ public final class Bursts {
                 : new Burst.Group(Burst.Type.NAMESPACE, object.namespace());
     }
 
-    private void count(Request request) {
+    private void count(ChangeBatch request) {
         count(Burst.Group.ALL, request);
         if (!request.group().equals(Burst.Group.ALL)) count(request.group(), request);
         Burst alone = Burst.of(request.group(), request);
@@ -139,7 +140,7 @@ public final class Bursts {
     }
 
     /** Groups beyond the bounds are counted only among all keys. */
-    private void count(Burst.Group group, Request request) {
+    private void count(Burst.Group group, ChangeBatch request) {
         Subject subject = new Subject(request.kind(), group);
         boolean fits = series.size() < SERIES_MAX && group.name().length() <= NAME_CHARS_MAX;
         if (fits || group.equals(Burst.Group.ALL) || series.containsKey(subject)) {

@@ -48,6 +48,10 @@ public sealed interface Fact
             return reason.equals(MOVED);
         }
 
+        public boolean isMoveOf(long timeline) {
+            return isMove() && parent != 0 && parent == timeline;
+        }
+
         /**
          * An id for a cluster that is restored from this timeline. Its second half is a checksum of the first and of
          * this time, which every copy of the archive keeps.
@@ -73,11 +77,7 @@ public sealed interface Fact
         public static final Configured NONE = new Configured(0, Map.of());
     }
 
-    /**
-     * A writer was alive and had stored everything up to a revision. See {@link Observation} for the rest.
-     *
-     * @param authRevision that of a base; or negated, that of the cluster, which no base need hold; or 0
-     */
+    /** A writer was alive and had stored everything up to a revision. See {@link Observation} for the rest. */
     record Seen(
             long timeline,
             long revision,
@@ -86,7 +86,7 @@ public sealed interface Fact
             Set<Long> ended,
             boolean allLeases,
             long compactRevision,
-            long authRevision,
+            Users users,
             @Nullable LiveHash hash)
             implements Fact {
 
@@ -100,7 +100,7 @@ public sealed interface Fact
 
         /** This statement about another timeline. */
         public Seen in(long other) {
-            return new Seen(other, revision, time, granted, ended, allLeases, compactRevision, authRevision, hash);
+            return new Seen(other, revision, time, granted, ended, allLeases, compactRevision, users, hash);
         }
 
         /** Whether the base already holds what this tells. */
@@ -111,15 +111,16 @@ public sealed interface Fact
         /** Whether the last of these that knew the cluster's users and roles saw others than the last base holds. */
         public static boolean oweUsers(List<Seen> inOrder) {
             Seen base = inOrder.reversed().stream()
-                    .filter(one -> one.authRevision > 0)
+                    .filter(one -> one.users instanceof Users.Stored)
                     .findFirst()
                     .orElse(null);
             if (base == null) return false;
-            return inOrder.reversed().stream()
-                    .filter(one ->
-                            one.authRevision < 0 && (one.revision > base.revision || !one.time.isBefore(base.time)))
-                    .limit(1)
-                    .anyMatch(live -> -live.authRevision != base.authRevision);
+            for (Seen one : inOrder.reversed()) {
+                boolean later = one.revision > base.revision || !one.time.isBefore(base.time);
+                if (later && one.users instanceof Users.Live(long live))
+                    return !base.users.equals(new Users.Stored(live));
+            }
+            return false;
         }
 
         /** Whether it tells no more than that time has passed. */
@@ -129,7 +130,7 @@ public sealed interface Fact
                     && granted.isEmpty()
                     && ended.isEmpty()
                     && !allLeases
-                    && authRevision == 0
+                    && users instanceof Users.Untold
                     && hash == null;
         }
     }
@@ -137,20 +138,19 @@ public sealed interface Fact
     /** The blinded digest of the last revision in the newest base or delta. */
     record Digest(boolean ofBase, long revision, Bytes blinded) implements Fact {}
 
-    /** A base and its deltas up to a revision were restored as a test. The failure is empty if they passed. */
-    record Verified(ObjectName base, long revision, Instant time, String failure) implements Fact {
-        /** How a failure begins that a member's snapshot revealed. Only a newer base makes up for it. */
-        public static final String DISPUTE = "the cluster's data differs from the backup";
-
-        public static final String DISPUTE_REMEDY = "the member's file is probably damaged: restore the backup, or find"
-                + " the keys with etcdbrctl diff and write them anew";
-
+    /** A base and its deltas up to a revision were restored as a test. */
+    record Verified(ObjectName base, long revision, Instant time, Verdict verdict) implements Fact {
         public boolean passed() {
-            return failure.isEmpty();
+            return verdict instanceof Verdict.Passed;
         }
 
         public boolean disputed() {
-            return failure.startsWith(DISPUTE);
+            return verdict instanceof Verdict.Disputed;
+        }
+
+        /** Empty if they passed. */
+        public String failure() {
+            return verdict.failure();
         }
     }
 

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class FactCodec {
     private static final int TEXT_CHARS_MAX = 2000;
 
+    /** So many characters always fit one stored text. */
+    private static final int PIECE_CHARS = 0xffff / 3;
+
     private FactCodec() {}
 
     static void write(Fact fact, DataOutput out) throws IOException {
@@ -34,7 +37,7 @@ final class FactCodec {
                 text(out, began.reason());
                 numbers(out, nanos(began.time()));
             }
-            case Fact.Configured configured -> write(disguised(configured), out);
+            case Fact.Configured configured -> writeSettings(configured, out);
             case Fact.Digest digest -> {
                 out.writeByte('D');
                 out.writeBoolean(digest.ofBase());
@@ -68,19 +71,28 @@ final class FactCodec {
     }
 
     /**
-     * Settings are stored as the beginning of timeline 0. Releases that know no settings take an unknown letter for
-     * damage, but ignore that timeline and carry it into their checkpoints.
+     * Settings are stored as the beginning of timeline 0, since a reader takes an unknown letter for damage. They are
+     * never cut: the number of the parent says how many further pieces of their text follow.
      */
-    private static Fact.Began disguised(Fact.Configured configured) {
+    private static void writeSettings(Fact.Configured configured, DataOutput out) throws IOException {
         StringJoiner words = new StringJoiner(" ");
         new TreeMap<>(configured.values()).forEach((name, value) -> words.add(name + "=" + value));
-        return new Fact.Began(0, 0, 0, configured.serial(), words.toString(), Instant.EPOCH);
+        String text = words.toString();
+        int further = text.length() / PIECE_CHARS;
+        out.writeByte('T');
+        numbers(out, 0, 0, further, configured.serial());
+        for (int piece = 0; piece <= further; piece++) {
+            out.writeUTF(text.substring(piece * PIECE_CHARS, Math.min(text.length(), (piece + 1) * PIECE_CHARS)));
+            if (piece == 0) numbers(out, nanos(Instant.EPOCH));
+        }
     }
 
-    private static Fact undisguised(Fact.Began began) {
+    private static Fact undisguised(Fact.Began began, DataInput in) throws IOException {
         if (began.timeline() != 0) return began;
+        StringBuilder text = new StringBuilder(began.reason());
+        for (long left = began.parent(); left > 0; left--) text.append(in.readUTF());
         Map<String, String> values = new HashMap<>();
-        for (String word : began.reason().split(" ", -1)) {
+        for (String word : text.toString().split(" ", -1)) {
             int sign = word.indexOf('=');
             if (sign > 0) values.put(word.substring(0, sign), word.substring(sign + 1));
         }
@@ -106,7 +118,14 @@ final class FactCodec {
         out.writeInt(seen.ended().size());
         for (long lease : seen.ended()) out.writeLong(lease);
         out.writeBoolean(seen.allLeases());
-        numbers(out, seen.compactRevision(), seen.authRevision());
+        numbers(
+                out,
+                seen.compactRevision(),
+                switch (seen.users()) {
+                    case Users.Untold() -> 0;
+                    case Users.Stored(long revision) -> revision;
+                    case Users.Live(long revision) -> -revision;
+                });
         LiveHash hash = seen.hash();
         out.writeBoolean(hash != null);
         if (hash != null) numbers(out, hash.revision(), hash.compactRevision(), hash.hash());
@@ -153,18 +172,31 @@ final class FactCodec {
                         ended(in),
                         in.readBoolean(),
                         in.readLong(),
-                        in.readLong(),
+                        users(in.readLong()),
                         in.readBoolean() ? new LiveHash(in.readLong(), in.readLong(), in.readLong()) : null);
             case 'T' ->
-                undisguised(new Fact.Began(
-                        in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readUTF(), time(in)));
+                undisguised(
+                        new Fact.Began(
+                                in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readUTF(), time(in)),
+                        in);
             case 'D' -> new Fact.Digest(in.readBoolean(), in.readLong(), bytes(in, in.readUnsignedShort()));
-            case 'V' -> new Fact.Verified(name(in), in.readLong(), time(in), in.readUTF());
+            case 'V' -> new Fact.Verified(name(in), in.readLong(), time(in), verdict(in.readUTF()));
             case 'R' -> new Fact.Restored(in.readLong(), in.readLong(), in.readLong(), in.readLong(), time(in));
             case 'P' -> new Fact.Pinned(in.readLong(), name(in), in.readLong(), time(in));
             case 'X' -> new Fact.Pruned(in.readLong(), names(in));
             default -> throw new StreamCorruptedException("unknown kind of fact");
         };
+    }
+
+    private static Users users(long stored) {
+        return Users.of(Math.abs(stored), stored > 0);
+    }
+
+    private static Verdict verdict(String stored) {
+        if (stored.isEmpty()) return new Verdict.Passed();
+        return stored.startsWith(Verdict.Disputed.HEADING)
+                ? new Verdict.Disputed(stored.substring(Verdict.Disputed.HEADING.length()))
+                : new Verdict.Failed(stored);
     }
 
     static @Nullable Sha256 readHash(DataInput in) throws IOException {

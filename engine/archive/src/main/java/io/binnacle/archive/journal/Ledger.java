@@ -229,8 +229,7 @@ public final class Ledger {
 
     /** Whether a timeline of this journal goes on from that one of a branch. */
     public boolean hasTakenOver(long other) {
-        return history.stream()
-                .anyMatch(fact -> fact instanceof Fact.Began began && began.isMove() && began.parent() == other);
+        return history.stream().anyMatch(fact -> fact instanceof Fact.Began began && began.isMoveOf(other));
     }
 
     /** The newest timeline's beginning again, now with its cluster; nothing if that is known already. */
@@ -282,7 +281,7 @@ public final class Ledger {
         for (Fact.Seen one : seen) {
             if (one.timeline() != timeline) continue;
             time = one.time();
-            if (one.authRevision() > 0) authRevision = one.authRevision();
+            if (one.users() instanceof Users.Stored(long stored)) authRevision = stored;
         }
         Fact.Digest digest = digests.values().stream()
                 .max(Comparator.comparingLong(Fact.Digest::revision))

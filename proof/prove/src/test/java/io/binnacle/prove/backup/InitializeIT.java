@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
-import io.binnacle.archive.catalog.Arrival;
-import io.binnacle.archive.catalog.Lineage;
-import io.binnacle.archive.catalog.Opening;
+import io.binnacle.archive.TimelineStart;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
@@ -278,7 +276,7 @@ class InitializeIT {
     void aBlankMemberOfSeveralIsRestoredAloneOnlyIfItsClusterWasScaledDown() throws IOException {
         Pod pod = stopped("");
         try (Archive archive = archive(pod)) {
-            archive.recordMembers(archive.profile().clusterId(), 3);
+            archive.recordMembers(archive.branchSettings().clusterId(), 3);
         }
         Files.writeString(pod.configFile(), pod.ownConfig(List.of(pod)));
         assertThat(initialize(pod)).as(log).isEqualTo("1 missing");
@@ -330,8 +328,8 @@ class InitializeIT {
         pod = stopped("3.5");
         try (Archive archive = archive(pod)) { // the restored cluster kept its id, and went on in a timeline of its own
             var base = new BaseFile(MemberDamage.database(home.resolve("newer")), false, 31, Instant.now(), false);
-            Lineage lineage = archive.catalog().lineage();
-            Opening restored = Opening.of(lineage, archive.profile().clusterId(), new Arrival.Resumed(0), "restored");
+            long id = archive.branchSettings().clusterId();
+            var restored = new TimelineStart(archive.catalog().tree(), new TimelineStart.Own(0), id, 0, 0, "restored");
             archive.beginTimeline(restored, base, Observation.NONE);
         }
         assertThat(initialize(pod)).as(log).isEqualTo("1 unchanged");

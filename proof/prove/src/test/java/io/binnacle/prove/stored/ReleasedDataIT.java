@@ -9,7 +9,8 @@ import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.BranchSettings;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdutl.Etcdutl;
@@ -169,15 +170,15 @@ final class ReleasedDataIT {
             throws IOException {
         unpack(RECORDED.resolve("dcf553f/backup/stores.tar.gz"), temp);
         try (Archive archive = new Archive(new FolderStore(temp.resolve(store)), Archive.Settings.plain())) {
-            Profile settings = archive.profile();
+            BranchSettings settings = archive.branchSettings();
             assertThat(settings.retention())
                     .isNotNull()
                     .satisfies(rules -> assertThat(rules.window()).isEqualTo(Duration.ofDays(3650)));
             assertThat(settings.keyId()).isEqualTo(keyId);
-            assertThat(settings.members()).isOne();
-            assertThat(settings.accepted()).isEqualTo(2);
-            assertThat(settings.ownership().ruling().timeline()).isEqualTo(confirmed);
-            assertThat(archive.catalog().doubt()).isNull();
+            assertThat(settings.get(Setting.MEMBERS)).isOne();
+            assertThat(settings.get(Setting.ACCEPTED)).isEqualTo(2);
+            assertThat(settings.get(Setting.CHOSEN)).isEqualTo(confirmed);
+            assertThat(archive.catalog().ambiguity()).isNull();
         }
     }
 

@@ -1,6 +1,6 @@
 package io.binnacle.console.api;
 
-import io.binnacle.archive.history.Request;
+import io.binnacle.archive.history.ChangeBatch;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
 import io.binnacle.base.text.ReportText;
@@ -93,7 +93,7 @@ public record ChangesRoute(Source source) {
                     new Contract.Request(1, edit.key(), List.of(edit.key())),
                     (known, _) -> new Contract.Request(
                             known.count() + 1,
-                            Request.common(known.prefix(), edit.key()),
+                            ChangeBatch.common(known.prefix(), edit.key()),
                             known.count() < NAMED_MAX
                                     ? Stream.concat(known.keys().stream(), Stream.of(edit.key()))
                                             .toList()

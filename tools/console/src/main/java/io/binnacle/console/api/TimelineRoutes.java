@@ -3,9 +3,9 @@ package io.binnacle.console.api;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.Burst;
 import io.binnacle.archive.history.Bursts;
+import io.binnacle.archive.history.ChangeBatch;
 import io.binnacle.archive.history.ChangeLog;
 import io.binnacle.archive.history.ChangeLogEntry;
-import io.binnacle.archive.history.Request;
 import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
@@ -114,7 +114,7 @@ public record TimelineRoutes(Source source) {
             if (first == null) first = last;
             Deletion whole = dropped.get(edit.revision());
             if (whole != null) {
-                bursts.add(Request.deletion(last, whole.prefix(), whole.count()));
+                bursts.add(ChangeBatch.deletion(last, whole.prefix(), whole.count()));
             } else {
                 KeyValue pair = new KeyValue(
                         edit.key(), 0, edit.revision(), edit.after().version(), Bytes.EMPTY, 0);

@@ -1,8 +1,8 @@
 package io.binnacle.console.source;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
@@ -134,8 +134,8 @@ public final class Backups implements History {
         if (newest == null || newest.last() == 0) {
             return new Holdings(null, List.of(), location() + " holds no backup yet");
         }
-        Doubt doubt = catalog.lineage().ofCluster(clusterId) == null ? Doubt.ofBranches(catalog.lineage()) : null;
-        if (doubt != null) return new Holdings(null, List.of(), doubt.what() + "; see etcdbrctl status");
+        Ambiguity ambiguity = catalog.tree().ofCluster(clusterId) == null ? Ambiguity.ofBranches(catalog.tree()) : null;
+        if (ambiguity != null) return new Holdings(null, List.of(), ambiguity.what() + "; see etcdbrctl status");
         long stored = newest.origin().clusterId();
         if (clusterId != 0 && stored != 0 && stored != clusterId) {
             String fault = "the backups are of cluster %x, but this is cluster %x: check the store and --endpoints"

@@ -1,6 +1,6 @@
 package io.binnacle.console.source;
 
-import io.binnacle.archive.history.Request;
+import io.binnacle.archive.history.ChangeBatch;
 import io.binnacle.base.Bytes;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ public record Deletion(long revision, Bytes prefix, long count, List<Edit> sampl
         List<Edit> kept = isLarge()
                 ? sample
                 : Stream.concat(sample.stream(), Stream.of(next)).toList();
-        return new Deletion(revision, Request.common(prefix, next.key()), count + 1, kept);
+        return new Deletion(revision, ChangeBatch.common(prefix, next.key()), count + 1, kept);
     }
 
     boolean isLarge() {

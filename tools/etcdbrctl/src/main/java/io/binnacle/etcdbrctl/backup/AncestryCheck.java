@@ -2,11 +2,9 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.DeltaReader;
-import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.io.GradualShrink;
 import io.binnacle.io.SystemDisk;
@@ -61,76 +59,52 @@ record AncestryCheck(Context context, Catalog catalog, Database snapshot) {
             if (evidence != Evidence.AGREES) return evidence;
             if (unchanged.modRevision() == revision) return Evidence.LAST_CHANGE;
         }
-        boolean younger = changed != null && (unchanged == null || changed.createRevision() > unchanged.modRevision());
-        return changed != null && younger ? lookUp(timelines, changed, changed.createRevision()) : evidence;
-    }
-
-    private Evidence lookUp(LongPredicate timelines, KeyValue sample, long revision) throws IOException {
-        Keyring keys = context.archive().keys();
-        Evidence evidence = Evidence.UNREADABLE;
-        for (Timeline timeline : catalog.timelines().reversed()) {
-            if (!timelines.test(timeline.id())) continue;
-            for (Item item : timeline.items()) {
-                boolean readable = !catalog.missing(item) && (item.keyId().isEmpty() || keys.has(item.keyId()));
-                if (item.first() > revision || item.last() < revision || !readable) continue;
-                try {
-                    if (holds(item, sample, revision)) return Evidence.AGREES;
-                    evidence = Evidence.CONTRADICTS;
-                    break;
-                } catch (DamagedObject | ArchivedObject _) {
-                    // A later base holds the change too.
-                }
-            }
-        }
-        return evidence;
+        if (changed == null || (unchanged != null && changed.createRevision() <= unchanged.modRevision()))
+            return evidence;
+        return lookUp(timelines, changed, changed.createRevision());
     }
 
     /** Leases are not compared, since a restore may have dropped them. A base may have only a later version. */
-    private boolean holds(Item item, KeyValue sample, long revision) throws IOException {
-        boolean creation = revision != sample.modRevision();
+    private Evidence lookUp(LongPredicate timelines, KeyValue sample, long revision) throws IOException {
         AtomicBoolean found = new AtomicBoolean();
-        Consumer<KeyValue> visitor = pair -> found.compareAndSet(
-                false,
-                pair.key().equals(sample.key())
-                        && (creation
-                                ? pair.createRevision() == revision
-                                : pair.value().equals(sample.value())));
-        if (!creation || !item.name().base()) {
-            storedChanges(context, item, revision, visitor);
-            return found.get();
-        }
-        readBase(context, item, base -> {
-            try (OrderedPairs pairs = base.pairs(item.last(), sample.key()::equals, context.scratch())) {
-                for (KeyValue pair; (pair = pairs.next()) != null; ) visitor.accept(pair);
+        Consumer<KeyValue> search = pair -> {
+            boolean same = revision == sample.modRevision()
+                    ? pair.modRevision() == revision && pair.value().equals(sample.value())
+                    : pair.createRevision() == revision;
+            if (same && pair.key().equals(sample.key())) found.set(true);
+        };
+        long contradicting = 0;
+        for (Item item : catalog.items()) {
+            if (item.timeline() == contradicting || !timelines.test(item.timeline()) || catalog.missing(item)) continue;
+            if (item.first() > revision
+                    || item.last() < revision
+                    || context.archive().lacksKeyOf(item)) continue;
+            try {
+                storedChanges(context, item, revision, search);
+                if (found.get()) return Evidence.AGREES;
+                contradicting = item.timeline();
+            } catch (DamagedObject | ArchivedObject _) {
+                found.set(false); // a later base holds the change too
             }
-        });
-        return found.get();
+        }
+        return contradicting == 0 ? Evidence.UNREADABLE : Evidence.CONTRADICTS;
     }
 
-    /** Visits the changes that a stored base or delta holds for one revision. A base is downloaded for that. */
-    static void storedChanges(Context context, Item item, long revision, Consumer<KeyValue> visitor)
-            throws IOException {
-        if (item.name().base()) {
-            readBase(context, item, base -> base.changes(revision, (_, pair) -> visitor.accept(pair)));
+    /** Visits the changes that a stored object holds from a revision on. A base is downloaded for that. */
+    static void storedChanges(Context context, Item item, long from, Consumer<KeyValue> visitor) throws IOException {
+        if (!item.name().base()) {
+            try (DeltaReader delta = context.archive().reader().openDelta(item)) {
+                for (Change change; (change = delta.next()) != null; ) {
+                    if (change.revision() >= from) visitor.accept(change.pair());
+                }
+            }
             return;
         }
-        try (DeltaReader delta = context.archive().reader().openDelta(item)) {
-            for (Change change; (change = delta.next()) != null; ) {
-                if (change.revision() == revision) visitor.accept(change.pair());
-            }
-        }
-    }
-
-    private interface Reading {
-        void from(Database base) throws IOException;
-    }
-
-    private static void readBase(Context context, Item base, Reading reading) throws IOException {
         Path file = Files.createTempFile(context.scratch(), "stored", ".db");
         try {
-            context.archive().reader().readBase(base, file, false, _ -> {});
-            try (Database database = Database.open(file)) {
-                reading.from(database);
+            context.archive().reader().readBase(item, file, false, _ -> {});
+            try (Database base = Database.open(file)) {
+                base.changes(from, item.last(), (_, pair) -> visitor.accept(pair));
             }
         } finally {
             GradualShrink.delete(new SystemDisk(), file);

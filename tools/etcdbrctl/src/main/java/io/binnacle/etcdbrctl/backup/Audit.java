@@ -2,10 +2,11 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.ArchiveHealth;
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
-import io.binnacle.archive.catalog.Lineage;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import java.io.IOException;
@@ -85,16 +86,16 @@ final class Audit implements Routine.Step {
             }
         }
         badBase = found;
-        context.report(new BackupEvent.Audited(health.restorable(), noteRivals(catalog.lineage())));
+        context.report(new BackupEvent.Audited(health.restorable(), noteRivals(catalog.tree())));
         if (health.needsBase()) wakeups.bases().wake();
         return new Survey(catalog, health);
     }
 
     /** Counts the clusters that are refused or in doubt. They are no fault: a drill must not make a writer unready. */
-    private int noteRivals(Lineage lineage) {
-        String objection = Doubt.objection(lineage);
+    private int noteRivals(TimelineTree tree) {
+        String objection = Ambiguity.objection(tree);
         if (!contested && objection != null) context.report(new BackupEvent.Warning(objection));
         contested = objection != null;
-        return lineage.doubtful().size() + lineage.ownership().asking().size();
+        return tree.unruled().size() + tree.get(Setting.ASKING).size();
     }
 }

@@ -30,11 +30,7 @@ public sealed interface BackupEvent {
     record Following(String endpoint, long revision) implements BackupEvent {}
 
     /** A base is about to be taken. It is unexpected after a gap, a change of history or a failed verification. */
-    record BaseNeeded(String reason, boolean unexpected) implements BackupEvent {
-        static BaseNeeded after(Relation.Break relation) {
-            return new BaseNeeded(relation.reason(), relation.unexpected());
-        }
-    }
+    record BaseNeeded(String reason, boolean unexpected) implements BackupEvent {}
 
     /** An object and its record are durable. */
     record Saved(Item object, long nanos) implements BackupEvent {}

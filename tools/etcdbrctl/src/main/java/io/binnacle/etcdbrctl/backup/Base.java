@@ -73,7 +73,7 @@ final class Base implements Closeable {
         try {
             return switch (presumed) {
                 case Relation.Proven proven -> proven;
-                case Relation.Unproven open -> new ContinuityCheck(context, member).confirm(open, snapshot);
+                case Relation.Unproven open -> open.check().confirm(open, snapshot);
             };
         } catch (IOException refused) {
             askHash(); // a damaged member looks like a stranger
@@ -138,7 +138,7 @@ final class Base implements Closeable {
         Observation seen = new Observation(Map.of(), Set.of(), false, compactRevision, authState, hash, digest);
         Item item = switch (relation) {
             case Relation.Continues own -> context.archive().at(own.branch()).putBase(own.timeline(), file, seen);
-            case Relation.Begins begins -> context.archive().beginTimeline(begins.opening(), file, seen);
+            case Relation.Begins begins -> context.archive().beginTimeline(begins.start(), file, seen);
         };
         if (item == null) return null;
         context.settleIn(item.name().branch());

@@ -126,9 +126,8 @@ final class Bases implements Routine.Step {
     }
 
     private Relation relation(MemberConnection member) throws IOException, InterruptedException {
-        ContinuityCheck check = new ContinuityCheck(context, member);
         boolean adopts = !context.settings().takesDeltas() && !tookAny; // otherwise a session does
-        return check.check(adopts ? check.adopt() : context.archive().catalog(), "");
+        return ContinuityCheck.of(context, member, adopts).check("");
     }
 
     private @Nullable Item takeRequested(MemberConnection member, String reason, boolean isFinal)
@@ -166,7 +165,7 @@ final class Bases implements Routine.Step {
         Instant later = need != null && allowed.isBefore(scheduled) ? allowed : scheduled;
         if (waits && takesDeltas) return later;
         if (relation == null) relation = relation(member);
-        if (waits && relation.presumed() != null) {
+        if (waits && !relation.isNew()) {
             Item base = Check.present(newest);
             context.report(new BackupEvent.Fresh(base.last(), base.time()));
             return later;
@@ -174,7 +173,7 @@ final class Bases implements Routine.Step {
         if (attaching && !(relation instanceof Relation.Continues)) {
             return now.plus(context.settings().deltaPeriod()); // the session that is starting takes this base
         }
-        if (need == null) need = BackupEvent.BaseNeeded.after((Relation.Break) relation);
+        if (need == null) need = ((Relation.Break) relation).need();
         if (take(member, relation, need, false) == null) return null;
         if (extra) pace();
         return context.settings().bases().next(context.now());
@@ -202,10 +201,7 @@ final class Bases implements Routine.Step {
     private @Nullable Item take(
             MemberConnection member, Relation relation, BackupEvent.BaseNeeded need, boolean isFinal)
             throws IOException, InterruptedException {
-        context.report(
-                relation instanceof Relation.Break other && relation.presumed() == null
-                        ? BackupEvent.BaseNeeded.after(other)
-                        : need);
+        context.report(relation instanceof Relation.Break other && relation.isNew() ? other.need() : need);
         long clusterId = member.head().clusterId();
         List<MemberConnection.Voter> voters = member.voters();
         Instant asOf = context.now();

@@ -10,7 +10,7 @@ import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.Keyring;
-import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Verdict;
 import io.binnacle.objects.ArchivedObject;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.MalformedDatabase;
@@ -53,10 +53,10 @@ record ChainCrossCheck(Context context, Relation.Continues timeline) {
             return;
         }
         if (written.isEmpty()) return;
-        String what = Fact.Verified.DISPUTE + " in a key that revision " + written.getAsLong() + " wrote";
-        archive.verified(plan, what);
+        Verdict dispute = new Verdict.Disputed("in a key that revision " + written.getAsLong() + " wrote");
+        archive.judged(plan, dispute);
         throw new HashCrossCheck.Outvoted(
-                "the snapshot of " + url + " is not stored: " + what + "; " + Fact.Verified.DISPUTE_REMEDY);
+                "the snapshot of " + url + " is not stored: " + dispute.failure() + "; " + Verdict.Disputed.REMEDY);
     }
 
     /** The objects that lead as far as the store goes towards a revision; null if there are none to compare with. */

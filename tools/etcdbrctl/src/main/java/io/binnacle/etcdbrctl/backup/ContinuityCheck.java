@@ -1,20 +1,22 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.archive.Consents;
-import io.binnacle.archive.catalog.Arrival;
+import io.binnacle.archive.Approvals;
+import io.binnacle.archive.TimelineStart;
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
-import io.binnacle.archive.catalog.Lineage;
-import io.binnacle.archive.catalog.Opening;
-import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.Setting;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.journal.Fact;
-import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.backup.AncestryCheck.Evidence;
+import io.binnacle.etcdbrctl.backup.BackupEvent.BaseNeeded;
+import io.binnacle.etcdbrctl.backup.Relation.Begins;
+import io.binnacle.etcdbrctl.backup.Relation.Continues;
+import io.binnacle.etcdbrctl.backup.Relation.Unproven;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.objects.ArchivedObject;
@@ -24,7 +26,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,231 +35,178 @@ import org.jspecify.annotations.Nullable;
  *   <li>It continues a timeline if it has that id, and the same changes at the last stored revision.
  *   <li>If that revision is compacted, {@link #confirm} compares a snapshot with the store.
  *   <li>A cluster that was restored from the store, or whose timeline another has followed, begins a new timeline.
- *       {@link Opening} says where.
  *   <li>Any other is a <em>stranger</em>, and is refused unless an operator has accepted it. From then on, a cluster
  *       with its id continues a timeline only if it has the very last stored change.
  * </ol>
  */
-record ContinuityCheck(Context context, MemberConnection member) {
-
+record ContinuityCheck(Context context, MemberConnection member, Catalog catalog, long id, long revision) {
     private static final String RESTORED = "the cluster was restored";
-    private static final Arrival UNRELATED = new Arrival.Newcomer(0, 0);
+    private static final String FORMER = "the cluster may be that of an earlier timeline";
 
-    /**
-     * Records the objects that a crashed writer or another program has left, where the cluster may go on from them.
-     *
-     * @return the catalog after that
-     */
-    Catalog adopt() throws IOException, InterruptedException {
-        long id = member.head().clusterId();
-        return context.archive()
-                .adopt(each -> each.profile().clusterId() == 0 || each.profile().clusterId() == id);
+    /** With {@code adopts}, first records what a crashed writer or another program has left for this cluster. */
+    static ContinuityCheck of(Context context, MemberConnection member, boolean adopts)
+            throws IOException, InterruptedException {
+        List<Long> own = adopts ? List.of(0L, member.head().clusterId()) : List.of();
+        Catalog catalog = context.archive().adopt(each -> own.contains(each.clusterId()));
+        MemberConnection.Head live = member.head(); // last, or another writer could make it seem to have gone back
+        return new ContinuityCheck(context, member, catalog, live.clusterId(), live.revision());
     }
 
-    /**
-     * Runs the checks that need no snapshot.
-     *
-     * @param catalog listed before the member is asked, or another writer could advance a timeline and make the cluster
-     *     seem to have gone back
-     * @param jump how the last watch skipped revisions, as it does after a bump; empty if it did not
-     */
-    Relation check(Catalog catalog, String jump) throws IOException, InterruptedException {
-        Lineage lineage = catalog.lineage();
-        MemberConnection.Head live = member.head();
-        long id = live.clusterId();
-        List<Relation.Continues> gaps = new ArrayList<>();
-        String difference =
-                "its id is %x, not %x".formatted(id, lineage.main().profile().clusterId());
-        for (Branch branch : candidates(lineage, id)) {
+    /** Runs the checks that need no snapshot. {@code jump} says how the last watch skipped revisions, if it did. */
+    Relation check(String jump) throws IOException, InterruptedException {
+        List<Continues> gaps = new ArrayList<>();
+        String difference = "its id is %x, not %x".formatted(id, tree().main().clusterId());
+        for (Branch branch : candidates()) {
             context.archive().at(branch.number()).requireKeys();
             Tip tip = Check.present(branch.tip());
             try {
-                Relation.Proven relation = live.revision() < tip.end() ? null : compare(lineage, id, branch, tip);
-                if (relation instanceof Relation.Continues own) {
-                    if (jump.isEmpty()) return settle(lineage, id, own);
-                    return new Relation.Begins(
-                            Opening.of(lineage, id, new Arrival.Newcomer(own.timeline(), 0), jump), true);
+                Relation.Proven relation = revision < tip.end() ? null : compare(branch.number(), tip);
+                if (relation instanceof Continues own) {
+                    if (jump.isEmpty()) return settle(own);
+                    return newcomer(own.timeline(), 0, jump).alarming();
                 }
-                if (relation != null && !lineage.ownership().refused().contains(id)) {
+                if (relation != null && !tree().get(Setting.REFUSED).contains(id)) {
                     context.settleIn(branch.number());
                     return relation;
                 }
-                difference = live.revision() < tip.end()
-                        ? "it went back from revision " + tip.end() + " to " + live.revision()
+                difference = revision < tip.end()
+                        ? "it went back from revision " + tip.end() + " to " + revision
                         : "its revision " + tip.end() + " differs from the stored one";
             } catch (WatchFeed.Compacted _) {
-                gaps.add(new Relation.Continues(branch.number(), tip.timeline(), tip.end()));
+                gaps.add(new Continues(branch.number(), tip.timeline(), tip.end()));
             }
         }
-        if (!gaps.isEmpty()) return gap(lineage, live, gaps);
-        context.archive().at(lineage.main().number()).requireKeys();
-        boolean restored = lineage.sourceOf(id) != 0;
-        if (lineage.trunk().tip() == null && !restored) return first(lineage, id);
-        if (!restored && formerEnds(catalog, live).isEmpty()) return stranger(lineage, id, difference);
-        String reason = restored ? RESTORED : "the cluster may be that of an earlier timeline";
-        return new Relation.Unproven(live, lineage.lastBegun(), List.of(), difference, reason);
+        if (!gaps.isEmpty()) return gap(gaps);
+        context.archive().at(tree().main().number()).requireKeys();
+        if (tree().sourceOf(id) != 0)
+            return new Unproven(this, gaps, difference, restored().need());
+        if (tree().trunk().tip() == null) return first();
+        if (formerEnds().isEmpty()) return stranger(difference);
+        return new Unproven(this, gaps, difference, new BaseNeeded(FORMER, false));
+    }
+
+    private TimelineTree tree() {
+        return catalog.tree();
     }
 
     /** The branches that the cluster's id fits. A copy has its original's past too, so the furthest comes first. */
-    private static List<Branch> candidates(Lineage lineage, long id) {
-        return lineage.branches().stream()
-                .filter(each -> each.tip() != null && !lineage.hasMoved(each))
-                .filter(each -> each.profile().clusterId() == id
-                        || (each.profile().clusterId() == 0 && lineage.sourceOf(id) == 0))
+    private List<Branch> candidates() {
+        List<Long> ids = tree().sourceOf(id) == 0 ? List.of(id, 0L) : List.of(id);
+        return tree().branches().stream()
+                .filter(each -> each.tip() != null && ids.contains(each.clusterId()) && !tree().hasMoved(each))
                 .sorted(Comparator.comparingLong(
                         each -> -Check.present(each.tip()).end()))
                 .toList();
     }
 
     /** Null if the cluster's history is not the branch's. It begins anew there if the store has nothing to compare. */
-    private Relation.@Nullable Proven compare(Lineage lineage, long id, Branch branch, Tip tip)
-            throws IOException, InterruptedException {
-        Function<String, Opening> anew =
-                reason -> Opening.of(lineage, id, new Arrival.Resumed(branch.number()), reason);
-        Item base = tip.base();
-        if (base == null) return new Relation.Begins(anew.apply("the store has only deltas"), true);
+    private Relation.@Nullable Proven compare(long branch, Tip tip) throws IOException, InterruptedException {
+        var own = new TimelineStart.Own(branch);
+        if (tip.base() == null)
+            return begins(own, 0, 0, "the store has only deltas").alarming();
         long compacted = member.compactRevision();
         if (compacted > tip.end()) throw new WatchFeed.Compacted(compacted);
         TipCheck check = new TipCheck(context, member, tip);
         try {
-            if (check.agrees(base, compacted == tip.end())) {
-                return new Relation.Continues(
-                        branch.number(), tip.timeline(), compacted <= tip.revision() ? tip.revision() : tip.end());
-            }
+            long from = compacted <= tip.revision() ? tip.revision() : tip.end();
+            if (check.agrees(compacted == tip.end())) return new Continues(branch, tip.timeline(), from);
         } catch (DamagedObject | ArchivedObject e) {
-            return new Relation.Begins(anew.apply(Log.describe(e)), true);
+            return begins(own, 0, 0, Log.describe(e)).alarming();
         }
-        return check.lacksKey() ? new Relation.Begins(anew.apply("the key has changed"), false) : null;
+        return context.archive().lacksKeyOf(check.holder()) ? begins(own, 0, 0, "the key has changed") : null;
     }
 
     /** Has a cluster that continues the chosen branch move to the trunk. */
-    private Relation.Proven settle(Lineage lineage, long id, Relation.Continues own) {
+    private Relation.Proven settle(Continues own) {
         context.settleIn(own.branch());
-        Branch branch = lineage.numbered(own.branch());
-        if (branch == null || !lineage.isChosen(branch)) return own;
-        Tip tip = Check.present(branch.tip());
-        return begins(lineage, id, new Arrival.Moving(tip.timeline(), tip.end()), Fact.Began.MOVED);
+        if (own.branch() == 0 || own.branch() != tree().get(Setting.CHOSEN_BRANCH)) return own;
+        long end = catalog.endOf(own.timeline());
+        return begins(new TimelineStart.Takeover(), own.timeline(), end, Fact.Began.MOVED);
     }
 
-    private static Relation.Begins begins(Lineage lineage, long id, Arrival arrival, String reason) {
-        return new Relation.Begins(Opening.of(lineage, id, arrival, reason), false);
+    private Begins begins(TimelineStart.Place place, long parent, long shared, String why) {
+        return new Begins(new TimelineStart(tree(), place, id, parent, shared, why), new BaseNeeded(why, false));
     }
 
-    private Relation gap(Lineage lineage, MemberConnection.Head live, List<Relation.Continues> gaps)
-            throws IOException, InterruptedException {
-        Relation.Continues likely = gaps.getFirst();
-        context.settleIn(likely.branch());
-        return new Relation.Unproven(
-                live,
-                lineage.lastBegun(),
-                List.copyOf(gaps),
-                "its keys from before revision " + likely.revision() + " are not the stored ones",
-                "the cluster was compacted at revision " + member.compactRevision() + " while the backup ended at "
-                        + likely.revision() + ", so the changes between them are missing");
+    private Begins newcomer(long parent, long shared, String why) {
+        return begins(TimelineStart.placeFor(tree(), id), parent, shared, why);
+    }
+
+    private Begins restored() {
+        Fact.Restored record = Tip.restoreOf(catalog.restores(), id, revision);
+        long from = record == null ? 0 : record.revision();
+        return newcomer(tree().sourceOf(id), from, RESTORED + (from == 0 ? "" : " from revision " + from));
+    }
+
+    private Relation gap(List<Continues> gaps) throws IOException, InterruptedException {
+        long end = gaps.getFirst().revision();
+        context.settleIn(gaps.getFirst().branch());
+        String why = "the cluster was compacted at revision " + member.compactRevision() + " while the backup ended at "
+                + end + ", so the changes between them are missing";
+        String difference = "its keys from before revision " + end + " are not the stored ones";
+        return new Unproven(this, gaps, difference, new BaseNeeded(why, true));
     }
 
     /** The writer of a branch must not fill a trunk that has been emptied. */
-    private Relation first(Lineage lineage, long id) {
-        boolean lost = context.admitted().get();
-        String reason = lost
-                ? "the store has lost its backups; check its mount or its expiry rules"
-                : "it is the first in this store";
-        Arrival arrival = context.archive().branch() == 0 ? new Arrival.Resumed(0) : UNRELATED;
-        return new Relation.Begins(Opening.of(lineage, id, arrival, reason), lost);
+    private Relation first() {
+        var place = context.archive().branch() == 0 ? new TimelineStart.Own(0) : TimelineStart.placeFor(tree(), id);
+        if (!context.admitted().get()) return begins(place, 0, 0, "it is the first in this store");
+        return begins(place, 0, 0, "the store has lost its backups; check its mount or its expiry rules")
+                .alarming();
     }
 
     /** The ends of the closed timelines that fit the cluster's id and revision, newest first. */
-    private static List<Arrival> formerEnds(Catalog catalog, MemberConnection.Head live) {
-        Lineage lineage = catalog.lineage();
-        List<Arrival> ends = new ArrayList<>();
-        for (Fact.Began origin : lineage.origins().reversed()) {
-            long id = origin.timeline();
-            if (origin.clusterId() != live.clusterId() || !lineage.openAt(id).isEmpty()) continue;
-            Timeline timeline = catalog.timeline(id);
-            long end = timeline != null
-                    ? timeline.last()
-                    : lineage.origins().stream()
-                            .filter(child -> child.parent() == id)
-                            .mapToLong(Fact.Began::parentRevision)
-                            .reduce(0, Math::max);
-            if (end > 0 && end <= live.revision()) ends.add(new Arrival.Newcomer(id, end));
-        }
-        return ends;
+    private List<Continues> formerEnds() {
+        List<Branch> open = tree().open();
+        return tree().origins().reversed().stream()
+                .filter(one -> one.clusterId() == id && open.stream().noneMatch(each -> each.hasHead(one.timeline())))
+                .map(one -> new Continues(0, one.timeline(), catalog.endOf(one.timeline())))
+                .filter(end -> end.revision() > 0 && end.revision() <= revision)
+                .toList();
     }
 
-    /**
-     * Settles, by the member's snapshot, what {@link #check} had to leave open, and reports a reason for the base that
-     * is new.
-     *
-     * @return null if another writer has begun a timeline for the cluster meanwhile
-     */
-    Relation.@Nullable Proven confirm(Relation.Unproven open, Database snapshot) throws IOException {
-        Catalog catalog = context.archive().catalog();
-        if (catalog.lineage().hasBegun(open.live().clusterId(), open.lastBegun() + 1)) return null;
-        Relation.Proven relation = descent(catalog, open, snapshot);
-        if (relation instanceof Relation.Begins begins && !begins.reason().startsWith(open.reason())) {
-            context.report(BackupEvent.BaseNeeded.after(begins));
-        }
+    /** Settles what {@link #check} left open; null if another writer has begun a timeline for the cluster since. */
+    Relation.@Nullable Proven confirm(Unproven open, Database snapshot) throws IOException {
+        Catalog since = context.archive().catalog();
+        if (since.tree().hasBegun(id, tree().lastBegun() + 1)) return null;
+        Relation.Proven relation = new ContinuityCheck(context, member, since, id, revision).descent(open, snapshot);
+        if (relation instanceof Begins begins && !begins.need().equals(open.need())) context.report(begins.need());
         return relation;
     }
 
-    private Relation.Proven descent(Catalog catalog, Relation.Unproven open, Database snapshot) throws IOException {
-        Lineage lineage = catalog.lineage();
-        long id = open.live().clusterId();
-        boolean refused = lineage.ownership().refused().contains(id);
-        Evidence needed = refused ? Evidence.LAST_CHANGE : Evidence.NO_OLD_KEY;
+    private Relation.Proven descent(Unproven open, Database snapshot) throws IOException {
         AncestryCheck ancestry = new AncestryCheck(context, catalog, snapshot);
+        boolean refused = tree().get(Setting.REFUSED).contains(id);
         long bump = snapshot.lastChange(Long.MAX_VALUE, Bytes::isEmpty); // only a bump writes a record without a key
-        List<Arrival> ends = new ArrayList<>();
-        long unreadable = 0;
-        for (Relation.Continues gap : open.gaps()) {
-            ends.add(new Arrival.Newcomer(gap.timeline(), gap.revision()));
-            if (bump > gap.revision()) continue;
-            Evidence evidence = ancestry.weigh(gap.revision(), one -> one == gap.timeline());
-            if (evidence.reaches(needed)) return settle(lineage, id, gap);
-            if (evidence == Evidence.UNREADABLE && !refused) unreadable = gap.timeline();
+        List<Continues> ends = new ArrayList<>(open.gaps());
+        ends.addAll(formerEnds());
+        for (Continues end : ends) {
+            if (bump > end.revision()) continue;
+            long own = end.timeline();
+            Evidence evidence = ancestry.weigh(end.revision(), one -> one == own);
+            if (!evidence.reaches(refused ? Evidence.LAST_CHANGE : Evidence.UNREADABLE)) continue;
+            if (!open.gaps().contains(end)) return newcomer(own, end.revision(), Fact.Began.returnOf(own));
+            if (evidence != Evidence.UNREADABLE) return settle(end);
+            return newcomer(0, 0, "too little of timeline " + own + " can be read to compare the cluster with it");
         }
-        for (Arrival end : formerEnds(catalog, open.live())) {
-            ends.add(end);
-            if (bump > end.parentRevision()) continue;
-            Evidence evidence = ancestry.weigh(end.parentRevision(), one -> one == end.parent());
-            if (evidence.reaches(refused ? needed : Evidence.UNREADABLE)) {
-                return begins(lineage, id, end, Fact.Began.returnOf(end.parent()));
-            }
+        if (tree().sourceOf(id) != 0) return restored();
+        for (Continues end : ends) {
+            if (bump <= end.revision()) continue;
+            Evidence evidence = ancestry.weigh(end.revision(), _ -> true);
+            if (!evidence.reaches(refused ? Evidence.AGREES : Evidence.UNREADABLE)) break;
+            return newcomer(end.timeline(), 0, RESTORED + " without a record, and began at revision " + bump);
         }
-        if (lineage.sourceOf(id) != 0) {
-            Fact.Restored record =
-                    Tip.restoreOf(catalog.restores(), id, open.live().revision());
-            long revision = record == null ? 0 : record.revision();
-            String reason = RESTORED + (revision == 0 ? "" : " from revision " + revision);
-            return begins(lineage, id, new Arrival.Newcomer(lineage.sourceOf(id), revision), reason);
-        }
-        Arrival bumped = ends.stream()
-                .filter(end -> bump > end.parentRevision())
-                .findFirst()
-                .orElse(null);
-        if (bumped != null
-                && ancestry.weigh(bumped.parentRevision(), _ -> true)
-                        .reaches(refused ? Evidence.AGREES : Evidence.UNREADABLE)) {
-            String reason = RESTORED + " without a record, and began at revision " + bump;
-            return begins(lineage, id, new Arrival.Newcomer(bumped.parent(), 0), reason);
-        }
-        if (unreadable == 0) return stranger(lineage, id, open.difference());
-        return begins(
-                lineage,
-                id,
-                UNRELATED,
-                "too little of timeline " + unreadable + " can be read to compare the cluster with it");
+        return stranger(open.difference());
     }
 
-    private Relation.Begins stranger(Lineage lineage, long id, String difference) throws IOException {
-        if (lineage.awaits(id)) return begins(lineage, id, UNRELATED, "another cluster was accepted: " + difference);
+    private Begins stranger(String difference) throws IOException {
+        if (tree().isNamed(id)) return newcomer(0, 0, "another cluster was accepted: " + difference);
         context.admitted().set(false);
-        if (lineage.trunk().tip() != null) new Consents(context.archive()).refuse(id);
+        if (tree().trunk().tip() != null) new Approvals(context.archive()).refuse(id);
         throw new IOException("the cluster at " + member.url() + " is not the one that "
                 + context.archive().location()
                 + " holds: " + difference + ". Check --endpoints and the store's prefix. If the cluster has lost its"
                 + " data, restore it. To back it up here as it is, run `"
-                + Doubt.accept(lineage.lastNumber() + 1, id) + "` on this store");
+                + Ambiguity.accept(tree().lastNumber() + 1, id) + "` on this store");
     }
 }

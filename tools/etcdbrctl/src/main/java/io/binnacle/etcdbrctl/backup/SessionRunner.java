@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.toolkit.cli.Log;
@@ -78,12 +77,11 @@ final class SessionRunner {
     private void attach() throws IOException, InterruptedException {
         duty = BackupEvent.Duty.WATCH;
         try (MemberConnection member = members.open()) {
-            duty = BackupEvent.Duty.DELTA;
-            ContinuityCheck check = new ContinuityCheck(context, member);
-            Catalog catalog = adopted ? null : check.adopt();
+            if (!adopted) duty = BackupEvent.Duty.DELTA;
+            ContinuityCheck check = ContinuityCheck.of(context, member, !adopted);
             adopted = true;
             duty = BackupEvent.Duty.WATCH;
-            Relation relation = check.check(catalog == null ? context.archive().catalog() : catalog, jump);
+            Relation relation = check.check(jump);
             jump = "";
             follow(member, relation);
         }
@@ -91,7 +89,7 @@ final class SessionRunner {
 
     private Base fetchBase(MemberConnection member, Relation.Break relation) throws IOException, InterruptedException {
         duty = BackupEvent.Duty.BASE;
-        context.report(BackupEvent.BaseNeeded.after(relation));
+        context.report(relation.need());
         Base base = new Base(context, member, relation, false);
         duty = BackupEvent.Duty.WATCH;
         return base;

@@ -12,7 +12,6 @@ import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.report.BackupMetrics;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
-import io.binnacle.etcdbrctl.restore.OwnBranch;
 import io.binnacle.etcdbrctl.restore.Restore;
 import io.binnacle.etcdbrctl.restore.RestoreFlags;
 import io.binnacle.etcdbrctl.restore.RestoreSettings;
@@ -154,7 +153,7 @@ public final class Initializer {
     public void run(boolean full) throws IOException, InterruptedException {
         EtcdConfig config = EtcdConfig.readIfPresent(call.console());
         checkVolume();
-        clusterOfLog = OwnBranch.clusterId(wal);
+        clusterOfLog = directory.clusterId();
         boolean namedAlone = config.size() == 1 && flagsNameOneMember;
         long backupRevision = namedAlone && !keepData ? backupRevisionIfKnown() : 0; // a follower may trail the backup
         Validation.Result validation = metrics.timed(

@@ -3,6 +3,7 @@ package io.binnacle.etcdbrctl.initialize;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DamagedObject;
@@ -61,7 +62,7 @@ record LatestBackup(Archive archive, Catalog catalog, Timeline timeline, Path te
 
     /** 0 if unknown. */
     long clusterId() {
-        return catalog.profile().clusterId();
+        return catalog.settings().clusterId();
     }
 
     /** Whether the cluster is known to be another than the one that was backed up. */
@@ -71,7 +72,7 @@ record LatestBackup(Archive archive, Catalog catalog, Timeline timeline, Path te
 
     /** How many members the journal says that the cluster had; 0 if unknown. */
     int recordedMembers() {
-        return catalog.profile().members();
+        return catalog.settings().get(Setting.MEMBERS).intValue();
     }
 
     /** The recorded number of members, or else the number in the newest readable base; 0 if unknown. */

@@ -1,8 +1,9 @@
 package io.binnacle.etcdbrctl.inspect;
 
+import io.binnacle.archive.Approvals;
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Consents;
-import io.binnacle.archive.catalog.Ownership;
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.base.Check;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -49,22 +50,23 @@ public final class AcceptCommand {
         }
         if (archive.catalog().current() == null)
             throw CommandFailure.of(1, "there is no backup in " + archive.location());
-        Consents consents = new Consents(archive);
+        Approvals approvals = new Approvals(archive);
         if (timeline != 0 || cluster != 0) {
-            Ownership.Claim awaited = consents.accept(timeline, cluster);
-            call.out()
-                    .line(
-                            awaited.equals(Ownership.Claim.NONE)
-                                    ? "A restore now takes "
-                                            + ItemText.text(Check.present(
-                                                            archive.catalog().current())
-                                                    .describe()) + "."
-                                    : "Cluster %x may begin timeline %d."
-                                            .formatted(awaited.cluster(), awaited.timeline()));
+            approvals.accept(timeline, cluster);
+            call.out().line(outcome(archive.catalog()));
         }
         if (otherKey) {
-            consents.acceptOtherKey();
+            approvals.acceptOtherKey();
             call.out().line("The next backup may use another key, or none.");
         }
+    }
+
+    private static String outcome(Catalog catalog) {
+        Setting.Claim approval = catalog.tree().get(Setting.APPROVAL);
+        if (catalog.tree().awaited() != 0) {
+            return "Cluster %x may begin timeline %d.".formatted(approval.cluster(), approval.timeline());
+        }
+        return "A restore now takes "
+                + ItemText.text(Check.present(catalog.current()).describe()) + ".";
     }
 }

@@ -2,8 +2,9 @@ package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.ArchiveHealth;
+import io.binnacle.archive.catalog.BranchSettings;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -62,7 +63,7 @@ public final class ListCommand {
             printJson(call.out(), catalog, timelines, items);
         } else if (!timelines.isEmpty()) {
             for (Timeline timeline : timelines) print(call.out(), catalog, timeline);
-            printSettings(call.out(), catalog.profile());
+            printSettings(call.out(), catalog.settings());
             printTable(call.out(), catalog, items);
         }
         ArchiveHealth health = archive.health(catalog);
@@ -98,9 +99,9 @@ public final class ListCommand {
         out.line("");
     }
 
-    private static void printSettings(Output out, Profile profile) {
-        out.line("Retention: " + Objects.toString(profile.retention(), "not recorded") + ".");
-        out.line("Encrypted: " + (profile.encrypted() ? "yes" : "no") + ".");
+    private static void printSettings(Output out, BranchSettings settings) {
+        out.line("Retention: " + Objects.toString(settings.retention(), "not recorded") + ".");
+        out.line("Encrypted: " + (settings.keyId() != null ? "yes" : "no") + ".");
         out.line("");
     }
 
@@ -131,11 +132,11 @@ public final class ListCommand {
                 .field(
                         "timelines",
                         timelines.stream().map(one -> json(catalog, one)).toList())
-                .field("mainTimeline", catalog.doubt() == null && current != null ? current.id() : 0)
+                .field("mainTimeline", catalog.ambiguity() == null && current != null ? current.id() : 0)
                 .field("problems", catalog.problems())
-                .field("retention", Objects.toString(catalog.profile().retention(), ""))
-                .field("encrypted", catalog.profile().encrypted())
-                .field("members", catalog.profile().members());
+                .field("retention", Objects.toString(catalog.settings().retention(), ""))
+                .field("encrypted", catalog.settings().keyId() != null)
+                .field("members", catalog.settings().get(Setting.MEMBERS));
         json.name("objects").open('[');
         for (Item item : items) {
             out.print(json.value(ItemText.json(catalog, item)).toString());

@@ -82,7 +82,7 @@ public final class PruneCommand {
     private static List<String> dropCopy(Invocation call, long timeline) throws IOException, CommandFailure {
         try (Archive second = ArchiveFlags.openSecondary(call)) {
             // A branch whose objects are recorded as pruned is still there until they are deleted.
-            if (second == null || second.catalog().lineage().holderOf(timeline) == null) return List.of();
+            if (second == null || second.catalog().tree().holderOf(timeline) == null) return List.of();
             List<String> failures = new Pruner(second, RetentionRequest.none(RetentionRequest.Caller.ONE_OFF))
                     .drop(timeline, false)
                     .failures();

@@ -2,13 +2,14 @@ package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.ArchiveHealth;
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Branch;
+import io.binnacle.archive.catalog.BranchSettings;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
-import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Plan;
-import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -126,8 +127,8 @@ public final class StatusCommand {
     }
 
     private static Condition sameCluster(Catalog catalog) {
-        Doubt doubt = catalog.doubt();
-        String objection = doubt != null ? doubt.toString() : Doubt.objection(catalog.lineage());
+        Ambiguity ambiguity = catalog.ambiguity();
+        String objection = ambiguity != null ? ambiguity.toString() : Ambiguity.objection(catalog.tree());
         return new Condition(
                 "SameCluster", objection == null, owner(catalog) + (objection == null ? "" : "; " + objection));
     }
@@ -198,21 +199,20 @@ public final class StatusCommand {
     }
 
     private static String owner(Catalog catalog) {
-        Profile profile = catalog.profile();
-        Lineage lineage = catalog.lineage();
+        BranchSettings settings = catalog.settings();
+        TimelineTree tree = catalog.tree();
         StringBuilder text = new StringBuilder("cluster: ")
-                .append(profile.clusterId() == 0 ? "not recorded" : Long.toHexString(profile.clusterId()))
-                .append(profile.members() == 0 ? "" : ", members: " + profile.members());
-        long accepted = lineage.ownership().consent().cluster();
+                .append(settings.clusterId() == 0 ? "not recorded" : Long.toHexString(settings.clusterId()))
+                .append(settings.get(Setting.MEMBERS) == 0 ? "" : ", members: " + settings.get(Setting.MEMBERS));
+        long accepted = tree.awaited();
         Timeline main = Check.present(catalog.current());
-        if (lineage.awaits(accepted)) {
+        if (accepted != 0) {
             text.append("; cluster %x is accepted, and has yet to be backed up".formatted(accepted));
-        } else if (main.id() == lineage.ownership().ruling().timeline()
-                || main.origin().isMove()) {
+        } else if (main.id() == tree.get(Setting.CHOSEN) || main.origin().isMove()) {
             text.append(", accepted by an operator");
         }
-        for (Branch other : lineage.open()) {
-            if (!other.equals(catalog.own()) && !lineage.doubtful().contains(other))
+        for (Branch other : tree.open()) {
+            if (!other.equals(catalog.own()) && !tree.unruled().contains(other))
                 text.append("; beside it is ")
                         .append(Check.present(other.head()).describe());
         }

@@ -95,7 +95,7 @@ public final class CompactCommand {
         log.info("Finding latest set of snapshot to recover from...");
         Catalog catalog = archive.adopt(_ -> true);
         Plan plan = moment.planTarget(archive, catalog);
-        if (catalog.lineage().openAt(plan.timeline()).isEmpty()) {
+        if (catalog.tree().open(each -> each.hasHead(plan.timeline())).isEmpty()) {
             throw Options.invalid("a --timeline that has ended needs --" + FILE);
         }
         Item base = plan.deltas().isEmpty() ? plan.base() : store(plan);

@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
@@ -99,8 +99,8 @@ public final class LogCommand {
             if (counts.isEmpty()) adviseOnNothing(shape, since == null && span.first() > ChangeLog.FIRST_REVISION);
         }
         if (timelines.size() == 1 || flags.given(RestorePoint.TIMELINE.name())) return;
-        Doubt doubt = catalog.doubt();
-        if (doubt != null) Log.of(call).warn(doubt.what());
+        Ambiguity ambiguity = catalog.ambiguity();
+        if (ambiguity != null) Log.of(call).warn(ambiguity.what());
         String began = HistoryText.time(timeline.origin().time());
         Log.of(call)
                 .info("timeline " + timeline.id() + " began at " + began + "; for the others, see list and --timeline");

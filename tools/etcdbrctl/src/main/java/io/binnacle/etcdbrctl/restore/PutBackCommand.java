@@ -251,7 +251,7 @@ public final class PutBackCommand {
                 .mapToLong(Fact.Began::clusterId)
                 .findFirst()
                 .orElse(0);
-        boolean descends = catalog.lineage().sourceOf(liveId) != 0
+        boolean descends = catalog.tree().sourceOf(liveId) != 0
                 || catalog.restores().stream().anyMatch(restore -> restore.clusterId() == liveId)
                 || catalog.timelines().stream()
                         .map(Timeline::origin)
@@ -260,7 +260,7 @@ public final class PutBackCommand {
         if (descends) {
             boolean searches =
                     flags.bool(BEFORE_DELETION) || !moment.beforeChangeOf().isEmpty();
-            if (!searches || moment.timeline() != 0 || catalog.lineage().ofCluster(liveId) != null) return false;
+            if (!searches || moment.timeline() != 0 || catalog.tree().ofCluster(liveId) != null) return false;
             throw CommandFailure.of(
                     1,
                     ("cluster %x was restored and has no backup yet, so its own changes cannot be searched:"

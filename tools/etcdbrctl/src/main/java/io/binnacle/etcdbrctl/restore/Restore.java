@@ -1,12 +1,12 @@
 package io.binnacle.etcdbrctl.restore;
 
+import io.binnacle.archive.Approvals;
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Consents;
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
-import io.binnacle.archive.catalog.Lineage;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Check;
@@ -116,10 +116,10 @@ public final class Restore {
     Result to(RestorePoint moment) throws IOException {
         Catalog catalog = archive.catalog(); // now, since the last steps must not need the store
         Plan target = moment.planTarget(archive, catalog);
-        Timeline main = catalog.lineage().main().head();
+        Timeline main = catalog.tree().main().head();
         if (moment.timeline() == 0
                 && main != null
-                && !catalog.own().equals(catalog.lineage().main())) {
+                && !catalog.own().equals(catalog.tree().main())) {
             warnings.accept("restoring this member's own "
                     + Check.present(catalog.current()).describe() + ", and not " + main.describe()
                     + "; for that one, run etcdbrctl restore --timeline " + main.id());
@@ -147,7 +147,7 @@ public final class Restore {
             }
             founders.checkSame(staged.clusterId());
             stage(staged, term, members, database);
-            claim(catalog.lineage(), staged);
+            claim(catalog.tree(), staged);
             Result restored = install(staged, members);
             new SystemDisk().deleteTree(replayDirectory(home));
             new SystemDisk().deleteTree(home.work());
@@ -260,17 +260,17 @@ public final class Restore {
         return compactionsUnknown && facts.sizeBytes() > QUOTA_SHARE_MAX * ETCD_QUOTA_BYTES;
     }
 
-    private void claim(Lineage listed, Result staged) {
-        Consents consents = new Consents(archive);
+    private void claim(TimelineTree listed, Result staged) {
+        Approvals approvals = new Approvals(archive);
         try {
             switch (settings.claim()) {
                 case NONE, DESCENDS -> {}
-                case SUCCEEDS -> consents.succeed(listed, staged.plan().timeline(), staged.clusterId());
-                case REPLACES -> consents.acceptRestored(staged.clusterId());
+                case SUCCEEDS -> approvals.succeed(listed, staged.plan().timeline(), staged.clusterId());
+                case REPLACES -> approvals.acceptRestored(staged.clusterId());
             }
         } catch (IOException e) {
             warnings.accept("the store has not recorded that this cluster replaces its original: " + Log.describe(e)
-                    + "; with write access, run: " + Doubt.accept(0, staged.clusterId()));
+                    + "; with write access, run: " + Ambiguity.accept(0, staged.clusterId()));
         }
     }
 

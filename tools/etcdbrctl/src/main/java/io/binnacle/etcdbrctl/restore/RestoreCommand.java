@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.journal.Item;
@@ -74,10 +74,11 @@ public final class RestoreCommand {
     /** A pod that restores its own member, and a rehearsal against a live cluster, know their timeline. */
     private Archive own(Archive store) throws IOException, CommandFailure {
         if (settings.claim() == RestoreSettings.Claim.REPLACES) return store; // a recovery, whatever ran here before
-        if (settings.once().isNamed()) return store.seenBy(OwnBranch.clusterId(settings.wal()));
+        if (settings.once().isNamed())
+            return store.seenBy(new DataDirectory(settings.dataDir(), settings.walDir()).clusterId());
         if (!call.flags().bool("dry-run")
                 || !call.flags().given("endpoints")
-                || store.catalog().lineage().open().size() < 2) return store;
+                || store.catalog().tree().open().size() < 2) return store;
         try (LiveCluster live = new LiveCluster(ClusterFlags.read(call))) {
             return store.seenBy(live.header(Bytes.EMPTY).getClusterId());
         } catch (LiveCluster.Failed e) {
@@ -146,7 +147,7 @@ public final class RestoreCommand {
                         && founders.clusterId().isEmpty()) {
                     log.info("This cluster does not replace its original, not even in the same place, unless another"
                             + " member's restore had --accept. If it is no drill, run this with the store's flags: "
-                            + Doubt.accept(0, restored.clusterId()));
+                            + Ambiguity.accept(0, restored.clusterId()));
                 }
                 log.info("Successfully restored the etcd data directory.");
             }

@@ -3,13 +3,13 @@ package io.binnacle.etcdbrctl.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.archive.Approvals;
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Consents;
 import io.binnacle.archive.Copier;
 import io.binnacle.archive.Pruner;
 import io.binnacle.archive.SettingsConflict;
+import io.binnacle.archive.catalog.Ambiguity;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Doubt;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
@@ -42,8 +42,8 @@ class DrillTest extends WithWorld {
     private ModelSite heir(ModelSite at) throws IOException, InterruptedException {
         Catalog own = world.archive().seenBy(at.cluster.id).catalog();
         ModelSite copy = copy(at);
-        new Consents(world.archive())
-                .succeed(own.lineage(), Check.present(own.current()).id(), copy.cluster.id);
+        new Approvals(world.archive())
+                .succeed(own.tree(), Check.present(own.current()).id(), copy.cluster.id);
         return copy;
     }
 
@@ -66,11 +66,11 @@ class DrillTest extends WithWorld {
 
     /** The cluster that etcd-backup-restore would restore. */
     private long inTrunk() throws IOException {
-        return world.archive().at(0).profile().clusterId();
+        return world.archive().at(0).branchSettings().clusterId();
     }
 
     private void accept(ModelSite at) throws IOException {
-        new Consents(world.archive()).accept(0, at.cluster.id);
+        new Approvals(world.archive()).accept(0, at.cluster.id);
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class DrillTest extends WithWorld {
             writeAndBackUp(site);
         }
         requireDoubt(world.archive());
-        new Consents(world.archive()).accept(1, 0);
+        new Approvals(world.archive()).accept(1, 0);
         requirePlain(world.archive(), site);
         assertThat(timelines()).hasSize(2);
     }
@@ -236,7 +236,7 @@ class DrillTest extends WithWorld {
         ModelSite drill = copy(site);
         backUp(drill);
         ModelSite recovered = copy(site);
-        new Consents(world.archive()).acceptRestored(recovered.cluster.id);
+        new Approvals(world.archive()).acceptRestored(recovered.cluster.id);
         writeAndBackUp(drill);
         writeAndBackUp(site);
         backUp(recovered);
@@ -247,12 +247,12 @@ class DrillTest extends WithWorld {
     @Test
     void anAcceptedClusterWithoutABackupIsObjectedToAndARestoreWarnsOfIt() throws Exception {
         backUp(site);
-        new Consents(world.archive()).acceptRestored(0xc);
-        assertThat(Doubt.objection(world.archive().catalog().lineage())).contains("start the backup of cluster c");
+        new Approvals(world.archive()).acceptRestored(0xc);
+        assertThat(Ambiguity.objection(world.archive().catalog().tree())).contains("start the backup of cluster c");
         assertThat(world.archive().plan(new Target.Latest(), 0).warnings())
                 .anyMatch(line -> line.contains("cluster c"));
         accept(site);
-        assertThat(Doubt.objection(world.archive().catalog().lineage())).isNull();
+        assertThat(Ambiguity.objection(world.archive().catalog().tree())).isNull();
     }
 
     @Test
@@ -262,9 +262,10 @@ class DrillTest extends WithWorld {
         backUp(copy(site));
         ModelSite recovered = copy(site);
         world.archive().restored(plan, plan.revision(), recovered.cluster.id);
-        Consents consents = new Consents(world.archive());
-        assertThatThrownBy(() -> consents.accept(2, 0)).hasMessageContaining("add --cluster");
-        assertThat(consents.accept(3, 0).cluster()).isEqualTo(recovered.cluster.id);
+        Approvals approvals = new Approvals(world.archive());
+        assertThatThrownBy(() -> approvals.accept(2, 0)).hasMessageContaining("add --cluster");
+        approvals.accept(3, 0);
+        assertThat(world.archive().catalog().tree().awaited()).isEqualTo(recovered.cluster.id);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.Approvals;
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Consents;
 import io.binnacle.archive.RetentionRequest;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Retention;
@@ -133,7 +133,7 @@ final class Operators {
         if (random.nextBoolean()) write(site);
         Retention little = new Retention(Retention.Policy.limit(1), Duration.ZERO, Duration.ZERO, Duration.ZERO);
         // Flags can only lengthen what is recorded, but the first run records its own.
-        boolean recorded = world.archive().profile().retention() != null;
+        boolean recorded = world.archive().branchSettings().retention() != null;
         RetentionRequest retention = recorded && random.nextBoolean()
                 ? RetentionRequest.of(little, RetentionRequest.Caller.ONE_OFF)
                 : World.NO_FLAGS;
@@ -208,7 +208,7 @@ final class Operators {
         Archive archive = world.archive();
         if (recorded) archive.restored(moment.plan(), start, id);
         if (marked && random.nextBoolean()) {
-            new Consents(archive).acceptRestored(id);
+            new Approvals(archive).acceptRestored(id);
             promises.restored(restored);
         }
         owner = world.services.isEmpty() && marked ? restored : null;
@@ -222,7 +222,7 @@ final class Operators {
             if (once(run, attempt == 2)) return;
             Matcher accept = ACCEPT.matcher(String.join(" ", run.failures));
             if (!accept.find()) continue;
-            new Consents(world.archive())
+            new Approvals(world.archive())
                     .accept(Long.parseLong(accept.group(1)), Long.parseUnsignedLong(accept.group(2), 16));
             promises.accepted();
         }

@@ -86,7 +86,7 @@ final class Promises {
                 .map(key -> world.written.getOrDefault(key, Instant.EPOCH))
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-        Moment moment = new Moment(plan, catalog.profile().clusterId(), keys, written);
+        Moment moment = new Moment(plan, catalog.settings().clusterId(), keys, written);
         if (newest != null) checkDescent(newest, moment, origins);
         if (moments.isEmpty() || !moments.getLast().keys.equals(keys)) moments.add(moment);
         newest = moment;
@@ -130,8 +130,8 @@ final class Promises {
     static void requireOwn(World world, ModelSite site) throws IOException {
         Archive archive = world.archive();
         Map<String, String> keys = site.cluster.keys(site.cluster.revision());
-        for (Branch branch : archive.catalog().lineage().open()) {
-            if (branch.profile().clusterId() != site.cluster.id) continue;
+        for (Branch branch : archive.catalog().tree().open()) {
+            if (branch.settings().clusterId() != site.cluster.id) continue;
             ArchiveHealth health = archive.at(branch.number()).health();
             if (health.restorable()
                     && world.restore(archive, Check.present(health.plan())).equals(keys)) return;

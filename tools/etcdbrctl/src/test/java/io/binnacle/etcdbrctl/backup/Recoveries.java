@@ -1,7 +1,8 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.archive.format.Codec;
+import io.binnacle.archive.Approvals;
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Consents;
 import io.binnacle.archive.Pruner;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
@@ -67,6 +68,7 @@ final class Recoveries {
 
     Recoveries(World world) {
         this.world = world;
+        world.codec = Codec.NONE; // nothing here damages an object
         random = world.random;
         period = any(List.of(Duration.ofMinutes(4), Duration.ofHours(1), Duration.ofDays(1)));
         hosts.add(world.sites.getLast());
@@ -134,7 +136,7 @@ final class Recoveries {
             case ACCEPT -> {
                 Timeline head = anyHead();
                 rulings.accept(head.origin().clusterId());
-                new Consents(world.archive()).accept(head.id(), head.origin().clusterId());
+                new Approvals(world.archive()).accept(head.id(), head.origin().clusterId());
             }
             case DROP -> drop(anyHead());
         }
@@ -184,7 +186,7 @@ final class Recoveries {
     }
 
     private Timeline anyHead() throws IOException {
-        return Check.present(any(world.archive().catalog().lineage().open()).head());
+        return Check.present(any(world.archive().catalog().tree().open()).head());
     }
 
     /** With {@code --timeline}, and at times with {@code --accept}. */
@@ -194,7 +196,7 @@ final class Recoveries {
         if (random.nextInt(3) == 0) {
             world.log("  with --accept");
             rulings.accept(restored.id);
-            new Consents(world.archive()).acceptRestored(restored.id);
+            new Approvals(world.archive()).acceptRestored(restored.id);
         }
         return restored;
     }
@@ -203,11 +205,11 @@ final class Recoveries {
     private void restoreItself(ModelSite host) throws IOException, InterruptedException {
         Archive own = world.archive().seenBy(random.nextBoolean() ? host.cluster.id : 0);
         Catalog catalog = own.catalog();
-        if (catalog.doubt() != null) return;
+        if (catalog.ambiguity() != null) return;
         Timeline head = Check.present(catalog.current());
         ModelCluster restored = restore(head, own.plan(new Target.Latest(), 0));
         rulings.succeed(head.origin().clusterId(), restored.id);
-        new Consents(own).succeed(catalog.lineage(), head.id(), restored.id);
+        new Approvals(own).succeed(catalog.tree(), head.id(), restored.id);
         start(host, restored);
     }
 

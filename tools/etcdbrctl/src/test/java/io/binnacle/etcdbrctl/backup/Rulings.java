@@ -3,9 +3,10 @@ package io.binnacle.etcdbrctl.backup;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Branch;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Lineage;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.TimelineTree;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.base.Check;
 import java.io.IOException;
@@ -42,11 +43,11 @@ final class Rulings {
 
     /** Call before a person accepts a cluster. */
     void accept(long cluster) throws IOException {
-        Lineage lineage = observe().lineage();
+        TimelineTree tree = observe().tree();
         accepted = cluster;
         heir = 0;
-        knownThen = new HashSet<>(Set.of(lineage.ownership().reserved().cluster()));
-        lineage.origins().forEach(origin -> knownThen.add(origin.clusterId()));
+        knownThen = new HashSet<>(tree.get(Setting.RESERVED_FOR));
+        tree.origins().forEach(origin -> knownThen.add(origin.clusterId()));
         observe();
     }
 
@@ -68,8 +69,8 @@ final class Rulings {
 
     private Catalog observe() throws IOException {
         Catalog catalog = world.archive().catalog();
-        if (heir != 0 && catalog.lineage().hasBegun(heir, 0)) name(heir);
-        if (accepted != 0 && catalog.lineage().hasBegun(accepted, 0)) {
+        if (heir != 0 && catalog.tree().hasBegun(heir, 0)) name(heir);
+        if (accepted != 0 && catalog.tree().hasBegun(accepted, 0)) {
             passedOver = new HashSet<>(knownThen);
             name(accepted);
             accepted = 0;
@@ -80,10 +81,10 @@ final class Rulings {
     /** A plain restore refuses exactly while a ruling is owed, and otherwise returns the named cluster. */
     void check() throws IOException {
         Catalog catalog = observe();
-        for (Timeline timeline : catalog.lineage().trunk().timelines()) {
+        for (Timeline timeline : catalog.tree().trunk().timelines()) {
             Promises.require(wasNamed(timeline.origin().clusterId()), "other programs would get a drill");
         }
-        List<String> owed = catalog.lineage().open().stream()
+        List<String> owed = catalog.tree().open().stream()
                 .map(Branch::head)
                 .map(head -> Check.present(head).origin().clusterId())
                 .filter(cluster -> cluster != named && !passedOver.contains(cluster))

@@ -137,6 +137,8 @@ final class World implements Closeable {
     /** How far the writers' clock is off. The store's clock is always right. */
     Duration clockError = Duration.ZERO;
 
+    Codec codec = Codec.GZIP;
+
     /** The store acknowledges objects with this prefix, but loses them. */
     @Nullable
     String dropped;
@@ -213,7 +215,7 @@ final class World implements Closeable {
                 return created;
             }
         };
-        return new Archive(view, new Archive.Settings(Codec.GZIP, () -> given, "model", clock));
+        return new Archive(view, new Archive.Settings(codec, () -> given, "model", clock));
     }
 
     Run run(ModelSite site, Keyring given, RetentionRequest retention) throws IOException {

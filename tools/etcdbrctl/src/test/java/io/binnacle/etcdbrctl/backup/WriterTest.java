@@ -2,8 +2,9 @@ package io.binnacle.etcdbrctl.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.archive.Consents;
-import io.binnacle.archive.catalog.Doubt;
+import io.binnacle.archive.Approvals;
+import io.binnacle.archive.catalog.Ambiguity;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Tip;
@@ -28,13 +29,13 @@ class WriterTest extends WithWorld {
         requireGreen(first);
         assertThat(second.readiness.isGreen()).isFalse();
         assertThat(second.failures.getLast()).contains("its id is b, not a", "accept --timeline 2");
-        assertThat(world.archive().profile().members()).isEqualTo(3);
+        assertThat(world.archive().branchSettings().get(Setting.MEMBERS)).isEqualTo(3);
 
-        new Consents(world.archive()).accept(2, 0);
+        new Approvals(world.archive()).accept(2, 0);
         requireGreen(second);
         assertThat(first.readiness.isGreen()).isTrue();
         assertThat(timelines()).hasSize(3);
-        assertThat(world.archive().profile().members()).isOne();
+        assertThat(world.archive().branchSettings().get(Setting.MEMBERS)).isOne();
     }
 
     @ParameterizedTest
@@ -48,7 +49,7 @@ class WriterTest extends WithWorld {
 
         assertThat(fail(site, world.keys)).allMatch(line -> line.contains(difference));
         assertThat(world.store.list("v2/", "")).isEqualTo(stored);
-        assertThat(Doubt.objection(world.archive().catalog().lineage())).contains("accept --timeline 2 --cluster a");
+        assertThat(Ambiguity.objection(world.archive().catalog().tree())).contains("accept --timeline 2 --cluster a");
     }
 
     @Test
@@ -97,7 +98,8 @@ class WriterTest extends WithWorld {
         ModelCluster original = site.cluster;
         world.replace(site, new ModelCluster(original.id, 3));
         fail(site, world.keys);
-        new Consents(world.archive()).accept(1, 0);
+        for (int other = 1; other <= 20; other++) fail(world.elsewhere(new ModelCluster(0x100 + other, 1)), world.keys);
+        new Approvals(world.archive()).accept(1, 0);
         while (site.cluster.revision() < 9) site.cluster.beat();
         site.cluster.compactRevision = 9;
         assertThat(fail(site, world.keys)).allMatch(line -> line.contains("are not the stored ones"));
@@ -106,7 +108,7 @@ class WriterTest extends WithWorld {
         writeAndCompact(site, 3);
         backUp(site);
         assertThat(timelines()).hasSize(1);
-        assertThat(Doubt.objection(world.archive().catalog().lineage())).isNull();
+        assertThat(Ambiguity.objection(world.archive().catalog().tree())).isNull();
     }
 
     @Test
@@ -225,7 +227,7 @@ class WriterTest extends WithWorld {
         site.cluster.compactRevision = site.cluster.revision();
 
         backUp(site);
-        assertThat(world.archive().catalog().lineage().doubtful()).hasSize(1);
+        assertThat(world.archive().catalog().tree().unruled()).hasSize(1);
         assertThat(world.store.list("v2/", "")).hasSize(1);
     }
 
@@ -280,7 +282,7 @@ class WriterTest extends WithWorld {
         assertThat(fail(site, Keyring.NONE)).allMatch(line -> line.contains("--encryption-key-file"));
         assertThat(world.store.names()).isEqualTo(stored);
 
-        new Consents(world.archive()).acceptOtherKey();
+        new Approvals(world.archive()).acceptOtherKey();
         assertThat(world.run(site, Keyring.NONE, World.NO_FLAGS).once(false)).isTrue();
     }
 

@@ -6,8 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.History;
-import io.binnacle.archive.catalog.Arrival;
-import io.binnacle.archive.catalog.Opening;
+import io.binnacle.archive.TimelineStart;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
@@ -192,7 +191,7 @@ class InspectTest {
 
     @Test
     void droppingATimelineFailsWhileTheSecondaryStoreKeepsOneOfItsObjects() throws IOException {
-        Opening drill = Opening.of(archive.catalog().lineage(), 7, new Arrival.Newcomer(1, 5), "a drill");
+        TimelineStart drill = History.newcomer(archive, 7, 1, 5);
         Item base = Check.present(archive.beginTimeline(drill, history.file(2, 6, false), Observation.NONE));
         run(1, "copy --source-store-folder a --store-folder b"); // it has the doubt too
         Path copy = home.resolve("b/" + base.path());

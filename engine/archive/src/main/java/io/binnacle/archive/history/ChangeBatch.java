@@ -9,16 +9,16 @@ import io.binnacle.base.Bytes;
  * @param group the namespace or kind that has all the keys, or else all keys
  * @param prefix what all the keys begin with
  */
-public record Request(
+public record ChangeBatch(
         ChangeLogEntry.Kind kind, RevisionTime origin, RevisionTime at, Burst.Group group, Bytes prefix, long count) {
     /** The deletion of some keys, whose names are no longer known. */
-    public static Request deletion(RevisionTime at, Bytes prefix, long count) {
-        return new Request(ChangeLogEntry.Kind.DELETED, at, at, Burst.Group.ALL, prefix, count);
+    public static ChangeBatch deletion(RevisionTime at, Bytes prefix, long count) {
+        return new ChangeBatch(ChangeLogEntry.Kind.DELETED, at, at, Burst.Group.ALL, prefix, count);
     }
 
     /** With further changes of the same revision and kind. */
-    Request and(Request more) {
-        return new Request(
+    ChangeBatch and(ChangeBatch more) {
+        return new ChangeBatch(
                 kind,
                 more.origin.revision() < origin.revision() ? more.origin : origin,
                 at,

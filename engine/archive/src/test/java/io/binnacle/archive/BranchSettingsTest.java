@@ -4,26 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.archive.RetentionRequest.Caller;
-import io.binnacle.archive.catalog.Arrival;
+import io.binnacle.archive.catalog.BranchSettings;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Opening;
-import io.binnacle.archive.catalog.Ownership;
-import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Retention;
+import io.binnacle.archive.catalog.Setting;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Observation;
+import io.binnacle.archive.journal.Users;
+import io.binnacle.archive.journal.Verdict;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The settings that an archive owns, and what runs with other flags can do to them. */
-class ProfileTest extends ArchiveCase {
+class BranchSettingsTest extends ArchiveCase {
     private static final Retention THREE_DAYS =
             new Retention(Retention.Policy.EXPONENTIAL, Duration.ZERO, Duration.ofDays(3), Duration.ofDays(7));
 
@@ -52,7 +56,7 @@ class ProfileTest extends ArchiveCase {
         assertThat(less.notes()).anyMatch(note -> note.contains("prune --set-retention"));
         Retention.Policy yearly = Retention.Policy.periodic(Map.of(Retention.Period.YEARLY, 3L));
         prune(new RetentionRequest(Caller.ONE_OFF, yearly, null, null, null));
-        assertThat(archive.profile().retention()).asString().contains("72h", "exponential", "yearly:3");
+        assertThat(archive.branchSettings().retention()).asString().contains("72h", "exponential", "yearly:3");
         assertThat(prune(RetentionRequest.of(NEWEST, Caller.OPERATOR)).deleted())
                 .hasSize(2);
     }
@@ -110,11 +114,11 @@ class ProfileTest extends ArchiveCase {
         archive.recordMembers(History.CLUSTER + 1, 5);
         chainsAfter(1);
         History.trim(archive);
-        Profile profile = history.open(store).profile();
-        assertThat(profile.members()).isEqualTo(3);
-        assertThat(profile.clusterId()).isEqualTo(History.CLUSTER);
+        BranchSettings settings = history.open(store).branchSettings();
+        assertThat(settings.get(Setting.MEMBERS)).isEqualTo(3);
+        assertThat(settings.clusterId()).isEqualTo(History.CLUSTER);
         history.begin(archive, 9);
-        assertThat(archive.profile().members()).isZero();
+        assertThat(archive.branchSettings().get(Setting.MEMBERS)).isZero();
     }
 
     @Test
@@ -126,8 +130,8 @@ class ProfileTest extends ArchiveCase {
         archive.recordMembers(7, 1);
         archive.recordMembers(8, 3);
         Archive fresh = history.open(store);
-        assertThat(fresh.profile().clusterId()).isEqualTo(7);
-        assertThat(fresh.profile().members()).isOne();
+        assertThat(fresh.branchSettings().clusterId()).isEqualTo(7);
+        assertThat(fresh.branchSettings().get(Setting.MEMBERS)).isOne();
         assertThat(Check.present(fresh.catalog().current()).origin().clusterId())
                 .isEqualTo(7);
     }
@@ -137,12 +141,10 @@ class ProfileTest extends ArchiveCase {
         history.begin(archive, 1);
         for (String record : names("binnacle")) store.delete(record);
         archive = history.open(store);
-        new Consents(archive).succeed(archive.catalog().lineage(), 1, 7);
+        new Approvals(archive).succeed(archive.catalog().tree(), 1, 7);
         Catalog adopted = archive.adopt();
-        assertThat(adopted.profile().inheritedSeconds()).isPositive();
-        assertThat(Opening.of(adopted.lineage(), 7, new Arrival.Newcomer(1, 1), "")
-                        .branch())
-                .isZero();
+        assertThat(adopted.settings().get(Setting.INHERITED_SECONDS)).isPositive();
+        assertThat(TimelineStart.placeFor(adopted.tree(), 7)).isEqualTo(new TimelineStart.Takeover());
     }
 
     @Test
@@ -150,11 +152,37 @@ class ProfileTest extends ArchiveCase {
         history.begin(archive, 1);
         archive.append(new Fact.Configured(9, Map.of("consent", "c@2/17", "refused", "a/1797829168,b/5", "x", "y")));
         archive.recordMembers(History.CLUSTER, 3);
-        Profile profile = history.open(store).profile();
-        assertThat(profile.ownership().consent()).isEqualTo(new Ownership.Claim(0xc, 2));
-        assertThat(profile.ownership().refused()).containsExactly(0xaL, 0xbL);
-        assertThat(profile.ownership().asking()).isEmpty();
-        assertThat(profile.recorded().values()).containsEntry("x", "y").containsEntry("members", "3");
+        BranchSettings settings = history.open(store).branchSettings();
+        assertThat(settings.get(Setting.APPROVAL)).isEqualTo(new Setting.Claim(0xc, 2));
+        assertThat(settings.get(Setting.REFUSED)).containsExactly(0xaL, 0xbL);
+        assertThat(settings.get(Setting.ASKING)).isEmpty();
+        assertThat(settings.recorded().values()).containsEntry("x", "y").containsEntry("members", "3");
+    }
+
+    @Test
+    void everyRefusalIsRememberedHoweverManyFollow() throws IOException {
+        history.begin(archive, 1);
+        List<Long> earlier = new Random(1).longs(5000).boxed().toList();
+        archive.configure(settings -> settings.with(Setting.REFUSED, earlier));
+        new Approvals(archive).refuse(7);
+        archive.recordMembers(History.CLUSTER, 3);
+
+        BranchSettings read = history.open(store).branchSettings();
+        assertThat(read.get(Setting.REFUSED)).startsWith(7L).endsWith(earlier.toArray(Long[]::new));
+        assertThat(read.get(Setting.MEMBERS)).isEqualTo(3);
+    }
+
+    @Test
+    void aDisputeAndTheUsersAreStoredAsTextAndASignAndReadAsTheirTypes() throws IOException {
+        history.begin(archive, 1);
+        archive.judged(History.latest(archive), new Verdict.Disputed("in a key"));
+        archive.idle(1, 0, 1, new Observation(Map.of(), Set.of(), false, 0, 5, null, Bytes.EMPTY));
+
+        assertThat(new String(store.bytes(names("binnacle").getLast()), StandardCharsets.ISO_8859_1))
+                .contains("\377".repeat(7) + "\373", "the cluster's data differs from the backup in a key");
+        Catalog read = history.open(store).catalog();
+        assertThat(Check.present(read.lastVerdict()).verdict()).isEqualTo(new Verdict.Disputed("in a key"));
+        assertThat(read.facts(Fact.Seen.class).getLast().users()).isEqualTo(new Users.Live(5));
     }
 
     @Test
@@ -176,7 +204,7 @@ class ProfileTest extends ArchiveCase {
         history.begin(history.open(plain), 5);
         assertThatThrownBy(() -> new Copier(history.open(plain), careless, 1).copy(-1, Instant.MIN))
                 .isInstanceOf(SettingsConflict.class);
-        new Consents(archive).acceptOtherKey();
+        new Approvals(archive).acceptOtherKey();
         assertThat(history.base(archive, 2).name().encrypted()).isFalse();
     }
 
