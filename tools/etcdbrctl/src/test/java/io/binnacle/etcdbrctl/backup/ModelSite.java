@@ -35,6 +35,11 @@ final class ModelSite implements BackupSource {
     private final Random random;
     private final Path temp;
 
+    /** All that decides what a member's file holds. */
+    private record Saved(ModelCluster cluster, long revision, long compactRevision, boolean damaged) {}
+
+    private @Nullable Saved saved;
+
     /** Replacing it ends all connections. */
     ModelCluster cluster;
     /** Whether nothing answers at its addresses. */
@@ -170,9 +175,13 @@ final class ModelSite implements BackupSource {
         }
 
         private Database database() throws IOException {
-            Path file = temp.resolve("member.db");
-            Files.deleteIfExists(file);
-            run.save(member, file);
+            Path file = temp.resolve(name + "member.db");
+            Saved state = new Saved(run, run.revision(), run.compactRevision, member == run.damaged);
+            if (!state.equals(saved)) {
+                Files.deleteIfExists(file);
+                run.save(member, file);
+                saved = state;
+            }
             return Database.open(file);
         }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomWriterTest {
     private static final int STEPS = 30;
     private static final int RECOVERY_STEPS = 12;
+    private static final int REPORT_SEEDS = 500;
 
     private static List<String> play(long seed, Path temp) throws InterruptedException {
         return World.play(seed, temp, world -> {
@@ -37,6 +38,7 @@ class RandomWriterTest {
                 new Recoveries(world).act(RECOVERY_STEPS);
                 return world;
             });
+            if ((run + 1) % REPORT_SEEDS == 0) System.out.println("the seeds up to " + (first + run) + " hold");
         }
     }
 

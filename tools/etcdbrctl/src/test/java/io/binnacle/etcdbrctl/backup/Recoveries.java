@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.archive.format.Codec;
 import io.binnacle.archive.Approvals;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.Pruner;
@@ -8,6 +7,7 @@ import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.format.Codec;
 import io.binnacle.base.Check;
 import java.io.IOException;
 import java.time.Duration;

@@ -20,6 +20,9 @@ import java.util.Set;
  */
 final class Rulings {
     private final World world;
+    /** Reads only the new records. The verdict on a restore comes from a new process. */
+    private final Archive watched;
+
     private final Set<Long> everNamed = new HashSet<>();
     private Set<Long> passedOver = new HashSet<>();
     private long named;
@@ -31,6 +34,7 @@ final class Rulings {
 
     Rulings(World world, long first) {
         this.world = world;
+        watched = world.archive();
         name(first);
     }
 
@@ -43,17 +47,17 @@ final class Rulings {
 
     /** Call before a person accepts a cluster. */
     void accept(long cluster) throws IOException {
-        TimelineTree tree = observe().tree();
+        TimelineTree tree = observe(watched).tree();
         accepted = cluster;
         heir = 0;
         knownThen = new HashSet<>(tree.get(Setting.RESERVED_FOR));
         tree.origins().forEach(origin -> knownThen.add(origin.clusterId()));
-        observe();
+        observe(watched);
     }
 
     /** Call before a member restores itself from the backups of {@code source}. */
     void succeed(long source, long cluster) throws IOException {
-        observe();
+        observe(watched);
         if (source == named) heir = cluster;
     }
 
@@ -67,8 +71,8 @@ final class Rulings {
         return everNamed.contains(cluster);
     }
 
-    private Catalog observe() throws IOException {
-        Catalog catalog = world.archive().catalog();
+    private Catalog observe(Archive archive) throws IOException {
+        Catalog catalog = archive.catalog();
         if (heir != 0 && catalog.tree().hasBegun(heir, 0)) name(heir);
         if (accepted != 0 && catalog.tree().hasBegun(accepted, 0)) {
             passedOver = new HashSet<>(knownThen);
@@ -80,7 +84,8 @@ final class Rulings {
 
     /** A plain restore refuses exactly while a ruling is owed, and otherwise returns the named cluster. */
     void check() throws IOException {
-        Catalog catalog = observe();
+        Archive archive = world.archive();
+        Catalog catalog = observe(archive);
         for (Timeline timeline : catalog.tree().trunk().timelines()) {
             Promises.require(wasNamed(timeline.origin().clusterId()), "other programs would get a drill");
         }
@@ -90,7 +95,6 @@ final class Rulings {
                 .filter(cluster -> cluster != named && !passedOver.contains(cluster))
                 .map(Long::toHexString)
                 .toList();
-        Archive archive = world.archive();
         long returned;
         try {
             long timeline =

@@ -131,6 +131,7 @@ final class World implements Closeable {
     final List<String> trace = new ArrayList<>();
     final List<Throwable> crashes = new ArrayList<>();
     final Path temp;
+    private final Pattern tempPaths;
     private final Path scratch;
     private final long seed;
 
@@ -148,6 +149,7 @@ final class World implements Closeable {
         this.random = new Random(seed);
         this.scheduler = new SeededScheduler(random);
         this.temp = Files.createTempDirectory(temp, "world");
+        this.tempPaths = Pattern.compile(Pattern.quote(this.temp.toString()) + "\\S*");
         this.scratch = this.temp.resolve("scratch");
         for (ModelCluster cluster : List.of(new ModelCluster(0xa, 3), new ModelCluster(0xb, 1))) {
             clusters.add(cluster);
@@ -192,7 +194,7 @@ final class World implements Closeable {
     }
 
     void log(String line) {
-        trace.add(now() + " " + line.replaceAll(Pattern.quote(temp.toString()) + "\\S*", "TEMP"));
+        trace.add(now() + " " + tempPaths.matcher(line).replaceAll("TEMP"));
     }
 
     /** Adds to a failure all that has happened, and the seed that repeats it. */
