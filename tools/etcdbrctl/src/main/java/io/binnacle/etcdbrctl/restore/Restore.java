@@ -48,6 +48,7 @@ public final class Restore {
      * @param revision the revision that came back
      * @param time when the backup saw it, at the latest
      * @param bump how far it was raised
+     * @param joined whether another member's restore has decided that
      * @param written the new database
      * @param cluster the new cluster
      * @param quarantines where old data was moved
@@ -57,6 +58,7 @@ public final class Restore {
             long revision,
             Instant time,
             long bump,
+            boolean joined,
             Rewrite.Result written,
             InitialCluster cluster,
             List<Path> quarantines) {
@@ -204,9 +206,25 @@ public final class Restore {
      */
     Result write(Replayed past, Catalog catalog, InitialCluster cluster, long replaced, Path database)
             throws IOException {
-        boolean several = cluster.members().size() > 1;
-        long bump = new RevisionBump(archive, warnings)
-                .amount(settings.bump(), past, replaced, several && !founders.all(), Instant.now());
+        RevisionBump bumps =
+                new RevisionBump(archive.catalog(), past, cluster.members().size(), warnings);
+        boolean mayJoin = settings.bump() instanceof RestoreSettings.Bump.PastAll && !founders.all();
+        Fact.Restored open = bumps.unfinished().orElse(null);
+        if (mayJoin && open != null && replaced < open.newRevision()) {
+            // Only the id shows that the flags are the same, and that follows from what is written.
+            Result joined = write(past, catalog, cluster, open.newRevision() - past.revision(), true, database);
+            if (joined.clusterId() == open.clusterId()) {
+                warnings.accept("this member joins the restore of " + open.time() + ", which starts at revision "
+                        + open.newRevision() + "; to begin another, run this command again");
+                return joined;
+            }
+        }
+        return write(past, catalog, cluster, bumps.amount(settings.bump(), replaced), false, database);
+    }
+
+    private Result write(
+            Replayed past, Catalog catalog, InitialCluster cluster, long bump, boolean joined, Path database)
+            throws IOException {
         Rewrite.Result written = rewrite(past, past.plan().compactRevision(), bump, cluster, database);
         if (written.facts().compactRevision() < past.revision() && crowdsQuota(past.plan(), written.facts())) {
             warnings.accept("with its history the database takes "
@@ -226,6 +244,7 @@ public final class Restore {
                 past.revision(),
                 past.time(),
                 bump,
+                joined,
                 written,
                 new InitialCluster(cluster.members(), clusterId(past.plan(), catalog, cluster, written)),
                 List.of());
@@ -287,7 +306,7 @@ public final class Restore {
         }
         if (!recorded) return;
         try { // first, so that no member can hand out revisions that the next bump does not know of
-            archive.restored(staged.plan(), staged.startRevision(), staged.clusterId());
+            for (var _ : members.keySet()) archive.restored(staged.plan(), staged.startRevision(), staged.clusterId());
         } catch (IOException e) {
             warnings.accept(
                     "the restore is not recorded in the store, so the next restore may choose the same revisions: "
@@ -306,6 +325,7 @@ public final class Restore {
                 staged.revision(),
                 staged.time(),
                 staged.bump(),
+                staged.joined(),
                 staged.written(),
                 staged.cluster(),
                 quarantines);

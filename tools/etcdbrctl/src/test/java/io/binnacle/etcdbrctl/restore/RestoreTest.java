@@ -246,6 +246,33 @@ final class RestoreTest {
     }
 
     @Test
+    void theSameCommandOnEveryHostAgreesAndEachFurtherRestoreRisesAtOnce() throws IOException {
+        String three = "restore --initial-cluster a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3";
+        assertThat(site.run("restore -d trial").number("startRevision")).isEqualTo(2_000_000_000L);
+        assertThat(site.run(three + " --all-members -d all").number("startRevision"))
+                .isEqualTo(4_000_000_000L);
+        for (long start : List.of(6_000_000_000L, 8_000_000_000L)) { // on new disks, and with no backup in between
+            Set<JsonNode> ids = new HashSet<>();
+            for (String name : List.of("a", "b", "c")) {
+                Site.Run run = site.run(three + " --name " + name + " -d " + name + start);
+                assertThat(run.number("startRevision")).isEqualTo(start);
+                assertThat(run.json().has("otherMembers")).isEqualTo(name.equals("a"));
+                ids.add(run.json().get("clusterId"));
+            }
+            assertThat(ids).hasSize(1);
+        }
+    }
+
+    @Test
+    void onlyAnotherMemberOfTheSameClusterJoinsARestore() throws IOException {
+        assertThat(site.run("restore -d trial").number("startRevision")).isEqualTo(2_000_000_000L);
+        assertThat(site.run(A).number("startRevision")).isEqualTo(4_000_000_000L);
+        assertThat(site.run(A).number("startRevision")).isEqualTo(6_000_000_000L);
+        assertThat(site.run(B + "--initial-cluster-token other").number("startRevision"))
+                .isEqualTo(8_000_000_000L);
+    }
+
+    @Test
     void thePrintedCommandJoinsTheSameClusterOrLeavesTheOldDataAlone() throws IOException {
         JsonNode first = site.run(TWO + "--name a -d a.etcd --to-revision 60 --leases drop")
                 .json();
