@@ -11,6 +11,7 @@ import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.Remainder;
 import io.binnacle.toolkit.restore.Revisions;
 import java.io.IOException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -31,33 +32,32 @@ record ArchivedDeletion(
     static ArchivedDeletion of(ChangeLog log, Scope scope, Burst burst) throws IOException {
         if (burst.group().type() != Burst.Type.WHOLE_NAMESPACE) return read(log, scope, revisions(burst));
         KeySelection namespace = KeySelection.namespace(burst.group().name(), scope.kubernetes());
-        return new ArchivedDeletion(
-                burst.revisionBefore(),
-                namespace::contains,
-                UnaryOperator.identity(),
-                rest(log, scope, revisions(burst)));
+        Remainder rest = new Remainder(scope.keys());
+        scan(log, scope, revisions(burst), rest, _ -> {});
+        return new ArchivedDeletion(burst.revisionBefore(), namespace::contains, UnaryOperator.identity(), rest);
     }
 
     static ArchivedDeletion read(ChangeLog log, Scope scope, Revisions revisions) throws IOException {
-        DeletedKeys deleted = new DeletedKeys(keys -> log.edits(revisions.first(), revisions.last(), scope, edit -> {
-            if (DeletedKeys.ends(edit.kind())) keys.accept(edit.pair().key());
-        }));
+        Remainder rest = new Remainder(scope.keys());
+        DeletedKeys deleted = new DeletedKeys(keys -> scan(log, scope, revisions, rest, keys));
         if (deleted.isEmpty()) {
             throw new IOException("the backups have no deletion of these keys in revisions " + revisions
                     + ": log --deletions lists all");
         }
+        // Only now is it known whose values to keep, and all that were written may not fit the heap.
         log.edits(revisions.first(), revisions.last(), scope, edit -> {
             deleted.follow(edit.kind(), edit.pair(), edit.object() != null);
         });
-        return new ArchivedDeletion(revisions.first() - 1, deleted, deleted::over, rest(log, scope, revisions));
+        return new ArchivedDeletion(revisions.first() - 1, deleted, deleted::over, rest);
     }
 
-    private static Remainder rest(ChangeLog log, Scope scope, Revisions revisions) throws IOException {
-        Remainder rest = new Remainder(scope.keys());
+    /** Tells {@code rest} all deletions, and {@code ended} the selected keys that were deleted or marked. */
+    private static void scan(ChangeLog log, Scope scope, Revisions revisions, Remainder rest, Consumer<Bytes> ended)
+            throws IOException {
         log.edits(revisions.first(), revisions.last(), KeySelection.ALL.scope(scope.kubernetes()), edit -> {
-            if (edit.kind() == ChangeLogEntry.Kind.DELETED)
-                rest.add(edit.at().revision(), edit.pair().key());
+            Bytes key = edit.pair().key();
+            if (edit.kind() == ChangeLogEntry.Kind.DELETED) rest.add(edit.at().revision(), key);
+            if (DeletedKeys.ends(edit.kind()) && scope.keys().test(key)) ended.accept(key);
         });
-        return rest;
     }
 }
