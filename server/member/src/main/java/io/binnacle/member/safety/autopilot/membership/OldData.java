@@ -5,6 +5,7 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.MemberFiles;
+import io.binnacle.member.replication.startup.Loss;
 import io.binnacle.member.state.config.MemberSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,20 +55,25 @@ final class OldData {
                 .log("put the old data aside; binnacle leftovers can delete it");
     }
 
-    /** Puts aside what {@link OldDataPurge} may delete. A crash before the mark only leaves it to the operator. */
-    void putAsideAsRedundant() throws IOException {
+    /**
+     * Clears the directory for the member's new identity. Files that never held an entry are deleted, after a move, so
+     * that a crash leaves no half of them in use. A crash before the mark only leaves them to the operator.
+     *
+     * @param redundant whether the cluster has all of this data, so that {@link OldDataPurge} may delete it
+     */
+    void giveUp(Loss loss, boolean redundant) throws IOException {
+        if (!loss.blank() && !redundant) {
+            putAside();
+            return;
+        }
         Path kept = files.setAside(Instant.ofEpochMilli(clock.wallMillis()));
         if (kept == null) return;
         mark(kept);
-        LOG.atInfo().addKeyValue("path", kept.toString()).log("put the old data aside until the new member votes");
-    }
-
-    /** Deletes files that never held an entry. They are moved first, so that a crash leaves no half of them in use. */
-    void discard() throws IOException {
-        Path kept = files.setAside(Instant.ofEpochMilli(clock.wallMillis()));
-        if (kept == null) return;
-        mark(kept);
-        delete(kept.getFileName().toString());
+        if (loss.blank()) {
+            delete(kept.getFileName().toString());
+        } else {
+            LOG.atInfo().addKeyValue("path", kept.toString()).log("put the old data aside until the new member votes");
+        }
     }
 
     private void mark(Path quarantine) throws IOException {

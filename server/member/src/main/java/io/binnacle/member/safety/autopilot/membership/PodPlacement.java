@@ -241,13 +241,7 @@ final class PodPlacement implements Placement {
         guide = null;
         if (decision.kind() != Kind.GRANTED) return waiting.pause("the leader does not admit it: " + decision.reason());
         note();
-        if (loss.blank()) {
-            oldData.discard();
-        } else if (rules().isRedundantBeside(serving)) {
-            oldData.putAsideAsRedundant();
-        } else {
-            oldData.putAside();
-        }
+        oldData.giveUp(loss, rules().isRedundantBeside(serving));
         restoreIds.adopt(serving.restores());
         identity = new NewIdentity(decision.id(), serving.clusterId().orElseThrow(), List.of(), answer.members());
         done = true;

@@ -170,11 +170,7 @@ final class Rejoin implements Placement {
             }
             case GRANTED -> {
                 note();
-                if (loss.blank()) {
-                    oldData.discard();
-                } else {
-                    oldData.putAside();
-                }
+                oldData.giveUp(loss, false);
                 identity = new NewIdentity(decision.id(), clusterId.orElseThrow(), List.of(), answer.members());
                 yield Duration.ZERO;
             }
