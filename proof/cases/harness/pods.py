@@ -67,8 +67,8 @@ class Pod(Server):
         """Runs the init container of a release with a backup.store, and then starts the pod."""
         marker = SCRATCH / f"{self.name}.forbid-founding"
         marker.unlink(missing_ok=True)
-        place = [f"--data-dir={self.data}", f"--name={self._settings['ETCD_NAME']}", "--only-on=etcd-0"]
-        done = tool("etcdbrctl", "check-founding", f"--store={store}", f"--marker={marker}", *place)
+        place = [f"--data-dir={self.data}", f"--name={self._settings['ETCD_NAME']}", "--statefulset=etcd"]
+        done = tool("etcdbrctl", "check-founding", f"--store={store}", f"--marker={marker}", *place, env=self._settings)
         done.expect()
         self.start({"BINNACLE_FORBID_FOUNDING_FILE": str(marker)})
         return done
@@ -84,10 +84,12 @@ class Pod(Server):
 
 
 class Release:
-    """Pods on 127.0.NET.x, and a mock API server that tells them `replicas`. At first that is their number."""
+    """Pods on 127.0.NET.x, and a mock API server that tells them `replicas` and `ready`, and counts its `reads`."""
 
     def __init__(self, namespace: str, net: int, replicas: int, claims: bool = True) -> None:
         self.replicas = replicas
+        self.ready = 0
+        self.reads = 0
         self.pods = [Pod(namespace, net, n) for n in range(5)]
         with HOSTS.open("a") as hosts:
             hosts.writelines(f"{pod.host} {pod.domain}\n" for pod in self.pods)
@@ -96,7 +98,8 @@ class Release:
         class StatefulSet(http.server.BaseHTTPRequestHandler):
             def do_GET(self) -> None:
                 spec = {"replicas": release.replicas, "volumeClaimTemplates": [{}] if claims else []}
-                status = {"replicas": sum(not pod.exited() for pod in release.pods)}
+                status = {"replicas": sum(not pod.exited() for pod in release.pods), "readyReplicas": release.ready}
+                release.reads += 1
                 body = json.dumps({"spec": spec, "status": status}).encode()
                 self.send_response_only(200)
                 self.send_header("Content-Length", str(len(body)))

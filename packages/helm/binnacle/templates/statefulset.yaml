@@ -86,7 +86,7 @@ spec:
       initContainers:
         - name: check-founding
           env: [{name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
-          {{- $args := list "check-founding" "--name=$(ETCD_NAME)" (print "--only-on=" $settings.BINNACLE_STATEFULSET "-0")
+          {{- $args := list "check-founding" "--name=$(ETCD_NAME)" (print "--statefulset=" $settings.BINNACLE_STATEFULSET)
                 (print "--data-dir=" $settings.ETCD_DATA_DIR) (print "--marker=" $marker) }}
           {{- include "binnacle.etcdbrctl" (list . $source $args) | nindent 10 }}
             - {name: data, mountPath: /var/lib/etcd, readOnly: true}

@@ -8,6 +8,7 @@ import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.tls.CertifiedKey;
 import io.binnacle.tls.PemFile;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.Tls;
 import io.binnacle.yaml.YamlValue;
 import java.io.IOException;
@@ -16,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -30,6 +33,8 @@ import java.util.Map;
 record ApiServer(URI url, Tls tls, Map<String, String> headers) {
     /** Where Kubernetes mounts a pod's credentials. */
     static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Takes the first of {@code KUBECONFIG}, the pod's service account and {@code ~/.kube/config}. */
     static ApiServer find(Console console, Path serviceAccount) throws IOException {
@@ -112,6 +117,16 @@ record ApiServer(URI url, Tls tls, Map<String, String> headers) {
 
     private static Map<String, String> login(String token, Path source) throws IOException {
         return token.isEmpty() ? Map.of() : Map.of("Authorization", WebClient.bearer(token, source.toString()));
+    }
+
+    /** Sends a request, whose body is a merge patch unless it is empty. */
+    Response send(String method, String path, Bytes patch) throws IOException, InterruptedException {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put("Accept", "application/json");
+        if (!patch.isEmpty()) all.put("Content-Type", "application/merge-patch+json");
+        try (WebClient client = new WebClient(tls)) {
+            return client.send(method, URI.create(url.toString().replaceFirst("/$", "") + path), all, patch, TIMEOUT);
+        }
     }
 
     @Override

@@ -6,25 +6,19 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
-import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /** One Lease object in the pod's namespace. Credentials rotate, so each request reads them anew. Thread-safe. */
 final class KubernetesLease {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int CONFLICTS_MAX = 5;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
     private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern(
@@ -84,13 +78,8 @@ final class KubernetesLease {
 
     private Response send(String method, Bytes patch) throws IOException, InterruptedException {
         ApiServer api = ApiServer.find(console, serviceAccount);
-        Map<String, String> headers = new HashMap<>(api.headers());
-        headers.put("Accept", "application/json");
-        if (!patch.isEmpty()) headers.put("Content-Type", "application/merge-patch+json");
-        URI url = URI.create(api.url().toString().replaceFirst("/$", "") + "/apis/coordination.k8s.io/v1/namespaces/"
-                + namespace + "/leases/" + name);
-        try (WebClient client = new WebClient(api.tls())) {
-            return client.send(method, url, headers, patch, TIMEOUT);
+        try {
+            return api.send(method, "/apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases/" + name, patch);
         } catch (IOException e) {
             throw failure(Log.describe(e));
         }
