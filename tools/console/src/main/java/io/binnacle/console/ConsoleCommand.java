@@ -101,7 +101,7 @@ final class ConsoleCommand {
 
         try (Demo invented = demo ? Demo.start(call, log) : null;
                 Source source = invented == null
-                        ? SourceFlags.open(call, SourceFlags.prefix(call), writable)
+                        ? SourceFlags.open(call, SourceFlags.prefix(call), writable, !flags.given("prefix"))
                         : invented.source();
                 Routes routes = new Routes(source, demo, writable, call, log);
                 Site site = new Site(

@@ -16,6 +16,7 @@ import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.FileTree;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
+import io.binnacle.etcdbrctl.SharedSettings;
 import io.binnacle.etcdctl.ConnectionFlags;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.toolkit.cli.Log;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -54,7 +56,7 @@ final class SourceFlags {
                         FlagType.STRING,
                         HOST_ROOT,
                         "/",
-                        "without --endpoints, look below this directory for the files of kubeadm or k3s"),
+                        "look below this directory for the files of kubeadm, k3s and the backup service"),
                 Flag.string("mask", "also mask the values of the keys in which this regular expression is found"),
                 KeySelection.KUBERNETES_PREFIX,
                 DecoderFlags.ENCRYPTION_CONFIG);
@@ -63,12 +65,18 @@ final class SourceFlags {
         return Stream.concat(own, store).toArray(Flag[]::new);
     }
 
-    /** Reads no key, and does not connect yet. The prefix narrows only a cluster; null leaves it to the roles. */
-    static Source open(Invocation call, @Nullable Bytes prefix, boolean writes) throws CommandFailure {
-        FlagValues flags = call.flags();
-        FileTree file = flags.given("snapshot") ? tree(call) : null;
+    /**
+     * Reads no key, and does not connect yet.
+     *
+     * @param prefix narrows only a cluster; null leaves it to the roles
+     * @param past whether the backups of this host's service are of use
+     */
+    static Source open(Invocation given, @Nullable Bytes prefix, boolean writes, boolean past) throws CommandFailure {
+        FlagValues flags = given.flags();
+        FileTree file = flags.given("snapshot") ? tree(given) : null;
         boolean live = file == null || writes || namesCluster(flags);
-        if (live && !isSet(call, "endpoints", "discovery-srv", "cacert", "cert", "key", "user")) findOnHost(call);
+        // Backups hold all keys, which a login of the user's own may not be allowed to read.
+        Invocation call = live ? onHost(given, past && file == null && !isSet(given, "user")) : given;
         if (live && file != null && !isSet(call, "endpoints", "discovery-srv")) {
             throw CommandFailure.of(1, "a snapshot is never written: name the cluster with --endpoints");
         }
@@ -101,7 +109,7 @@ final class SourceFlags {
         if (!writes && at.isEmpty() && flags.given("snapshot") && namesCluster(flags)) {
             throw CommandFailure.of(1, "give --at, or only one of --snapshot and --endpoints");
         }
-        Source source = open(call, Source.isTime(at) ? null : key, writes);
+        Source source = open(call, Source.isTime(at) ? null : key, writes, writes || !at.isEmpty());
         // Without backups, only the latest changes tell the time.
         if (Source.isTime(at) && source.backups() == null) source.follow();
         return source;
@@ -120,12 +128,24 @@ final class SourceFlags {
                                         + name.toUpperCase(Locale.ROOT).replace('-', '_')));
     }
 
-    private static void findOnHost(Invocation call) throws CommandFailure {
+    /** Fills in what the user has left open: first as the API server does, and then as the backup service does. */
+    private static Invocation onHost(Invocation call, boolean past) throws CommandFailure {
+        boolean named = isSet(call, "endpoints", "discovery-srv", "cacert", "cert", "key", "user");
+        if (!named) findControlPlane(call);
+        Optional<Invocation> completed = SharedSettings.forConsole(call, named, past);
+        if (!named
+                && completed.isEmpty()
+                && call.flags().given(HOST_ROOT)
+                && !call.flags().given("endpoints")) {
+            throw CommandFailure.of(1, "--host-root has no files of kubeadm, k3s or the backup service");
+        }
+        return completed.orElse(call);
+    }
+
+    private static void findControlPlane(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         try {
             Map<String, String> found = new ControlPlaneHost(call.console().file(flags.string(HOST_ROOT))).flags();
-            if (found.isEmpty() && flags.given(HOST_ROOT))
-                throw new IOException("--host-root has no files of kubeadm or k3s");
             if (!found.isEmpty()) call.err().line("As this host's API server does, using:");
             for (Map.Entry<String, String> flag : found.entrySet()) {
                 if (flags.given(flag.getKey())) continue;

@@ -162,7 +162,7 @@ final class WriteCommands {
         try (InputStream file = name.equals("-")
                         ? null
                         : Files.newInputStream(call.console().file(name));
-                Source source = SourceFlags.open(call, null, true);
+                Source source = SourceFlags.open(call, null, true, false);
                 Plans plans = new Plans(source, Log.of(call), new PastedFlags(call), (plan, writes) -> {
                     printHead(call, plan);
                     print(call, source, writes);

@@ -55,6 +55,37 @@ final class ControlPlaneHostTest {
     }
 
     @Test
+    void theBackupServiceGivesItsClusterAndItsStoreButNotToAnotherCluster() throws IOException {
+        assertThat(Run.of("get", "/a", "--host-root", root).failure()).contains("--host-root has no files");
+        try (EtcdCluster cluster = EtcdCluster.builder().start()) {
+            String url = cluster.clientEndpoints().getFirst().toString();
+            Path store = root.resolve("backups");
+            Run.ofEtcdctl(url, "put", "/a", "precious").ok();
+            Run.backUp(url, store);
+            Run.ofEtcdctl(url, "del", "/a").ok();
+            Run.ofEtcdctl(url, "compact", 3).ok();
+            Run.ofEtcdctl(url, "user", "add", "root:hunter2").ok();
+            Run.ofEtcdctl(url, "auth", "enable").ok();
+            write("etc/etcd/etcdbrctl.env", """
+                ETCDBRCTL_FLAGS=--store-folder=%s --keep-daily=3 --etcd-username=root --etcd-password-file=%s
+                ETCDCTL_ENDPOINTS=%s
+                """.formatted(store, write("password", "hunter2\n"), url));
+
+            try (RunningConsole console = RunningConsole.start("--host-root", root)) {
+                assertThat(console.log()).contains("--store-folder=" + store).doesNotContain("hunter2");
+            }
+            Run.of("put-back", "--etcd-key=/a", "--at=2", "-y", "--host-root", root)
+                    .ok();
+            Run read = Run.of("get", "/a", "--host-root", root);
+            assertThat(read.ok()).contains("precious");
+            assertThat(read.err()).doesNotContain("--store-folder");
+            String other = "--endpoints=" + url + "," + url;
+            assertThat(Run.of("get", "/a", "--at=2", "--host-root", root, other).refusal())
+                    .doesNotContain("--store-folder", "--password");
+        }
+    }
+
+    @Test
     void k3sHasItsFilesInItsDataDirectoryUnlessItUsesSqlite() throws IOException {
         ControlPlaneHost host = new ControlPlaneHost(root);
         assertThat(host.flags()).isEmpty();

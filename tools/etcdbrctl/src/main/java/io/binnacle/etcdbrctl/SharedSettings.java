@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl;
 
+import io.binnacle.base.Check;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -13,6 +14,7 @@ import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.cli.ServiceFile;
+import io.binnacle.toolkit.cluster.ClientIdentity;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,13 +25,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Fills in the flags that a command line leaves open: first from etcdctl's variables, then from the backup service's
  * settings. The service's keys and logins are used only for the service's own store and cluster.
  */
-final class SharedSettings {
+public final class SharedSettings {
     private static final String FLAGS = "ETCDBRCTL_FLAGS";
     private static final String CONTAINER = "STORAGE_CONTAINER";
     /** The store of a service that has no settings. */
@@ -69,14 +73,64 @@ final class SharedSettings {
         if (flags.has("endpoints") && !namesAnother(flags, installed, CLUSTER_NAMES)) {
             taken.addAll(take(flags, installed, ClusterFlags.flags()));
         }
+        return withStore(call, !restoresFile(call), variables, installed, taken);
+    }
+
+    /**
+     * The same for the console, which has etcdctl's flags. It shows the backups as its cluster's past, so it gets them
+     * only beside the service's cluster.
+     *
+     * @param named whether its user has named a cluster or a login
+     * @param past whether it has a use for backups
+     */
+    public static Optional<Invocation> forConsole(Invocation call, boolean named, boolean past) throws CommandFailure {
+        if (named && !past) return Optional.empty();
+        Map<String, String> variables = serviceVariables(call);
+        if (!variables.containsKey(FLAGS)) return Optional.empty();
+        Command service = Check.present(CommandTable.root().find("snapshot", List.of("snapshot")));
+        FlagValues installed = new SharedSettings(service).parse(variables, call.console());
+        FlagValues flags = call.flags();
+        List<String> taken = new ArrayList<>();
+        if (!named && !flags.given("endpoints")) {
+            spellLoginAsEtcdctl(installed, call.console());
+            Stream<Flag> known = Arrays.stream(ClusterFlags.flags()).filter(flag -> flags.has(flag.name()));
+            taken.addAll(take(flags, installed, known.toArray(Flag[]::new)));
+        }
+        String endpoints = call.console().environment().getOrDefault("ETCDCTL_ENDPOINTS", flags.argument("endpoints"));
+        boolean own = !named
+                || endpoints
+                        .replace("http://", "")
+                        .equals(installed.argument("endpoints").replace("http://", ""));
+        return Optional.of(withStore(call, past && own, variables, installed, taken));
+    }
+
+    private static void spellLoginAsEtcdctl(FlagValues flags, Console console) throws CommandFailure {
+        if (flags.given("etcd-username")) set(flags, "user", flags.string("etcd-username"), FLAGS);
+        if (flags.given("etcd-password")) set(flags, "password", flags.string("etcd-password"), FLAGS);
+        if (!flags.given("etcd-password-file")) return;
+        try {
+            set(flags, "password", ClientIdentity.passwordIn(console, flags.string("etcd-password-file")), FLAGS);
+        } catch (IOException e) {
+            throw CommandFailure.of(1, "the backup service's login: " + Log.describe(e) + "; use sudo or give --user");
+        }
+    }
+
+    /** Takes the service's store if that is wanted and no other is named, and says what has been taken. */
+    private static Invocation withStore(
+            Invocation call, boolean wanted, Map<String, String> variables, FlagValues installed, List<String> taken)
+            throws CommandFailure {
+        FlagValues flags = call.flags();
         Map<String, String> environment = new HashMap<>(call.console().environment());
         String container = environment.get(CONTAINER);
-        if (!namesAnother(flags, installed, STORE_NAMES)
-                && (container == null || container.equals(variables.get(CONTAINER)))
-                && !restoresFile(call)) {
+        if (wanted
+                && !namesAnother(flags, installed, STORE_NAMES)
+                && (container == null || container.equals(variables.get(CONTAINER)))) {
             installed.reset("store-download-limit"); // it paces the service's checks, and must not slow a recovery
             taken.addAll(take(flags, installed, ArchiveFlags.flags()));
-            variables.forEach(environment::putIfAbsent);
+            // etcdctl's have become flags, beside which the console would refuse them.
+            variables.forEach((name, value) -> {
+                if (!name.startsWith("ETCDCTL_")) environment.putIfAbsent(name, value);
+            });
         }
         if (!taken.isEmpty()) {
             Log.of(call).info("As the backup service does, using " + String.join(" ", ShownLine.of(taken)));

@@ -91,16 +91,20 @@ public final class ClientIdentity implements ClusterConnection.Identity {
 
     private Credentials credentials() throws RpcFailure {
         if (passwordFile.isEmpty()) return new Credentials("", user, password);
-        String why = passwordFile + " must hold one line, the password";
         try {
-            List<String> lines = TextFile.indented(console.file(passwordFile))
-                    .lines()
-                    .filter(line -> !line.isBlank())
-                    .toList();
-            if (lines.size() == 1) return new Credentials("", user, lines.getFirst());
+            return new Credentials("", user, passwordIn(console, passwordFile));
         } catch (IOException e) {
-            why = String.valueOf(e.getMessage());
+            throw new RpcFailure(Code.UNAUTHENTICATED, "--etcd-password-file: " + e.getMessage());
         }
-        throw new RpcFailure(Code.UNAUTHENTICATED, "--etcd-password-file: " + why);
+    }
+
+    /** Reads a file with a password. */
+    public static String passwordIn(Console console, String file) throws IOException {
+        List<String> lines = TextFile.indented(console.file(file))
+                .lines()
+                .filter(line -> !line.isBlank())
+                .toList();
+        if (lines.size() != 1) throw new IOException(file + " must hold one line, the password");
+        return lines.getFirst();
     }
 }
