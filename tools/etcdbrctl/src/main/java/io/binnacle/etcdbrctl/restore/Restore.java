@@ -48,7 +48,7 @@ public final class Restore {
      * @param revision the revision that came back
      * @param time when the backup saw it, at the latest
      * @param bump how far it was raised
-     * @param joined whether another member's restore has decided that
+     * @param late whether it joins a cluster that may have served, whose other members must not get that bump again
      * @param written the new database
      * @param cluster the new cluster
      * @param quarantines where old data was moved
@@ -58,7 +58,7 @@ public final class Restore {
             long revision,
             Instant time,
             long bump,
-            boolean joined,
+            boolean late,
             Rewrite.Result written,
             InitialCluster cluster,
             List<Path> quarantines) {
@@ -212,7 +212,8 @@ public final class Restore {
         Fact.Restored open = bumps.unfinished().orElse(null);
         if (mayJoin && open != null && replaced < open.newRevision()) {
             // Only the id shows that the flags are the same, and that follows from what is written.
-            Result joined = write(past, catalog, cluster, open.newRevision() - past.revision(), true, database);
+            long bump = open.newRevision() - past.revision();
+            Result joined = write(past, catalog, cluster, bump, bumps.hasMajority(open), database);
             if (joined.clusterId() == open.clusterId()) {
                 warnings.accept("this member joins the restore of " + open.time() + ", which starts at revision "
                         + open.newRevision() + "; to begin another, run this command again");
@@ -222,8 +223,7 @@ public final class Restore {
         return write(past, catalog, cluster, bumps.amount(settings.bump(), replaced), false, database);
     }
 
-    private Result write(
-            Replayed past, Catalog catalog, InitialCluster cluster, long bump, boolean joined, Path database)
+    private Result write(Replayed past, Catalog catalog, InitialCluster cluster, long bump, boolean late, Path database)
             throws IOException {
         Rewrite.Result written = rewrite(past, past.plan().compactRevision(), bump, cluster, database);
         if (written.facts().compactRevision() < past.revision() && crowdsQuota(past.plan(), written.facts())) {
@@ -244,7 +244,7 @@ public final class Restore {
                 past.revision(),
                 past.time(),
                 bump,
-                joined,
+                late,
                 written,
                 new InitialCluster(cluster.members(), clusterId(past.plan(), catalog, cluster, written)),
                 List.of());
@@ -325,7 +325,7 @@ public final class Restore {
                 staged.revision(),
                 staged.time(),
                 staged.bump(),
-                staged.joined(),
+                staged.late(),
                 staged.written(),
                 staged.cluster(),
                 quarantines);

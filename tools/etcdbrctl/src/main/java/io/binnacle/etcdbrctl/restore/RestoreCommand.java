@@ -142,7 +142,7 @@ public final class RestoreCommand {
                 checkLog();
                 Restore.Result restored = restore.to(moment);
                 describe(restored);
-                if (!founders.all() && founders.clusterId().isEmpty() && !restored.joined()) tellOthers(restored);
+                if (!founders.all() && founders.clusterId().isEmpty() && !restored.late()) tellOthers(restored);
                 if (settings.claim() == RestoreSettings.Claim.DESCENDS
                         && founders.clusterId().isEmpty()) {
                     log.info("This cluster does not replace its original, not even in the same place, unless another"

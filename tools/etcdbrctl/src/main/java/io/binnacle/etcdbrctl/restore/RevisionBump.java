@@ -27,13 +27,22 @@ record RevisionBump(Catalog catalog, Replayed past, int members, Consumer<String
         List<Fact.Restored> all = catalog.restores();
         if (all.isEmpty()) return Optional.empty();
         Fact.Restored last = all.getLast();
-        long restored =
-                all.stream().filter(one -> one.clusterId() == last.clusterId()).count();
         boolean same = last.timeline() == past.plan().timeline()
                 && last.revision() == past.plan().revision();
-        return same && restored < members && last.newRevision() > stored() + STEP
+        return same && restored(last) < members && last.newRevision() > stored() + STEP
                 ? Optional.of(last)
                 : Optional.empty();
+    }
+
+    /** Whether so many members have been restored that their cluster may have served. */
+    boolean hasMajority(Fact.Restored restore) {
+        return restored(restore) > members / 2;
+    }
+
+    private long restored(Fact.Restored restore) {
+        return catalog.restores().stream()
+                .filter(one -> one.clusterId() == restore.clusterId())
+                .count();
     }
 
     /** The number of revisions to add, given the revision of the data that the restore replaces, or 0. */

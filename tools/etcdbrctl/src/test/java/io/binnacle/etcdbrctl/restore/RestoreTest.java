@@ -256,7 +256,7 @@ final class RestoreTest {
             for (String name : List.of("a", "b", "c")) {
                 Site.Run run = site.run(three + " --name " + name + " -d " + name + start);
                 assertThat(run.number("startRevision")).isEqualTo(start);
-                assertThat(run.json().has("otherMembers")).isEqualTo(name.equals("a"));
+                assertThat(run.json().has("otherMembers")).isEqualTo(!name.equals("c"));
                 ids.add(run.json().get("clusterId"));
             }
             assertThat(ids).hasSize(1);
