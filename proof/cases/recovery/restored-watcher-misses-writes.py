@@ -10,15 +10,15 @@ would get neither the later writes nor an error.
 import http.client
 import json
 
-from harness import b64, end, stop
+from harness import b64, end, kill
 from harness.backups import Site, back_up
 
 prod = Site(1, "prod").start().up()
-for value in "good", *["bad"] * 50:
+for value in "good", "bad", "worse":
     prod.write("/config", value)
-seen = 52
+seen = 4
 back_up(prod)
-stop(prod)
+kill(prod)
 prod.restore_backup("--to-revision=2", "--accept")
 prod.start().up()
 
