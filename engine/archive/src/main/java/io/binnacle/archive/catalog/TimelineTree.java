@@ -95,8 +95,7 @@ public record TimelineTree(List<Branch> branches) {
     public boolean isNamed(long cluster) {
         Setting.Claim heir = get(Setting.HEIR);
         Timeline main = main().head();
-        boolean succeeds =
-                cluster == heir.cluster() && main != null && asOf(heir.timeline(), main.origin()) == heir.timeline();
+        boolean succeeds = cluster == heir.cluster() && main != null && root(main.id()) == root(heir.timeline());
         return cluster != 0 && (succeeds || cluster == awaited());
     }
 
@@ -104,17 +103,15 @@ public record TimelineTree(List<Branch> branches) {
     public List<Branch> unruled() {
         Branch main = main();
         if (main.number() != 0 && main.number() != get(Setting.CHOSEN_BRANCH)) return open();
-        long settled = get(Setting.SETTLED);
         return open(each -> {
-            long then = asOf(settled, Check.present(each.head()).origin());
-            return !each.equals(main) && (then == get(Setting.CHOSEN) || then > settled);
+            long root = root(Check.present(each.head()).id());
+            return !each.equals(main) && (root == root(get(Setting.CHOSEN)) || root > get(Setting.SETTLED));
         });
     }
 
-    /** The timeline that a cluster had when {@code last} was the newest. A move or a return is no news. */
-    private long asOf(long last, Fact.Began origin) {
-        if (origin.timeline() <= last || !(origin.isMove() || origin.isReturn())) return origin.timeline();
-        Fact.Began parent = first(origins(), one -> one.timeline() == origin.parent());
-        return parent == null || parent.timeline() >= origin.timeline() ? origin.parent() : asOf(last, parent);
+    /** The timeline that this one goes on from by moves and returns, through which a cluster keeps its standing. */
+    private long root(long timeline) {
+        Fact.Began later = first(origins(), one -> one.timeline() == timeline && (one.isMove() || one.isReturn()));
+        return later == null || later.parent() >= timeline ? timeline : root(later.parent());
     }
 }

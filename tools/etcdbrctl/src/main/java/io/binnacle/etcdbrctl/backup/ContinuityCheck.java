@@ -158,8 +158,9 @@ record ContinuityCheck(Context context, MemberConnection member, Catalog catalog
     /** The ends of the closed timelines that fit the cluster's id and revision, newest first. */
     private List<Continues> formerEnds() {
         List<Branch> open = tree().open();
-        return tree().origins().reversed().stream()
+        return tree().origins().stream()
                 .filter(one -> one.clusterId() == id && open.stream().noneMatch(each -> each.hasHead(one.timeline())))
+                .sorted(Comparator.comparingLong(Fact.Began::timeline).reversed())
                 .map(one -> new Continues(0, one.timeline(), catalog.endOf(one.timeline())))
                 .filter(end -> end.revision() > 0 && end.revision() <= revision)
                 .toList();

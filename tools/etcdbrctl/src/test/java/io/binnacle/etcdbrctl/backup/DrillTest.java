@@ -288,6 +288,20 @@ class DrillTest extends WithWorld {
     }
 
     @Test
+    void aClusterThatWasAcceptedAgainAfterItsMoveIsNotPassedOverWhenItReturns() throws Exception {
+        backUp(site);
+        ModelSite recovered = copy(site);
+        for (int round = 0; round < 2; round++) {
+            backUp(recovered);
+            accept(recovered);
+        }
+        backUp(heir(recovered));
+        backUp(recovered);
+        requireDoubt(world.archive());
+        assertThat(timelines().getLast().origin().parent()).isEqualTo(3);
+    }
+
+    @Test
     void aDrillThatRestoresItselfDoesNotTakeTheTrunk() throws Exception {
         backUp(site);
         ModelSite drill = copy(site);
