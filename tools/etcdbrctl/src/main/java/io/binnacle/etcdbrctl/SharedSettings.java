@@ -208,7 +208,7 @@ public final class SharedSettings {
                 .filter(names -> names.contains(name))
                 .findFirst()
                 .orElse(List.of(name));
-        return same.stream().noneMatch(flags::given);
+        return same.stream().filter(flags::has).noneMatch(flags::given);
     }
 
     private static void set(FlagValues flags, String name, String value, String variable) throws CommandFailure {
